@@ -11,11 +11,10 @@ from pveforensics.case import schema
 from pveforensics.case.withdrawn_advice import note_for_repair, write_note
 from pveforensics.findings.counting import choose_head, kind_of_rule
 from pveforensics.findings.subjects import subject_from_lists
-from pveforensics.model import Criticality, FindingKind
+from pveforensics.model import FindingKind
+from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.resources import read_table
 from pveforensics.rulepack import load_pack
-
-_RANKS = {level.value: level.rank for level in Criticality}
 
 _ALWAYS_SAFE = "pvesr disable "
 
@@ -25,7 +24,7 @@ def add_missing_keys(document: schema.Document, *, has_kinds: bool) -> schema.Do
     findings = [each if each.subject else replace(each, subject=subject_from_lists(each)) for each in document.findings]
     if not has_kinds:
         findings = [replace(each, kind=_kind_of_finding(each).value) for each in findings]
-    ranks = {each.id: _RANKS.get(each.criticality, 0) for each in findings}
+    ranks = {each.id: SEVERITY_RANKS.get(each.criticality, 0) for each in findings}
     incidents = [
         replace(each, head=each.head or choose_head(each.root, each.findings, each.links, ranks))
         for each in document.incidents

@@ -24,6 +24,7 @@ from pveforensics.model import (
     describe_finding,
 )
 from pveforensics.model.advice import DoneMeasure
+from pveforensics.model.subjects import HasSubject
 
 SCHEMA = "pveforensics.case/1"
 Time = (
@@ -151,7 +152,7 @@ class Source(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     converted: bool = False
 
 
-class Interval(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+class Interval(msgspec.Struct, HasSubject, frozen=True, kw_only=True, gc=False):
     subject: str
     state: str
     start: Time = None
@@ -324,7 +325,7 @@ class Measure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     start: Time = None
 
 
-class Finding(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+class Finding(msgspec.Struct, HasSubject, frozen=True, kw_only=True, gc=False):
     id: str
     rule: str = ""
     class_: str = msgspec.field(name="class", default="")

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import boot_end_after
-from pveforensics.index.evidence import distinct_lines, evidence_of_row, lines_of_rows, whole_number
+from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot
@@ -123,7 +123,7 @@ def expired_certificates(view: TimelineIndex, known: Configuration, _: Sequence[
 
 def failed_units(view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Return an open `down` state of `service:<unit>@<node>` for each failed unit that only status output shows."""
-    logged = {each.subject for each in intervals if each.state == "down" and each.subject.startswith("service:")}
+    logged = {each.subject for each in intervals if each.state == "down" and each.is_about("service")}
     dumps = [dump for node in view.nodes for dump in view.snapshots_of(node, "unit_status")]
     found: dict[str, Interval] = {}
     for dump in dumps:
@@ -249,7 +249,7 @@ def _interrupted_runs(view: TimelineIndex, node: str) -> Iterator[Interval]:
             first_dump, first_row = rows[0]
             facts = {"died": "yes" if died else "", "command": first_row.get("command", "")}
             packages = [row["package"] for _, row in rows]
-            yield _broken(node, "cut", at, packages, [evidence_of_row(first_dump, first_row)], **facts)
+            yield _broken(node, "cut", at, packages, [first_dump.line_of_row(first_row)], **facts)
 
 
 def _dpkg_failures(view: TimelineIndex, node: str) -> Iterator[Interval]:
@@ -263,9 +263,7 @@ def _dpkg_failures(view: TimelineIndex, node: str) -> Iterator[Interval]:
         dump, row = max(runs, key=lambda run: run[1]["start"])
         if row["packages"]:
             start = row_time(view, node, row["start"])
-            yield _broken(
-                node, "failed", start, row["packages"].split(), [evidence_of_row(dump, row)], error=row["error"]
-            )
+            yield _broken(node, "failed", start, row["packages"].split(), [dump.line_of_row(row)], error=row["error"])
     elif events and not view.snapshots_of(node, "apt_term"):
         lines = [event.evidence[0] for event in events[:4] if event.evidence]
         yield _broken(node, "failed", events[0].at, [event.fields["package"] for event in events], lines)

@@ -4,7 +4,6 @@ import functools
 import re
 from collections.abc import Iterator, Mapping
 
-from pveforensics.index.evidence import evidence_of_row
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.resources import read_table
@@ -40,7 +39,7 @@ def _unknown(dump: Snapshot) -> Iterator[tuple[str, str, Evidence | None]]:
     for row in dump.rows:
         for key in [row["key"]] if is_guest else row:
             if not _is_known(kind, key):
-                yield KNOWN[kind]["file"], key, evidence_of_row(dump, row)
+                yield KNOWN[kind]["file"], key, dump.line_of_row(row)
 
 
 @functools.lru_cache(maxsize=1024)  # Every guest in every copy of /etc/pve repeats the same keys.

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import group_neighbours
-from pveforensics.index.evidence import distinct_lines, evidence_of_row
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot
 from pveforensics.setup.collected.configuration import Configuration
@@ -80,7 +80,7 @@ def _find_proof(view: TimelineIndex, node: str, path: str, since: Instant) -> Ev
         rows = {row["mount"]: row for row in dump.rows}
         is_full = _lists_all_mounts(dump) and "/" in rows and int(rows["/"]["percent"]) >= 99
         if is_full and not any(f"{path}/".startswith(f"{mount}/") for mount in rows if mount != "/"):
-            return evidence_of_row(dump, rows["/"])
+            return dump.line_of_row(rows["/"])
     mount_changes = [
         (at, event)
         for at, event in view.events_between(node, 0, since.us, "storage.mount_changed")

@@ -31,9 +31,9 @@ def find_missing(view: TimelineIndex, change: Change, value: str) -> Iterator[Re
         defect = dependencies_of_view(view).state_of(resource).defect
         if defect and defect.kind is DefectKind.MISSING:
             yield resource
-    if change.subject.startswith("interface:") and change.key in _PORT_KEYS:
+    if change.is_about("interface") and change.key in _PORT_KEYS:
         yield from _missing_ports(view, change.node, value)
-    if change.subject.startswith("interface:") and change.key == "gateway" and not _is_in_subnet(view, change, value):
+    if change.is_about("interface") and change.key == "gateway" and not _is_in_subnet(view, change, value):
         yield Resource(ResourceKind.ROUTE, value, change.node)
 
 

@@ -186,7 +186,7 @@ def _steps_by_uptime(line: Sequence[Event]) -> Iterator[ClockStep]:
     for event in line:
         if event.kind in BOOTS:
             last = None
-        found = _UPTIME.search(event.evidence[0].text[:200]) if event.evidence else None
+        found = _UPTIME.search(event.text[:200])
         if found is None or event.at is None or event.count > 1:
             continue
         uptime_s = float(found[1])

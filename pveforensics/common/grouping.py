@@ -1,7 +1,7 @@
-"""Groups items by a key."""
+"""Groups items by a key, and picks the only one of a group."""
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import TypeVar
 
 Key = TypeVar("Key")
@@ -14,3 +14,8 @@ def group_by_key(pairs: Iterable[tuple[Key, Item]]) -> defaultdict[Key, list[Ite
     for key, item in pairs:
         groups[key].append(item)
     return groups
+
+
+def only_name(names: Collection[str]) -> str:
+    """Return the name if there is exactly one, and otherwise an empty string."""
+    return next(iter(names)) if len(names) == 1 else ""

@@ -1,9 +1,6 @@
 """Counts and lengths of time as a comparison states them."""
 
-from pveforensics.model import Criticality
 from pveforensics.model.wording import count_words
-
-SEVERITY_RANKS = {level.value: level.rank for level in Criticality}
 
 _MINUTE_S = 60
 _HOUR_S = 3600

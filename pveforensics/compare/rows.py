@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.case.schema import Evidence, Finding, Span
 from pveforensics.compare.pairing import FindingPair, nodes_of, pair_findings
-from pveforensics.compare.phrases import SEVERITY_RANKS, length_words, times_words
+from pveforensics.compare.phrases import length_words, times_words
 from pveforensics.compare.recoveries import (
     DATA_LOST_RULE,
     DATA_SAVED_RULE,
@@ -21,6 +21,7 @@ from pveforensics.compare.recoveries import (
 from pveforensics.compare.reports import ComparedReport, moment_of, seconds_in
 from pveforensics.compare.schema import STATUSES, Observation, Row, RowStatus
 from pveforensics.compare.visibility import Blindness, can_check, doubt_resolution, find_blindness, find_witnesses
+from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.model.wording import list_nodes, sort_names
 from pveforensics.timebase import SECOND, Instant
 

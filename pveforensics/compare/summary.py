@@ -15,9 +15,10 @@ The first result that fits applies. An improvement is a finding that is resolved
 
 from collections.abc import Sequence
 
-from pveforensics.compare.phrases import SEVERITY_RANKS, length_words
+from pveforensics.compare.phrases import length_words
 from pveforensics.compare.schema import STATUSES, Comparison, Fact, Row, RowStatus, Summary
 from pveforensics.model import LIKELY, Phrase, WallClock, join_names
+from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.model.wording import count_words, list_nodes
 
 _MOST_HEADLINE_WORDS = 30

@@ -119,7 +119,7 @@ def _has_similar_finding(
         is_same_thing = finding.subject in subjects or (class_ in BOOT_END_CLASSES and nodes & set(finding.nodes))
         # If all nodes lose each other, one finding replaces those of the individual nodes.
         includes_nodes = is_about_nodes and finding.kind != "state" and nodes < set(finding.nodes)
-        is_wider = includes_nodes and finding.subject.startswith("cluster:")
+        is_wider = includes_nodes and finding.is_about("cluster")
         is_similar = finding.class_ in classes and finding.rule != findings[0].rule
         if is_similar and (is_same_thing or is_wider) and _may_replace_others(finding, origin):
             return Blindness(f"The {label} bundle has a finding that may be the same fault: {finding.claim}.")
@@ -152,7 +152,7 @@ def _has_same_symptom(
     findings: Sequence[Finding], origin: ComparedReport, other: ComparedReport, label: str
 ) -> Blindness | None:
     """Return the blindness of a report in which the same disk, link or job is in the same state, without a finding."""
-    things = {finding.subject for finding in findings if not finding.subject.startswith("node:")}
+    things = {finding.subject for finding in findings if not finding.is_about("node")}
     proof = {line for finding in findings for line in finding.proof}
     symptoms = {
         (interval.subject, interval.state)
@@ -276,7 +276,7 @@ def has_counterpart(source: Source, report: ComparedReport) -> bool:
 
 
 def _is_link(finding: Finding) -> bool:
-    return finding.subject.startswith("link:")
+    return finding.is_about("link")
 
 
 def standing_refusals(*documents: Document) -> list[Event]:

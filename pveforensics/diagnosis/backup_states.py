@@ -60,7 +60,7 @@ def _setbacks(intervals: Sequence[Interval]) -> Iterator[tuple[str, tuple[int, B
         fields = interval.fields
         if interval.subject.startswith("task:vzdump:") and interval.state == "failed" and not fields.get("saved"):
             state = BackupState.FAILED
-        elif interval.subject.startswith("backup:"):
+        elif interval.is_about("backup"):
             state = BackupState(interval.state)
         else:
             continue
@@ -69,7 +69,7 @@ def _setbacks(intervals: Sequence[Interval]) -> Iterator[tuple[str, tuple[int, B
 
 
 def _state_without_setback(view: TimelineIndex, guest: Guest, last: GoodBackup | None) -> BackupState:
-    node = guest.landed or guest.node
+    node = guest.current_node
     if _has_logged_failure(view, guest, last):
         return BackupState.FAILED
     if lacks_backup_job(view, guest.vmid, node):
@@ -87,7 +87,7 @@ def _has_logged_failure(view: TimelineIndex, guest: Guest, last: GoodBackup | No
 
 
 def _jobs_of(view: TimelineIndex, guest: Guest) -> list[BackupJob]:
-    return [job for job in backup_jobs(view) if job.scope.selects(view, guest.vmid, guest.landed or guest.node)]
+    return [job for job in backup_jobs(view) if job.scope.selects(view, guest.vmid, guest.current_node)]
 
 
 def find_outdated_backups(

@@ -51,7 +51,7 @@ class GuestsBehindPorts:
 
     @cached_property
     def _records(self) -> Mapping[str, GuestRecord]:
-        homes = {guest.sid: guest.landed or guest.node for guest in self._configuration.guests.values()}
+        homes = {guest.sid: guest.current_node for guest in self._configuration.guests.values()}
         return guest_records(History(self._view.cluster, tuple(self._intervals), guest_nodes=homes))
 
     @cached_property
@@ -76,7 +76,7 @@ class GuestsBehindPorts:
         if not dead:
             return {}
         network = network_of(self._view, fault.node)
-        internal = {name for name in network.bridges if network.option(name, "bridge-ports") == "none"}
+        internal = set(filter(network.is_internal_bridge, network.bridges))
         dated = (setup_of(view).guest(guest.sid, at).value for guest in self._guests_by_node.get(fault.node, ()))
         attached = ((guest, bridges_of_guest(view, fault.node, guest, at)) for guest in dated if guest)
         by_loss = group_by_key(

@@ -26,7 +26,7 @@ _MOST_RUNS = 1000
 
 def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `backup:job@<n>` not_run, from the first run that an enabled job has missed on a node."""
-    by_node = group_by_key((guest.landed or guest.node, guest) for guest in configuration.guests.values())
+    by_node = group_by_key((guest.current_node, guest) for guest in configuration.guests.values())
     for node, local in by_node.items():
         end = view.last_sign(node)
         for job in backup_jobs(view):

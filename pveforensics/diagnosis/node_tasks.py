@@ -80,7 +80,7 @@ def incomplete_snapshots(
     for guest in configuration.guests.values():
         if not guest.incomplete_snapshots or (guest.lock and _holder(view, guest).is_held != "no"):
             continue
-        subject = f"guest:{guest.sid}@{guest.landed or guest.node}"
+        subject = f"guest:{guest.sid}@{guest.current_node}"
         for name, line in guest.incomplete_snapshots.items():
             fields = {"guest": guest.sid, "snapshot": name, "lock": guest.lock}
             yield Interval(subject, "incomplete_snapshot", None, None, fields, (line,))
@@ -101,7 +101,7 @@ def _lock_interval(view: TimelineIndex, configuration: Configuration, guest: Gue
     A lock is stale if no running task holds it. `holder.why` is a reason code for a stale lock and goes into `reason`.
     If it is unknown whether the lock is held, it is an explanation and goes into `why`.
     """
-    home, task = guest.landed or guest.node, holder.task
+    home, task = guest.current_node, holder.task
     written = _configuration_written_at(view, guest, home)
     ha = "unknown"
     if configuration.resources is not None:
@@ -161,7 +161,7 @@ def _holder(view: TimelineIndex, guest: Guest) -> _LockHolder:
     task_types = SETTERS.get(guest.lock, frozenset())
     if guest.lock in _LOCKS_WITHOUT_TASK or not task_types:
         return _LockHolder("unknown", f"the lock `{guest.lock}` is set by commands that do not create a task")
-    home = guest.landed or guest.node
+    home = guest.current_node
     # A migration task runs on the source node, which may not be the node that has the guest now.
     nodes = view.nodes if guest.lock == "migrate" else (home,)
     candidates = (task for node in nodes for task in _tasks_that_may_lock(view, node, guest))
@@ -250,7 +250,7 @@ def _holder_during_collection(view: TimelineIndex, guest: Guest, setters: Sequen
 
     The configuration is copied before the logs and task lists, so it can have a lock that was released in between.
     """
-    home = guest.landed or guest.node
+    home = guest.current_node
     # A clone has the ID of its source, but locks the new guest.
     is_new_guest = guest.lock == ("create" if guest.sid.startswith("ct:") else "clone")
     if is_new_guest and (clone := _clone_in_progress(view, home, "vzclone" if guest.lock == "create" else "qmclone")):

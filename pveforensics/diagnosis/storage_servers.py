@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Interval, join_names
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -14,7 +14,7 @@ def server_of(view: TimelineIndex, storage: str, node: str) -> str:
     """Return the host of a storage's only file server or iSCSI portal, or the empty text."""
     parts = dependencies_of_view(view).needs_of(Resource(ResourceKind.STORAGE, storage, node))
     servers = [part.name for part in parts if part.kind is ResourceKind.SERVER]
-    return servers[0] if len(servers) == 1 else ""
+    return only_name(servers)
 
 
 def find_lost_servers(
@@ -37,6 +37,6 @@ def find_lost_servers(
 
 def _is_open_outage(interval: Interval) -> bool:
     """Return whether a storage is still offline, and not because its server refused the login."""
-    is_outage = interval.subject.startswith("storage:") and interval.state == "offline"
+    is_outage = interval.is_about("storage") and interval.state == "offline"
     is_open = interval.end is None and LAPSED_AT not in interval.fields
     return is_outage and is_open and not interval.fields.get("refused")

@@ -66,7 +66,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
 
 
 def _is_failed_transfer(interval: Interval) -> bool:
-    is_failing_job = interval.subject.startswith("job:") and interval.end is None
+    is_failing_job = interval.is_about("job") and interval.end is None
     return interval.state == "failed" and (is_failing_job or interval.fields.get("how") == "migration")
 
 

@@ -144,7 +144,7 @@ def corosync_of(view: TimelineIndex, node: str) -> tuple[Event, ...]:
 
 def _process_of(event: Event) -> str:
     """Return the process that wrote the line, such as `corosync[48811]`. It is empty if the log has no PIDs."""
-    found = _PROCESS.search(event.evidence[0].text) if event.evidence else None
+    found = _PROCESS.search(event.text)
     return found[0] if found else ""
 
 

@@ -10,11 +10,6 @@ def whole_number(text: str | None) -> int:
     return int(text) if text and text.isascii() and text.isdigit() and len(text) < 16 else 0
 
 
-def evidence_of_row(dump: Snapshot, row: Mapping[str, str]) -> Evidence | None:
-    """Return the source line of a row."""
-    return dump.line_of_row(row)
-
-
 def distinct_lines(*lines: Evidence | None) -> tuple[Evidence, ...]:
     """Return the lines in their order, without duplicates and None values."""
     return tuple(dict.fromkeys(line for line in lines if line is not None))
@@ -22,7 +17,7 @@ def distinct_lines(*lines: Evidence | None) -> tuple[Evidence, ...]:
 
 def lines_of_rows(dump: Snapshot, *rows: Mapping[str, str]) -> tuple[Evidence, ...]:
     """Return the source lines of the given rows of a dump."""
-    return distinct_lines(*(evidence_of_row(dump, row) for row in rows))
+    return distinct_lines(*(dump.line_of_row(row) for row in rows))
 
 
 def line_of_field(dump: Snapshot, name: str) -> tuple[Evidence, ...]:

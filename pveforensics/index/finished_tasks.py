@@ -9,6 +9,7 @@ from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
+from pveforensics.sources.task_types import is_task_success
 from pveforensics.timebase import Instant
 
 
@@ -27,7 +28,7 @@ def finished_tasks(view: TimelineIndex, *types: str) -> Mapping[str, Sequence[Fi
     """Return the successful tasks of these types by their ID, such as a VMID, in the order in which they ended."""
     tasks = {}
     for node, fields, end, lines in _mentions(view, types):
-        if end is not None and fields.get("status", "").startswith(("OK", "WARNINGS")):
+        if end is not None and is_task_success(fields.get("status", "")):
             start = min(_time_of_hex(view, node, fields.get("starttime")) or end, end)
             tid = fields.get("tid", "")
             tasks[tid, node, start.us] = FinishedTask(tid, node, start, end, lines)

@@ -17,7 +17,7 @@ def _settings_by_file(view: TimelineIndex) -> Mapping[str, Mapping[str, Interval
     files: dict[str, dict[str, Interval]] = defaultdict(dict)
     for setting in view.timeline.settings:
         for line in setting.evidence[:1]:
-            files[line.path][setting.subject.partition("/")[2]] = setting
+            files[line.path][setting.setting_key] = setting
     return files
 
 

@@ -221,7 +221,7 @@ def _ids_next_to_own_pid(log: NodeEvents) -> list[set[str]]:
     """Return the IDs that pmxcfs lists with its own PID, such as 2 in `pmxcfs[812]: … members: 1/990, 2/812`."""
     id_sets = []
     for event in log.of_kinds(("pmxcfs_members",)):
-        writer = re.search(r"\bpmxcfs\[(?P<pid>\d+)\]", event.evidence[0].text) if event.evidence else None
+        writer = re.search(r"\bpmxcfs\[(?P<pid>\d+)\]", event.text)
         if writer is None:
             continue
         if ids := re.findall(rf"(\d+)/{writer['pid']}\b", event.fields.get("members", "")):

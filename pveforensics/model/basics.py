@@ -43,6 +43,10 @@ class Criticality(enum.StrEnum):
         return list(Criticality).index(self)
 
 
+SEVERITY_RANKS = {level.value: level.rank for level in Criticality}
+"""The rank of each severity as a JSON report writes it."""
+
+
 def join_names(names: Sequence[str], most: int | None = 4) -> str:
     """Return `alpha, beta and gamma`, or `alpha, beta, gamma and 5 more` if there are more than `most` names."""
     shown = names if most is None or len(names) <= most else (*names[: most - 1], f"{len(names) - most + 1} more")

@@ -5,6 +5,7 @@ from enum import StrEnum
 from msgspec import Struct
 
 from pveforensics.model.evidence import Evidence
+from pveforensics.model.subjects import HasSubject
 from pveforensics.timebase import Instant
 
 
@@ -34,7 +35,7 @@ class ChangeRole(StrEnum):
     CANDIDATE = "candidate"
 
 
-class Change(Struct, frozen=True):
+class Change(Struct, HasSubject, frozen=True):
     """What was changed on a node, and when. `kind` is package, kernel, config, task or login."""
 
     at: Instant | None

@@ -12,6 +12,7 @@ from pveforensics.model.basics import (
     NO_FIELDS,
     content_id,
 )
+from pveforensics.model.subjects import HasSubject, LinkSubject
 from pveforensics.timebase import Instant
 
 
@@ -126,6 +127,11 @@ class Event(Struct, frozen=True, gc=False):
             "ev", self.kind, self.node, self.at.us if self.at else "", sorted(mask_fields(self.fields).items())
         )
 
+    @property
+    def text(self) -> str:
+        """The first line that reports the event, or an empty string. It is not masked."""
+        return self.evidence[0].text if self.evidence else ""
+
 
 LAPSED_AT = "lapsed_at"
 """The field of an open interval whose messages stopped too early: the time of the last one, in microseconds."""
@@ -168,7 +174,7 @@ class ClosedBy(enum.StrEnum):
     IGNORED = "ignored"  # HA stopped managing the guest.
 
 
-class Interval(Struct, frozen=True, gc=False):
+class Interval(Struct, HasSubject, frozen=True, gc=False):
     """A period in which a subject was in a state. An edge that the logs do not show is None.
 
     Subjects look like `node:pve1`, `link:pve1/pve2/0`, `ha:pve1`, `ha:master`, `guest:vm:100`, `service:corosync@pve1`
@@ -193,10 +199,37 @@ class Interval(Struct, frozen=True, gc=False):
             return rest.partition("/")[0]
         return rest.rpartition("@")[2] if "@" in rest else ""
 
+    @property
+    def guest(self) -> str:
+        """The guest that is the subject, such as `vm:100`, or an empty string."""
+        return self.subject_name if self.is_about("guest") else ""
+
+    @property
+    def link(self) -> LinkSubject:
+        """The link of a `link` state."""
+        node, _, rest = self.subject.removeprefix("link:").partition("/")
+        peer, _, number = rest.partition("/")
+        return LinkSubject(node, peer, number)
+
+    @property
+    def setting_key(self) -> str:
+        """The key of a setting, such as `totem.token`."""
+        return self.subject.partition("/")[2]
+
+    @property
+    def is_planned(self) -> bool:
+        """Whether a downtime is known to have been requested."""
+        return self.fields.get("planned") == "yes"
+
+    @property
+    def is_unplanned(self) -> bool:
+        """Whether a downtime is known to be a failure. A guest that ended without a request can be neither."""
+        return self.fields.get("planned") == "no"
+
 
 def working_things(intervals: Iterable[Interval]) -> dict[str, Interval]:
     """Return the things that command output shows to be working, such as `pool:tank@pve1`, with that output."""
-    shown = (interval for interval in intervals if interval.subject.startswith("working:"))
+    shown = (interval for interval in intervals if interval.is_about("working"))
     return {interval.subject.removeprefix("working:"): interval for interval in shown}
 
 

@@ -22,6 +22,7 @@ from pveforensics.model.evidence import (
 from pveforensics.model.incidents import RequirementRow
 from pveforensics.model.matches import RuleMatch
 from pveforensics.model.outages import Observation
+from pveforensics.model.subjects import HasSubject
 from pveforensics.timebase import Instant
 
 
@@ -171,7 +172,7 @@ NODE_ENDING_CLASSES = frozenset({"fencing", "unclean_boot", "kernel_crash", "nod
 """The classes of findings in which a node went down unexpectedly."""
 
 
-class Finding(Struct, frozen=True, dict=True):
+class Finding(Struct, HasSubject, frozen=True, dict=True):
     """A rule's conclusion, with its severity, its confidence, the affected objects and all of its evidence."""
 
     rule: str
@@ -237,6 +238,11 @@ class Finding(Struct, frozen=True, dict=True):
         subjects = (*self.nodes[:1], *self.guests, *self.storages, *self.jobs, *self.devices)
         rule = self.published_rule or self.rule
         return content_id("f", rule, *subjects, moment.us if (moment := self.start or self.end) else "")
+
+    @property
+    def is_node_end(self) -> bool:
+        """Whether the finding reports that a node went down."""
+        return self.class_ in NODE_ENDING_CLASSES
 
     def __repr__(self) -> str:
         return describe_finding(self.rule, self.criticality, self.title)

@@ -174,6 +174,11 @@ class NodeState(enum.StrEnum):
     DOWN = "down"
     UNKNOWN = "unknown"
 
+    @property
+    def is_off(self) -> bool:
+        """Whether the node is not running, as planned or not."""
+        return self in (NodeState.DOWN, NodeState.SHUT_DOWN)
+
 
 class PeriodBasis(enum.StrEnum):
     """What shows the state of a node: its own log, a last line that it cannot have survived, its peers, or commands."""

@@ -160,7 +160,7 @@ class NodeAtEnd(Struct, frozen=True):
     @property
     def is_unavailable(self) -> bool:
         """Whether no command can be expected to run on the node."""
-        return self.absent or self.removed or self.state in (NodeState.DOWN, NodeState.SHUT_DOWN)
+        return self.absent or self.removed or self.state.is_off
 
 
 class GuestAtEnd(Struct, frozen=True):

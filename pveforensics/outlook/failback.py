@@ -26,7 +26,7 @@ def _preferred_targets(configuration: Configuration, resource: HaResource) -> It
     if rule is None:
         return
     guest = configuration.guests[resource.sid]
-    home = guest.landed or guest.node
+    home = guest.current_node
     # A job keeps its old direction in replication.cfg for a while after a recovery, so both of its ends count.
     ends_of_jobs = {node for job in configuration.jobs_of(guest.vmid) for node in (job.source, job.target)}
     priorities = node_priorities(rule, [home, *sorted(ends_of_jobs - {home, ""})])

@@ -33,7 +33,7 @@ def track(view: TimelineIndex, _configuration: Configuration, _intervals: Sequen
 
 def _taken_away(view: TimelineIndex, change: Change) -> Iterator[Resource]:
     """Yield the corosync addresses and the bridges with guests that the next network configuration lacks."""
-    if not change.subject.startswith("interface:"):
+    if not change.is_about("interface"):
         return
     bridge = Resource(ResourceKind.BRIDGE, change.name, change.node)
     is_removed = change.key == SECTION_KEY and not change.new

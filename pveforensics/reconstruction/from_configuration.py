@@ -177,7 +177,7 @@ def _with_guests(view: TimelineIndex, history: History, configuration: Configura
         history,
         guest_names={**names_in_backup_logs(view), **listed_names(view), **configured},
         guest_labels=find_guest_labels(view, configuration),
-        guest_nodes={guest.sid: guest.landed or guest.node for guest in known},
+        guest_nodes={guest.sid: guest.current_node for guest in known},
         guest_storages={guest.sid: guest.storages for guest in known},
         earlier_storages={guest.sid: periods for guest in known if (periods := earlier_storages(view, guest))},
         templates=frozenset(guest.sid for guest in known if guest.template),

@@ -23,7 +23,8 @@ class MarkdownMarkup(TextMarkup):
     def code(self, line: str) -> str:
         """Return a code span, or an empty string if the line is empty."""
         # A backtick at either end needs a space, or it would become part of the fence.
-        pad, fence = " " * ("`" in (line[:1], line[-1:])), _fence([line], 1)
+        pad = " " if "`" in (line[:1], line[-1:]) else ""
+        fence = _fence([line], 1)
         return f"{fence}{pad}{line}{pad}{fence}" if line else ""
 
     def verbatim(self, line: str) -> str:

@@ -3,7 +3,8 @@
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.model import Criticality, join_names
+from pveforensics.model import join_names
+from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent
@@ -14,7 +15,6 @@ from pveforensics.report.safe_text import as_one_line, shorten
 MOST_BYTES = 20_000  # A notebook stores the fragment in its own file.
 _MOST_ROWS = 50
 _LONGEST_TEXT = 400
-_RANKS = {each.value: each.rank for each in Criticality}
 
 
 class NotebookRow(NamedTuple):
@@ -37,7 +37,7 @@ def one_line_summary(report: ReportContent) -> str:
 
 def notebook_fragment(report: ReportContent) -> str:
     """Return the headline and a table of the most severe findings, with as many rows as fit into `MOST_BYTES`."""
-    findings = sorted(report.doc.findings, key=lambda finding: -_RANKS.get(finding.criticality, 0))
+    findings = sorted(report.doc.findings, key=lambda finding: -SEVERITY_RANKS.get(finding.criticality, 0))
     rows = [_row(report, finding) for finding in findings[:_MOST_ROWS]]
     template = template_environment().get_template("notebook.html.j2")
     verdict = f"Status: {report.status}. Impact: {report.summary.impact_level}. {report.impact_reason}"

@@ -182,7 +182,9 @@ class _Postmortem:
             doubt = "" if is_small else " Guests may still have been affected."
             return f"No outage of a node or guest and no loss of quorum was found in the logs provided.{doubt}"
         has_planned_work = any(each.class_ == "planned_shutdown" for each in self.outline.findings)
-        return "No outage was found in the logs provided." + " Planned work does not count as one." * has_planned_work
+        return "No outage was found in the logs provided." + (
+            " Planned work does not count as one." if has_planned_work else ""
+        )
 
     def _impact(self) -> Iterator[str]:
         report = self.report
@@ -457,7 +459,7 @@ def _describe_equals(card: Card) -> Iterator[str]:
     for equal in card.equals:
         other_nodes = set(equal.nodes) - {*first.nodes, UNKNOWN_NODE}
         is_about_same = equal.subject.partition("@")[0] == first.subject.partition("@")[0]
-        if other_nodes and (is_about_same or equal.subject.startswith("node:")):
+        if other_nodes and (is_about_same or equal.is_about("node")):
             nodes |= other_nodes
         else:
             titles.append("This was found more than once." if equal.title == first.title else as_sentence(equal.title))

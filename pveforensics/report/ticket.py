@@ -142,7 +142,8 @@ class _Ticket:
         for is_strong, parts in groupby(self.report.headline, key=lambda part: part.strong):
             joined = "".join(part.text for part in parts)
             text = self._prose(joined)
-            before, after = " " * joined.startswith(" "), " " * joined.endswith(" ")
+            before = " " if joined.startswith(" ") else ""
+            after = " " if joined.endswith(" ") else ""
             marked += before + (self.markup.bold(text) if is_strong and text else text) + after
         return " ".join(marked.split())
 

@@ -112,6 +112,11 @@ class Guest(Struct, frozen=True):
     lxc_entries: tuple[LxcEntry, ...] = ()
 
     @property
+    def current_node(self) -> str:
+        """The node that has the guest's configuration, whether or not its disks are there."""
+        return self.landed or self.node
+
+    @property
     def bridges(self) -> frozenset[str]:
         """The bridges and VNets of the guest's network devices."""
         return frozenset(bridge_of(value) for key, value in self.options.items() if key.startswith("net")) - {""}

@@ -12,6 +12,9 @@ REBOOTING_TASKS = frozenset({"qmreboot", "vzreboot"})
 MOVING_TASKS = frozenset({"qmigrate", "vzmigrate"})
 """A guest is on another node after these tasks."""
 
+REMOVING_TASKS = frozenset({"qmdestroy", "vzdestroy"})
+"""A guest no longer exists after these tasks."""
+
 CONSOLE_TASKS = frozenset(
     {"vncproxy", "vncshell", "termproxy", "spiceproxy", "spiceshell", "vncwebsocket", "aptupdate"}
 )
@@ -24,3 +27,8 @@ _OF_BOTH = "clone create delsnapshot destroy reboot remotemigrate restore rollba
 _OTHERS = "hamigrate hastart hastop move_volume qmconfig qmigrate qmmove qmreset qmresume vzdump vzmigrate"
 GUEST_TASKS = frozenset((*_OTHERS.split(), *(f"{tool}{verb}" for tool in ("qm", "vz") for verb in _OF_BOTH.split())))
 """These tasks act on a guest. People often name a copy of a task log after the task type."""
+
+
+def is_task_success(status: str) -> bool:
+    """Return whether the status of a task means that it ended without an error."""
+    return status.startswith(("OK", "WARNINGS"))

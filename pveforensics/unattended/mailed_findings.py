@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from pveforensics.case.schema import Finding
-from pveforensics.compare.phrases import SEVERITY_RANKS
 from pveforensics.compare.reports import moment_of
+from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.timebase import SECOND
 from pveforensics.unattended.boot_state import MailedFinding
 

@@ -5,9 +5,9 @@ from typing import Literal, NamedTuple
 
 from pveforensics.case.schema import Finding
 from pveforensics.common.grouping import group_by_key
-from pveforensics.compare.phrases import SEVERITY_RANKS
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.model import IncidentCategory
+from pveforensics.model.basics import SEVERITY_RANKS
 
 NewsKind = Literal["new", "worse", "resolved"]
 

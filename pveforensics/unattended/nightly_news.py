@@ -7,13 +7,13 @@ from msgspec.structs import replace
 
 from pveforensics.case.schema import Document, Finding
 from pveforensics.compare.pairing import FindingPair, nodes_of, objects_of, pair_findings
-from pveforensics.compare.phrases import SEVERITY_RANKS
 from pveforensics.compare.recoveries import DATA_SAVED_RULE, join_outcomes, shows_recovery
 from pveforensics.compare.reports import ComparedReport, moment_of
 from pveforensics.compare.rows import MISSING_LOG_RULE, judge_pair
 from pveforensics.compare.schema import Row
 from pveforensics.compare.visibility import standing_refusals
 from pveforensics.model import Ending, join_names
+from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.timebase import DAY
 from pveforensics.unattended.boot_state import MailedFinding

@@ -89,7 +89,7 @@ def _find_isolation(view: TimelineIndex, guest: Guest, key: str) -> _Disconnecti
         return _Disconnection(key, block.how, block.evidence)
     network = network_of(view, guest.node)
     bridge = network.stanzas.get(device["bridge"])
-    if bridge is None or bridge.is_addressed or bridge.options.get("bridge-ports") != "none":
+    if bridge is None or bridge.is_addressed or not network.is_internal_bridge(bridge.name):
         return None
     if network.live_ports(bridge.name) or _guests_on_bridges(view)[guest.node, bridge.name] > 1:
         return None
@@ -99,7 +99,7 @@ def _find_isolation(view: TimelineIndex, guest: Guest, key: str) -> _Disconnecti
     if not has_gateway_elsewhere and all(bridge_of(edit.old) == bridge_of(edit.new) for edit in edits):
         return None
     corrected = {"bridge": proper.name} if proper else {}
-    return _Disconnection(key, "alone", (bridge.line_of("bridge-ports"),), corrected)
+    return _Disconnection(key, "alone", (bridge.line_of(bridge.ports_key),), corrected)
 
 
 @remembered

@@ -107,7 +107,7 @@ class SymptomFinder:
             return failed
         if listing and (delayed := self._behind_startup_delay(record.guest, listing)):
             return delayed
-        if down and down.fields["planned"] == "no":
+        if down and down.is_unplanned:
             return GuestSymptom(record.guest, record.last_node, SymptomKind.WENT_DOWN, down.start)
         return self._without_attempt(record, listing) if listing and self.should_run(record.guest) else None
 

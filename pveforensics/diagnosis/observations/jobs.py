@@ -20,7 +20,7 @@ _AWAY = ("unreachable", "fence_claimed", "inquorate", "ended")  # No job can rep
 def observe_jobs(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
     """Yield the failures of each job, and the successes that its logs, states and snapshots show."""
     configuration = configuration_of_view(view)
-    absences = [state for state in intervals if state.subject.startswith("node:") and state.state in _AWAY]
+    absences = [state for state in intervals if state.is_about("node") and state.state in _AWAY]
     dated = [(last, failed) for failed in intervals if (last := last_failure_of_job(failed))]
     newest = {}
     for last, failed in sorted(dated, key=lambda pair: pair[0].us):

@@ -236,7 +236,7 @@ def _started_guests(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
     subjects = {f"guest:{guest}" for guest in _guests_not_started(view, intervals)}
     for listing in intervals:
         if listing.state == "listed" and listing.subject in subjects:
-            capability = Capability(Aspect.RUNNING, listing.subject.removeprefix("guest:"))
+            capability = Capability(Aspect.RUNNING, listing.guest)
             yield _OutputReading(capability, listing.fields["status"] == "running", listing.start, listing.evidence)
 
 

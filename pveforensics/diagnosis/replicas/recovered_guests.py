@@ -61,7 +61,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
 
 def _is_back_on_own_disks(configuration: Configuration, found: RecoveredGuest) -> bool:
     guest = configuration.guests.get(found.sid)
-    return guest is not None and (guest.landed or guest.node) == found.before
+    return guest is not None and guest.current_node == found.before
 
 
 def _is_job_blocked(configuration: Configuration, found: RecoveredGuest, diverged_jobs: set[str]) -> str:
@@ -140,14 +140,14 @@ def track_unused_replicas(
     Such a guest never started on the replica, so all its data is still on the old node.
     """
     outages = (interval for interval in intervals if interval.state == "down" and interval.end is None)
-    down = {outage.subject.removeprefix("guest:").partition("@")[0] for outage in outages}
+    down = {outage.guest for outage in outages}
     for sid in sorted(down.intersection(configuration.guests)):
         yield from _unused_replica(view, configuration, configuration.guests[sid])
 
 
 def _unused_replica(view: TimelineIndex, configuration: Configuration, guest: Guest) -> Iterator[Interval]:
     sid = guest.sid
-    node = guest.landed or guest.node
+    node = guest.current_node
     recovery = _failed_recovery(changes_by_guest(view).get(sid, ()))
     if recovery is None or recovery.was == node:
         return

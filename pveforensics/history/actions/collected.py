@@ -9,8 +9,8 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.commands import interpret_command
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
-from pveforensics.history.changes.actions import changes_zfs_setup
 from pveforensics.history.changes.edits import find_edits
+from pveforensics.history.changes.logged import changes_zfs_setup
 from pveforensics.history.changes.packages import find_package_changes
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.index.evidence import lines_of_rows, whole_number

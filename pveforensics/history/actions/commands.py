@@ -37,7 +37,7 @@ _LONGEST_COMMAND = 200
 def find_commands(view: TimelineIndex) -> Iterator[Action]:
     """Yield what each command that can change something did, once for each of its resources."""
     for event in (event for node in view.nodes for event in view.events_of_program(node, "sudo")):
-        typed = _COMMAND.search(event.evidence[0].text) if event.evidence else None
+        typed = _COMMAND.search(event.text)
         if event.at is None or typed is None:
             continue
         command = shorten_command(typed["command"])[:_LONGEST_COMMAND]

@@ -100,7 +100,7 @@ def _was_moved_then(view: TimelineIndex, guest: str, at: Instant) -> bool:
 def actions_of_changes(changes: Iterable[Change]) -> Iterator[Action]:
     """Yield the dated changes of settings, files and packages. Tasks and commands have their own sources."""
     for change in changes:
-        kind = _KINDS_OF_SUBJECTS.get(change.subject.partition(":")[0])
+        kind = _KINDS_OF_SUBJECTS.get(change.subject_kind)
         name = change.name
         if kind is None and change.file:
             kind, name = ResourceKind.FILE, change.file

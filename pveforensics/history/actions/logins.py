@@ -98,7 +98,7 @@ def _without_logout(login: Login) -> Login:
 
 
 def _pid_of(event: Event) -> str:
-    found = _PID.search(event.evidence[0].text) if event.evidence else None
+    found = _PID.search(event.text)
     return found[1] if found else ""
 
 

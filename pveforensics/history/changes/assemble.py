@@ -9,9 +9,9 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.actions.logins import logins_at
-from pveforensics.history.changes.actions import find_logged_changes, without_side_effects
 from pveforensics.history.changes.boots import find_boot_changes
 from pveforensics.history.changes.edits import find_edits
+from pveforensics.history.changes.logged import find_logged_changes, without_side_effects
 from pveforensics.history.changes.packages import find_package_changes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
@@ -92,7 +92,7 @@ def add_authors(view: TimelineIndex, changes: Sequence[Change]) -> list[Change]:
     saves = {
         (change.subject, change.node, change.at.us // SECOND): position
         for position, change in enumerate(changes)
-        if change.at and change.subject.startswith("file:") and not change.key
+        if change.at and change.is_about("file") and not change.key
     }
     for second, request in _web_requests(view):
         keys = ((request.subject, request.node, second + offset) for offset in _WRITE_SECONDS)
@@ -118,7 +118,7 @@ def _web_requests(view: TimelineIndex) -> Iterator[tuple[int, Change]]:
 
 
 def _with_open_logins(view: TimelineIndex, change: Change) -> Change:
-    if change.actor or change.at is None or not change.node or not (change.file or change.subject.startswith("file:")):
+    if change.actor or change.at is None or not change.node or not (change.file or change.is_about("file")):
         return change
     logins = logins_at(view, change.node, change.at.us, change.at.us)
     return replace(change, open_logins=tuple(sorted({login.user for login in logins})))

@@ -75,7 +75,7 @@ def _with_wording(change: Change) -> Change | None:
         what = f"{thing} was {'added' if change.new else 'removed'}"
     elif change.is_time_exact and change.reverted_at == change.at:
         what = f"a change of {option} was requested"
-    guest = change.name if change.subject.startswith(("guest:", "ha_resource:")) else ""
+    guest = change.name if change.is_about("guest", "ha_resource") else ""
     return replace(change, what=what, guest=guest, topic="routine" if change.key in LABEL_KEYS else "")
 
 

@@ -10,7 +10,7 @@ from pveforensics.history.cluster.disarmed_ha import times_disarmed
 from pveforensics.history.cluster.ha_daemons import DaemonStates, events_and_boot_ends
 from pveforensics.history.nodes.states import NodeCondition, state_at, unproven_fence
 from pveforensics.index.by_node import first_lines, for_every_node
-from pveforensics.index.evidence import distinct_lines, evidence_of_row
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.rings import leaves_by_node
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval
@@ -38,9 +38,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     masters = []
     for index, term in enumerate(terms, 1):
         end = min(filter(None, (term.end, *(later.start for later in terms[index:]))), default=None)
-        masters.append(
-            Interval("ha:master", term.subject.partition(":")[2], term.start, end, term.fields, term.evidence)
-        )
+        masters.append(Interval("ha:master", term.subject_name, term.start, end, term.fields, term.evidence))
     disarmed = times_disarmed(view)
     left_disarmed = (replace(period, state="left_disarmed", start=None) for period in disarmed if period.end is None)
     return (*states, *masters, *disarmed, *left_disarmed, *_nodes_declared_lost(view), *_kept_fences(view))
@@ -295,7 +293,7 @@ def _signs_of_kept_fence(view: TimelineIndex, node: str, since_us: int) -> Itera
     for dump in view.dumps("manager_status"):
         for row in dump.rows if dump.at is not None and dump.at.us >= since_us else ():
             if row.get("type") == "node" and row.get("status") == "fence" and view.resolve(row.get("name", "")) == node:
-                yield evidence_of_row(dump, row)
+                yield dump.line_of_row(row)
     for at, event in view.events_of_all("crm_command_error"):
         target = event.fields.get("command", "").rpartition(" ")[2]
         if at.us >= since_us and event.fields.get("reason") == "node not online" and view.resolve(target) == node:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
+from pveforensics.common.grouping import only_name
 from pveforensics.index.by_node import first_lines, group_neighbours
 from pveforensics.index.rings import RingMembership, ring_memberships, rings_by_time
 from pveforensics.index.timeline_index import TimelineIndex
@@ -92,7 +93,7 @@ def _odd_node(view: TimelineIndex, refusals: Sequence[_Refusal]) -> str:
     common = set.intersection(*({each.reporter, each.sender} for each in refusals))
     if len(common) == 2:
         common = {node for node in common if not _has_peers(view, node, refusals[0].at.plus(10))}
-    return min(common) if len(common) == 1 else ""
+    return only_name(common)
 
 
 def _has_peers(view: TimelineIndex, node: str, at: Instant) -> bool:

@@ -21,7 +21,7 @@ def track(view: TimelineIndex) -> list[Interval]:
         return []
     members = {listing.node: listing for listing in corosync_listings(view)}
     live = {listing.node: listing for listing in live_resource_managers(view)}
-    stale = {lrm.subject.removeprefix("ha:"): lrm for lrm in stale_lrms(view) if lrm.end is None}
+    stale = {lrm.subject_name: lrm for lrm in stale_lrms(view) if lrm.end is None}
     states = []
     for failure in failures:
         node = failure.node

@@ -71,9 +71,9 @@ def track_lost_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> It
     """
     for down in intervals:
         node = down.fields.get("node_before", "")
-        if down.state != "down" or down.start is None or down.fields.get("planned") == "yes" or not node:
+        if down.state != "down" or down.start is None or down.is_planned or not node:
             continue
-        sid = down.subject.removeprefix("guest:")
+        sid = down.guest
         losses = _open_link_losses(view, node, down.start)
         yield from islice(filter(None, (_without_network(view, sid, loss, down.start) for loss in losses)), 1)
 

@@ -63,8 +63,7 @@ def name_of_guest(view: TimelineIndex, sid: str) -> str:
 
 
 def _guest_of_downtime(interval: Interval) -> str:
-    is_downtime = interval.state == "down" and interval.subject.startswith("guest:")
-    return interval.subject.removeprefix("guest:").partition("@")[0] if is_downtime else ""
+    return interval.guest if interval.state == "down" else ""
 
 
 def find_recovery(view: TimelineIndex, down: Interval) -> RecoveredGuest | None:

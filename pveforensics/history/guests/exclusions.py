@@ -78,8 +78,8 @@ def _continues_attempts(attempts: Sequence[tuple[Instant, Event]], attempt: tupl
 def _is_absence(interval: Interval) -> bool:
     """Return whether a node was outside the quorum or in maintenance mode."""
     if interval.state == "unreachable":
-        return interval.subject.startswith("node:") and interval.fields.get("side") != "inquorate"
-    return interval.state == "maintenance" and interval.subject.startswith("ha:")
+        return interval.is_about("node") and interval.fields.get("side") != "inquorate"
+    return interval.state == "maintenance" and interval.is_about("ha")
 
 
 def _find_exclusions(

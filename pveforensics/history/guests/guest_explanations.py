@@ -23,10 +23,9 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.model.actions import HA
 from pveforensics.setup.dated import setup_of
-from pveforensics.sources.task_types import REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
+from pveforensics.sources.task_types import REBOOTING_TASKS, REMOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
-_REMOVING_TASKS = ("qmdestroy", "vzdestroy")
 _OTHER_CAUSES = ("guest.vcpu_stopped", "oom_kill", "host.oom_detail", "service.oom_killed")
 _SAME_END_US = 30 * SECOND
 _REBOOT_TAKES_S = 30
@@ -57,7 +56,7 @@ class GuestSetup(Struct, frozen=True):
 def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Interval:
     """Return a downtime with `actor` and `request` if it was requested, and with `unrequested` if it is a failure."""
     since = down.start
-    if since is None or down.fields["state"] not in ("stopped", "ended") or down.fields["planned"] == "no":
+    if since is None or down.fields["state"] not in ("stopped", "ended") or down.is_unplanned:
         return down
     node = down.fields["node_before"]
     if request := _request_to_stop(view, setup.guest, since):
@@ -94,7 +93,7 @@ def _request_to_stop(view: TimelineIndex, guest: str, since: Instant) -> GuestRe
     for request in requests_between(view, guest, since.us - ORDER_HOLDS_US["stop"], until_us):
         if request.type in STARTING_TASKS and request.has_succeeded and request.at.us < since.us:
             found = None
-        elif found is not None and request.type in _REMOVING_TASKS:
+        elif found is not None and request.type in REMOVING_TASKS:
             break
         elif request.type in (*STOPS, "hastop", "qmsuspend"):
             is_for_user = found is not None and found.type == "hastop" and request.actor == HA
@@ -180,7 +179,7 @@ def _removal(view: TimelineIndex, guest: str, since: Instant) -> GuestRequest | 
     """Return the task that removed a guest, unless a later one has used its ID again."""
     requests = requests_between(view, guest, since.us - MINUTE, FOREVER_US)
     last = next((request for request in reversed(requests) if request.has_succeeded), None)
-    return last if last is not None and last.type in _REMOVING_TASKS else None
+    return last if last is not None and last.type in REMOVING_TASKS else None
 
 
 def explain_open_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup, *, is_node_down: bool) -> Interval:
@@ -213,7 +212,7 @@ def _why_not_started(
         return _why_not_started_at_boot(view, down, setup)
     if down.fields.get("request") == "stop":
         return "stopped_on_request", ()
-    has_exited = down.fields["state"] in ("ended", "killed", "crashed") and down.fields["planned"] != "yes"
+    has_exited = down.fields["state"] in ("ended", "killed", "crashed") and not down.is_planned
     return ("not_restarted" if has_exited and not setup.has_ha else ""), ()
 
 

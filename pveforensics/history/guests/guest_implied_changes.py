@@ -7,7 +7,7 @@ from itertools import zip_longest
 
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.guests.guest_changes import (
@@ -269,4 +269,4 @@ def _only_guest_that_ended(changes: Sequence[GuestChange], at: Instant, node: st
         if change.node == node and change.what in (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED)
     )
     guests = {change.guest for change in ends if change.guest.startswith("vm:")}
-    return guests.pop() if len(guests) == 1 else ""
+    return only_name(guests)

@@ -82,7 +82,7 @@ def guests_listed_as_running(view: TimelineIndex) -> set[str]:
 def confirm_by_listing(view: TimelineIndex, run: Interval, downtimes: Sequence[Interval]) -> Interval:
     """Give a running guest the basis `listed` if command output from after its start shows it running on that node."""
     node = run.fields["node"]
-    listed = listed_as_running(view).get((run.subject.removeprefix("guest:"), node))
+    listed = listed_as_running(view).get((run.guest, node))
     if listed is None or run.start is None:
         return run
     dump, row = listed

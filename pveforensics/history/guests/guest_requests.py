@@ -13,7 +13,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Evidence
-from pveforensics.sources.task_types import CONSOLE_TASKS, STOPPING_TASKS
+from pveforensics.sources.task_types import CONSOLE_TASKS, STOPPING_TASKS, is_task_success
 from pveforensics.timebase import SECOND, Instant
 
 
@@ -32,7 +32,7 @@ class GuestRequest(Struct, frozen=True):
     @property
     def has_succeeded(self) -> bool:
         """Whether the task is known to have ended without an error."""
-        return self.status.startswith(("OK", "WARNINGS"))
+        return is_task_success(self.status)
 
     @property
     def actor(self) -> str:

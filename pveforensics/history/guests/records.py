@@ -211,7 +211,7 @@ class GuestRecord(Struct, frozen=True):
         if listing := self._listing_that_confirms(down, end):
             lines = (*down.evidence[:2], *listing.evidence)
             return GuestAtEnd(self.guest, GuestState.DOWN, listing.fields["node"], down.start, lines)
-        if down.fields.get("planned") == "yes":
+        if down.is_planned:
             is_known = node.state in (*_RUNNING_NODES, NodeState.SHUT_DOWN)
             state = GuestState.STOPPED if is_known else GuestState.UNKNOWN
         else:
@@ -235,7 +235,7 @@ class GuestRecord(Struct, frozen=True):
         Such a guest is down, because `stopped` would mean that someone wanted it so. Output without a date can only
         confirm a logged kill.
         """
-        if down.fields.get("planned") != "no" or down.fields.get("closed_by") or len(self.listings) != 1:
+        if not down.is_unplanned or down.fields.get("closed_by") or len(self.listings) != 1:
             return None
         listing = self.listings[0]
         if listing.fields.get("status") != "stopped":
@@ -254,7 +254,7 @@ def _is_still_down(down: Interval, node: NodeAtEnd, end: EndOfLogs) -> bool:
     if state == "error" or node.is_unavailable or down.fields.get("stays_down") == "start_at_boot_failed":
         return True
     # The log that shows the end of its process continues, and would show its start.
-    return state == "ended" and down.fields.get("planned") == "no" and node.state in _RUNNING_NODES
+    return state == "ended" and down.is_unplanned and node.state in _RUNNING_NODES
 
 
 def overlaps(period: Interval, start: Instant | None, end: Instant | None) -> bool:
@@ -278,8 +278,8 @@ def _overlapping(periods: Sequence[Interval], start: Instant, end: Instant | Non
 
 def guest_records(history: History) -> dict[str, GuestRecord]:
     """Return the record of every guest that the bundle configures, names or tracks, by IDs such as `vm:100`."""
-    of_guests = (interval for interval in history.intervals if interval.subject.startswith("guest:"))
-    by_state = group_by_key(((_guest_of(interval), interval.state), interval) for interval in of_guests)
+    of_guests = (interval for interval in history.intervals if interval.is_about("guest"))
+    by_state = group_by_key(((interval.guest, interval.state), interval) for interval in of_guests)
     guests = dict.fromkeys((*(guest for guest, _ in by_state), *history.guest_nodes, *history.guest_names))
     return {
         guest: GuestRecord(
@@ -306,9 +306,5 @@ def location_records(intervals: Iterable[Interval], homes: Mapping[str, str]) ->
 
     `homes` maps the guests to their configured nodes.
     """
-    stays = group_by_key((_guest_of(interval), interval) for interval in intervals if interval.state == "hosted")
+    stays = group_by_key((interval.guest, interval) for interval in intervals if interval.state == "hosted")
     return {guest: GuestRecord(guest, configured_on=home, stays=stays.get(guest, ())) for guest, home in homes.items()}
-
-
-def _guest_of(interval: Interval) -> str:
-    return interval.subject.removeprefix("guest:").partition("@")[0]

@@ -174,7 +174,7 @@ class SampledGuest:
 
         A guest counts as running from its first process on, and pvestatd dates a whole round by its beginning.
         """
-        guest = down.subject.removeprefix("guest:")
+        guest = down.guest
         tasks = requests_between(self._view, guest, stamp.us - _SAMPLE_HOLDS_US, stamp.us + _STAMP_US)
         ends = (task.end for task in tasks if task.type in STARTING_TASKS and task.has_succeeded and task.end)
         return max((stamp, *ends))

@@ -21,9 +21,7 @@ def find_guest_starts_us(view: TimelineIndex) -> Mapping[str, Sequence[int]]:
     """Return when each guest started. Baselines reach further back than logs, but give only the earliest time."""
     tasks = (task for node in view.nodes for task in tasks_of_node(view, node) if task.type in ("qmstart", "vzstart"))
     starts = [
-        (name_guest(view, task.tid, task.type), task.start.us)
-        for task in tasks
-        if task.start and task.status.startswith(("OK", "WARNINGS"))
+        (name_guest(view, task.tid, task.type), task.start.us) for task in tasks if task.start and task.has_succeeded
     ]
     listings = (version for file, version in baseline_versions(view) if file.path == RUNNING_GUESTS)
     for before, after in itertools.pairwise(listings):

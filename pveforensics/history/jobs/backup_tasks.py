@@ -14,6 +14,7 @@ from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Snapshot
 from pveforensics.sources.documents.dumps.tasks.backup_server_tasks import LIST, LOG
+from pveforensics.sources.task_types import is_task_success
 from pveforensics.timebase import HOUR, SECOND, Instant
 
 BACKUP, VERIFY, GC, SYNC, PRUNE, TAPE = "backup", "verify", "gc", "sync", "prune", "tape"
@@ -166,7 +167,7 @@ def _listed_task(view: TimelineIndex, listing: Snapshot, row: Mapping[str, str])
     """Return the task of a row in a task list. A table has no end time, so the start dates its result."""
     task = _task_of_upid(view, listing.node, row)
     end = _time_of_hex(view, listing.node, row["end"]) if row["end"] else task.start
-    error = "" if row["status"].startswith(("OK", "WARNINGS")) else row["status"].removeprefix("ERROR: ")
+    error = "" if is_task_success(row["status"]) else row["status"].removeprefix("ERROR: ")
     _add_line(task, _event_of_row(listing, row, end, error))
     task.has_skipped = None
     return task

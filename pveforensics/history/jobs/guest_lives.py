@@ -8,10 +8,10 @@ from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.sources.task_types import REMOVING_TASKS
 from pveforensics.timebase import Instant
 
 _CREATIONS = ("qmcreate", "vzcreate")
-_REMOVALS = ("qmdestroy", "vzdestroy")
 
 
 @remembered
@@ -33,14 +33,14 @@ def created_us(view: TimelineIndex, vmid: str) -> int:
 
 def last_removal(view: TimelineIndex, vmid: str) -> NodeTask | None:
     """Return the last task that destroyed a guest with this ID."""
-    return next((task for _, task in reversed(_tasks_of(view, vmid)) if task.type in _REMOVALS), None)
+    return next((task for _, task in reversed(_tasks_of(view, vmid)) if task.type in REMOVING_TASKS), None)
 
 
 def first_sign_on_node(view: TimelineIndex, vmid: str, node: str, signs: Sequence[Instant]) -> Instant | None:
     """Return since when a guest has been on a node, from its tasks and other `signs` of its presence."""
     tasks = _tasks_of(view, vmid)
     migrations = moves_of(view, name_guest(view, vmid)).between(MoveKind.MIGRATION, 0)
-    removals = (at for at, task in tasks if task.type in _REMOVALS)
+    removals = (at for at, task in tasks if task.type in REMOVING_TASKS)
     absent_us = max((at.us for at in (*removals, *(move.at for move in migrations))), default=0)
     arrivals = [move.at.plus(1) for move in migrations if move.target == node]
     # HA requests can be made on any node.

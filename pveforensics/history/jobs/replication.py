@@ -134,8 +134,7 @@ def _success_between(successes: Sequence[Instant], failed: Instant | None, again
 
 def _error_of(event: Event) -> str:
     """Return the error of a failed run. If the event has no field for it, it is in the text of the line."""
-    text = event.evidence[0].text if event.evidence else ""
-    return event.fields.get("error") or text.partition("replication job error - ")[2]
+    return event.fields.get("error") or event.text.partition("replication job error - ")[2]
 
 
 def _reason_fields(view: TimelineIndex, at: Instant | None, error: str) -> dict[str, str]:

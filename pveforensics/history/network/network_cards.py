@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
+from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping
@@ -114,7 +115,7 @@ def _names_of_cards(view: TimelineIndex, node: str) -> dict[str, str]:
         for event in view.events_of(node, *HANGS, UNBOUND, LOST, "nic_closed")
     ]
     interfaces = sorted({name for _, name in named if name})
-    return {"": interfaces[0] if len(interfaces) == 1 else "", **{pci: name for pci, name in named if pci and name}}
+    return {"": only_name(interfaces), **{pci: name for pci, name in named if pci and name}}
 
 
 def _interface_of(event: Event) -> str:

@@ -188,9 +188,7 @@ def _known_losses(view: TimelineIndex, windows: Iterable[Interval]) -> KnownLoss
     lost = [
         (each.node, each.start) for each in windows if each.start is not None and each.fields.get("opened_by") == "lost"
     ]
-    device = [
-        (each.node, each.start) for each in windows if each.start is not None and each.subject.startswith("qdevice:")
-    ]
+    device = [(each.node, each.start) for each in windows if each.start is not None and each.is_about("qdevice")]
     return KnownLosses(names, frozenset(view.nodes), sort_times_by_name(lost), sort_times_by_name(device))
 
 
@@ -556,7 +554,7 @@ def _qdevice_troubles(windows: Iterable[Interval], troubles: list[Interval]) -> 
     dated = index_intervals(trouble for trouble in troubles if trouble.start is not None)
     for lost in windows:
         at = lost.start
-        if at is None or not lost.subject.startswith("qdevice:"):
+        if at is None or not lost.is_about("qdevice"):
             continue
         if not any(trouble.node == lost.node for trouble in dated.touching(at.us - 20 * SECOND, at.us + 3 * SECOND)):
             own_fields = {"reporters": lost.node, "closed_by": lost.fields["closed_by"], **fields}

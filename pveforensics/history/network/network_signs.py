@@ -210,7 +210,7 @@ def find_network_signs(view: TimelineIndex) -> tuple[NetworkSign, ...]:
 def _signs_of_links(causes: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
     """Yield a sign for each outage of a corosync link that the node logged."""
     for outage in links.link_outages(causes.view, node):
-        _, other, link = outage.subject.partition(":")[2].split("/", 2)
+        _, other, link = outage.link
         if outage.start is None or _was_absent_before(causes.view, node, other, outage):
             continue
         pair = node_pair(node, other)

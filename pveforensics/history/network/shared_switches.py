@@ -58,7 +58,7 @@ def _is_more_than_a_cable(view: TimelineIndex, nodes: Collection[str], start: In
         return len(nodes) > 2
     for node in nodes:
         outages = (each for each in link_outages(view, node) if each.start is not None)
-        lost_peers = {each.subject.split("/")[1] for each in outages if _follows(each.start, start)}
+        lost_peers = {each.link.peer for each in outages if _follows(each.start, start)}
         if lost_peers.isdisjoint(nodes) or lost_peers.issubset(nodes):
             return False
     return True

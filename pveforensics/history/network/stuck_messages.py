@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from pveforensics.common.grouping import only_name
 from pveforensics.history.network import links
 from pveforensics.history.network.network_signs import NetworkSign
 from pveforensics.index.by_node import first_lines, last_end
@@ -76,7 +77,7 @@ def probe_path_mtu(view: TimelineIndex, storms: Sequence[NetworkSign]) -> PathPr
     common = frozenset.intersection(*(path.ends for path in poor))
     restored = last_end([path.restored for path in poor])
     return PathProbe(
-        suspect=min(common) if len(common) == 1 else "",
+        suspect=only_name(common),
         restored=restored if restored is not None and restored.us >= last.us else None,
         evidence=first_lines((path.result for path in poor), 4),
     )

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.by_node import for_every_node, remembered
@@ -189,7 +190,7 @@ def _choose_layer(timeouts: Sequence[_Row], stuck: Sequence[_Row], processes: Se
         return layer
     # `df -l` skips network file systems, so processes that wait for those do not explain its timeout.
     local = {row["waits_for"] for row in processes} & {"fuse", "zfs"}
-    return local.pop() if len(local) == 1 else ""
+    return only_name(local)
 
 
 def _is_pvestatd_silent(view: TimelineIndex, node: str, now: Instant | None) -> bool:

@@ -101,9 +101,9 @@ class _ClusterEvidence:
         self.working = working_things(intervals)
         self.intervals = group_by_key(((interval.subject, interval.state), interval) for interval in intervals)
         self._events = group_by_key(((event.node, event.kind), event) for event in events)
-        open_links = (state for state in intervals if state.subject.startswith("link:") and state.end is None)
+        open_links = (state for state in intervals if state.is_about("link") and state.end is None)
         last_links = (link for link in open_links if link.fields.get("last_link") == "yes")
-        self.lost_links_to = group_by_key((link.subject.split("/")[1], link) for link in last_links)
+        self.lost_links_to = group_by_key((link.link.peer, link) for link in last_links)
 
     def events(self, node: str, *kinds: str) -> list[Event]:
         """Return a node's events of these kinds."""

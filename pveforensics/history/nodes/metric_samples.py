@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from pveforensics.history.nodes.boot_ends import NodeLife
 from pveforensics.history.nodes.node_life import lives_with_ends
-from pveforensics.index.evidence import distinct_lines, evidence_of_row
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.node_load import LOAD_QUANTITIES, node_load
@@ -74,7 +74,7 @@ def read_samples(view: TimelineIndex, node: str) -> list[Sample]:
     samples = {sample.at.us: sample for sample in _stored_samples(view, node)}
     for dump in view.snapshots_of(node, "load"):
         for at, row in _dated_rows(view, node, dump.rows):
-            known = samples.get(at.us, Sample(at, {}, evidence_of_row(dump, row)))
+            known = samples.get(at.us, Sample(at, {}, dump.line_of_row(row)))
             samples[at.us] = Sample(at, {**row, **known.values}, known.source)
     return [samples[us] for us in sorted(samples)]
 

@@ -43,7 +43,7 @@ _MOST_EDGES = 2_000
 
 def record_node_periods(view: TimelineIndex, intervals: Sequence[Interval]) -> dict[str, tuple[NodePeriod, ...]]:
     """Return the periods of each node in order of time, including the nodes that only their peers mention."""
-    of_nodes = (interval for interval in intervals if interval.subject.startswith("node:"))
+    of_nodes = (interval for interval in intervals if interval.is_about("node"))
     by_node = group_by_key((interval.node, interval) for interval in of_nodes)
     nodes = []
     for name in dict.fromkeys((*view.nodes, *by_node)):

@@ -293,7 +293,7 @@ def _full_file_systems(view: TimelineIndex, node: str) -> list[Interval]:
     # A full file system causes a new error with every log rotation, backup or write of pmxcfs.
     episodes = NodeEpisodes(view, node, 30 * MINUTE, outlives_boot=True)
     for at, event in events_of_kinds(view, node, "host.disk_full"):
-        text = event.evidence[0].text if event.evidence else ""
+        text = event.text
         if _MOUNTED_PATH.search(text):  # The storage tracker handles paths on a mounted share or disk.
             continue
         # Use the top directory of the path in the line, or `root` if the line has no path.

@@ -323,7 +323,7 @@ def _fails_around(view: TimelineIndex, node: str, unit: str, at: Instant) -> boo
 def _failure_of_event(event: Event) -> _UnitFailure | None:
     """Return the failure that an event shows, or None. Its unit is empty if that unit is not tracked."""
     fields = event.fields
-    text = event.evidence[0].text if event.evidence else ""
+    text = event.text
     unit, process = _unit_named_by(event), fields.get("process", "").strip()
     match event.kind:
         case "process.segfault" | "process.trap":

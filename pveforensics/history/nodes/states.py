@@ -683,7 +683,7 @@ def _last_contact(view: TimelineIndex, gone: Interval, start: Instant) -> tuple[
     contacts = []
     for peer in gone.fields.get("seen_by", "").split():
         outages = _link_outages_by_start(view, peer).between(start.us - _BEFORE_RING_US, start.us)
-        to_node = (outage for outage in outages if outage.subject.split("/")[1] == gone.node)
+        to_node = (outage for outage in outages if outage.link.peer == gone.node)
         if near := [(outage.start, outage.evidence[:1]) for outage in to_node if outage.start is not None]:
             contacts.append(max(near, key=lambda down: down[0].us))
     return min(contacts, key=lambda sign: sign[0].us, default=(start, gone.evidence[:1]))

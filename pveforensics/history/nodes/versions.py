@@ -6,7 +6,7 @@ message of corosync is no source: it says 3.1.7 where the package is 3.1.7-pve3.
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ComponentVersion, Event, Snapshot, SourceInfo
@@ -155,7 +155,7 @@ def find_machine_ids(view: TimelineIndex) -> dict[str, str]:
 def _machine_id(view: TimelineIndex, node: str) -> str:
     stated = {dump.fields["machine_id"] for dump in view.snapshots_of(node, "machine_id")} - {""}
     candidates = stated or _ids_of_newest_journal([each for each in view.timeline.sources if each.node == node])
-    return candidates.pop() if len(candidates) == 1 else ""
+    return only_name(candidates)
 
 
 def _ids_of_newest_journal(sources: list[SourceInfo]) -> set[str]:

@@ -27,7 +27,7 @@ def observe_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
 def _is_backup_failure(interval: Interval) -> bool:
     if interval.state == "failed":
         return interval.fields.get("how") == "backup"
-    return interval.state == "aborted" and interval.subject.startswith("backup:")
+    return interval.state == "aborted" and interval.is_about("backup")
 
 
 def _good_jobs(view: TimelineIndex, capability: Capability) -> Iterator[Observation]:

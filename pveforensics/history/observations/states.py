@@ -43,7 +43,7 @@ def _failed(capability: Capability, effect: Effect, start: Instant, end: Instant
 
 def _of_downtime(running: Capability, down: Interval) -> Iterator[Observation]:
     """Yield an unplanned stop, and the start that ended any downtime. HA's order to start is no proof of it."""
-    if down.start and down.fields.get("planned") != "yes":
+    if down.start and not down.is_planned:
         stop = _failed(running, Effect.DOWN, down.start, down.end)
         yield replace(stop, evidence=down.evidence[:1], node=down.fields.get("node_before", ""))
     if down.end:

@@ -89,7 +89,7 @@ def last_failure_of_job(failed: Interval) -> Instant | None:
     An interval that was closed because the errors stopped (`quiet`) or by a success ends at its last failure. Any other
     may end later, so its latest dated line is used.
     """
-    if failed.state != "failed" or not failed.subject.startswith("job:"):
+    if failed.state != "failed" or not failed.is_about("job"):
         return None
     if failed.fields.get("closed_by") in (ClosedBy.QUIET, ClosedBy.SUCCEEDED):
         return failed.end

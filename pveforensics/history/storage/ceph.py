@@ -13,7 +13,7 @@ from pveforensics.history.storage.ceph_accounts import WORST_FIRST, HealthAccoun
 from pveforensics.history.storage.ceph_maintenance import find_maintenance
 from pveforensics.history.storage.ceph_settings import find_noout_holders
 from pveforensics.index.by_node import group_neighbours
-from pveforensics.index.evidence import distinct_lines, evidence_of_row, lines_of_rows
+from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.meanings import meaning_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot, join_names
@@ -341,7 +341,7 @@ def _full_osds(view: TimelineIndex) -> list[tuple[str, Evidence | None]]:
         for row in dump.rows:
             found = _FULL_OSD.fullmatch(row.get("what", ""))
             if found or ("osd" in row and float(row["use"]) >= FULL_PERCENT):
-                shown.append((found["osd"] if found else row["osd"], evidence_of_row(dump, row)))
+                shown.append((found["osd"] if found else row["osd"], dump.line_of_row(row)))
     return shown
 
 
@@ -372,7 +372,7 @@ def _describe_event(view: TimelineIndex, event: Event) -> dict[str, str]:
 
 def _kind_of_row(dump: Snapshot, row: Mapping[str, str]) -> str:
     """Return the kind of complaint in a row of `ceph status`. Only the quoted line has Ceph's words for a timeout."""
-    line = evidence_of_row(dump, row)
+    line = dump.line_of_row(row)
     has_timed_out = line is not None and meaning_of("ceph", line.text) == "silent"
     return "silent" if has_timed_out else meaning_of("ceph", row["what"])
 
@@ -566,7 +566,7 @@ def _from_status(view: TimelineIndex, node: str) -> Interval | None:
     cited = [(dump, row) for dump, row in rows if row["what"] in fields["detail"]]
     cited.sort(key=lambda each: fields["detail"].index(each[1]["what"]))
     cited += [(dump, row) for dump, row in rows if _COUNTS["osds"].search(row["what"])]
-    lines = distinct_lines(*dumps[0].evidence, *(evidence_of_row(dump, row) for dump, row in cited))
+    lines = distinct_lines(*dumps[0].evidence, *(dump.line_of_row(row) for dump, row in cited))
     since = _without_monitor_since(view, node) if fields["how"] == "silent" else None
     return Interval(f"ceph:health@{node}", "unhealthy", since, None, {**fields, "count": "1", "closed_by": ""}, lines)
 

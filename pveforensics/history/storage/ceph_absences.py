@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
@@ -142,7 +143,7 @@ def _node_of_bucket(view: TimelineIndex, bucket: str) -> str:
     if len(members) < 2 or bucket in members or bucket in view.nodes:
         return bucket
     named = [node for node in members if f"-{node}-" in f"-{bucket}-".replace("_", "-")]
-    return named[0] if len(named) == 1 else ""
+    return only_name(named)
 
 
 def _listed_as_down(view: TimelineIndex) -> Iterator[tuple[str, str]]:

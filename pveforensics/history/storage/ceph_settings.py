@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.index.evidence import evidence_of_row, lines_of_rows, whole_number
+from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot
 from pveforensics.timebase import FOREVER_US
@@ -26,7 +26,7 @@ def find_noout_holders(view: TimelineIndex, health: Interval, lost: Sequence[str
     holders = _holders_in_log(view, health)
     if health.end is None:
         for dump in view.snapshots_of(health.node, "ceph_status"):
-            holders |= {_holder(row.get("what", "")): evidence_of_row(dump, row) for row in dump.rows}
+            holders |= {_holder(row.get("what", "")): dump.line_of_row(row) for row in dump.rows}
     covering = {name for entry in lost for name in entry.split(" on ")}
     return {name: line for name, line in holders.items() if name and name in covering}
 

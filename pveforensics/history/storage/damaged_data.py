@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
-from pveforensics.index.evidence import distinct_lines, evidence_of_row, line_of_field
+from pveforensics.index.evidence import distinct_lines, line_of_field
 from pveforensics.index.meanings import meaning_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot
@@ -62,7 +62,7 @@ def _pool_with_shared_damage(
         rows = _disks_with_equal_errors(status)
         disks = max(disks, len(rows))
         guests += _guests_in_errors(status.fields.get("errors", ""))
-        status_lines += (evidence_of_row(status, row) for row in rows)
+        status_lines += (status.line_of_row(row) for row in rows)
         status_lines += status.evidence[:1]
     fields = {
         "pool": name,
@@ -183,7 +183,7 @@ def damage_of_all_copies(view: TimelineIndex, node: str) -> Mapping[str, Sequenc
 
 def _damaged_offset(event: Event) -> str:
     """Return the offset of the damaged block that a ZFS error states, or an empty string."""
-    found = _OFFSET.search(event.evidence[0].text) if event.evidence else None
+    found = _OFFSET.search(event.text)
     return found[1] if found else ""
 
 
@@ -225,7 +225,7 @@ def _damaged_filesystems(view: TimelineIndex, node: str) -> list[Interval]:
         dev = event.fields.get("dev", "").removeprefix("/dev/")
         # Wrong data on all replicas is already reported as a damaged pool.
         if dev and not (dev in on_all_copies and _WRONG_DATA.search(event.fields.get("what", ""))):
-            line = event.evidence[0].text if event.evidence else ""
+            line = event.text
             how = meaning_of("filesystem", line, "readonly" if event.kind == "filesystem_readonly" else "errors")
             how = "unrepaired" if event.kind == "storage.fs_unrepaired" else how
             initial = {"dev": dev, "how": how, "mount": ""}

@@ -424,7 +424,7 @@ def _failed_disk(event: Event) -> str:
             return "" if is_checksum_error(event) else _disk_of_partition(fields["vdev"])
         # Without a device field, the disk is named by `[sdc]` in the line, by its SCSI address, or just `disk`.
         case "storage.disk_lost" | "storage.disk_timeout" if not fields.get("dev"):
-            found = _BRACKETED_DISK.search(event.evidence[0].text if event.evidence else "")
+            found = _BRACKETED_DISK.search(event.text)
             return found["dev"] if found else fields.get("addr") or "disk"
     dev = fields.get("dev", "")
     if _NOT_A_DISK.match(dev):

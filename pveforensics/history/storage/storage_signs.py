@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import first_field
 from pveforensics.index.command_outputs import thin_pool_fault
-from pveforensics.index.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows
+from pveforensics.index.evidence import distinct_lines, line_of_field, lines_of_rows
 from pveforensics.index.meanings import meaning_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Snapshot, join_names
@@ -69,7 +69,7 @@ _NOT_ONLINE = LazyPattern(r"storage '(?P<id>[^']+)' is not online")
 
 def read_storage_sign(event: Event) -> StorageSign | None:
     """Return what the event shows about a storage of this node, or None if it shows nothing."""
-    text = _text_of(event)
+    text = event.text
     if event.kind in _FIXED_SIGNS:
         names, sign = _FIXED_SIGNS[event.kind]
         found: StorageSign | None = sign._replace(name=first_field(event, *names.split()) or sign.name)
@@ -93,13 +93,9 @@ def _read_wrapped_error(event: Event) -> StorageSign | None:
     )
 
 
-def _text_of(event: Event) -> str:
-    return event.evidence[0].text if event.evidence else ""
-
-
 def _read_file_on_share(event: Event) -> StorageSign | None:
     """Return the storage that is full or has a stale NFS handle, if the error names a file below /mnt/pve."""
-    found = _PATH_ON_STORAGE.search(_text_of(event))
+    found = _PATH_ON_STORAGE.search(event.text)
     if found is None:
         return None
     kind, state = ("", "full") if event.kind == "host.disk_full" else ("nfs", "offline")
@@ -175,7 +171,7 @@ def _read_hung_task(event: Event) -> StorageSign | None:
 
 def _read_zfs_error(event: Event) -> StorageSign | None:
     """Return the ZFS pool that a command could not open because it is suspended or missing."""
-    text = _text_of(event)
+    text = event.text
     found = _NO_POOL.search(text)
     if found is None or not ("pool I/O is currently suspended" in text or "no such pool" in text):
         return None
@@ -557,7 +553,7 @@ def _slow_disk_of_dump(dump: Snapshot, parts: Sequence[Mapping[str, str]]) -> It
             how="disk",
             devices=_PARTITION.sub("", row["name"]),
         )
-        yield sign, distinct_lines(evidence_of_row(dump, row), *dump.evidence)
+        yield sign, distinct_lines(dump.line_of_row(row), *dump.evidence)
 
 
 def _state_of_device(row: Mapping[str, str]) -> str:
@@ -621,7 +617,7 @@ def _paths_of_dump(dump: Snapshot) -> Iterator[Report]:
         return
     devices = ", ".join(row["path"] for row in bad[:8])
     state = "offline" if len(bad) == len(dump.rows) else "degraded"
-    lines = distinct_lines(*dump.evidence, *(evidence_of_row(dump, row) for row in bad[:4]))
+    lines = distinct_lines(*dump.evidence, *(dump.line_of_row(row) for row in bad[:4]))
     yield (
         StorageSign(
             name=dump.fields["map"], by="device", kind="multipath", state=state, source="dump", devices=devices

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.guests.records import GuestRecord, location_records
 from pveforensics.history.storage.disks import count_failed_writes
@@ -33,12 +33,12 @@ def find_uses(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tu
     shutdowns = _planned_shutdowns(intervals)
     records = location_records(intervals, setup.last_nodes)
     for index, each in enumerate(intervals):
-        if each.subject.startswith("job:") and (replicated := setup.id_of(each.fields.get("guest", ""))):
+        if each.is_about("job") and (replicated := setup.id_of(each.fields.get("guest", ""))):
             yield index, {"sid": replicated}
-        elif each.subject.startswith("storage:"):
+        elif each.is_about("storage"):
             for fields in _impact_of_outage(view, each, records, shutdowns):
                 yield index, fields
-        elif (each.subject.partition(":")[0], each.state) in (("filesystem", "damaged"), ("disk", "failing")):
+        elif (each.subject_kind, each.state) in (("filesystem", "damaged"), ("disk", "failing")):
             yield index, _impact_of_device(view, each, records)
 
 
@@ -58,8 +58,8 @@ def _users(view: TimelineIndex, ids: Sequence[str], fault: Interval) -> dict[str
 
 def _planned_shutdowns(intervals: Sequence[Interval]) -> Mapping[str, Sequence[Interval]]:
     """Return the planned downtimes of each guest, by service ID."""
-    planned = (each for each in intervals if each.state == "down" and each.fields.get("planned") == "yes")
-    return group_by_key((each.subject[len("guest:") :], each) for each in planned)
+    planned = (each for each in intervals if each.state == "down" and each.is_planned)
+    return group_by_key((each.guest, each) for each in planned)
 
 
 def _impact_of_outage(
@@ -111,7 +111,7 @@ def find_ceph_users(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
             ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
             users = list(_users(view, sorted(ids), health).values())
             sids = " ".join(guest.sid for guest in users)
-            yield index, {"guests": sids, "lying": name_guests(users, 9), "storages": min(ids) if len(ids) == 1 else ""}
+            yield index, {"guests": sids, "lying": name_guests(users, 9), "storages": only_name(ids)}
             if _stops_all_writes(health, ids):
                 blocked_index = blocked_indexes[health.subject, health.fields["episode"]]
                 yield blocked_index, {"guests": sids, "guest_io": "unwritable"}

@@ -33,6 +33,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage
+from pveforensics.sources.task_types import is_task_success
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 QUIET_US = 5 * MINUTE
@@ -436,4 +437,4 @@ def _what_waited(event: Event) -> str:
     process = event.fields.get("comm", "")
     if event.kind != "task.end":  # Services are named, because users notice their absence in the web interface.
         return process if re.fullmatch(r"pve[a-z-]{3,20}|pmxcfs|spiceproxy", process) else WAITS[event.kind]
-    return "" if (event.fields.get("status") or "OK").startswith(("OK", "WARNINGS")) else "tasks"
+    return "" if is_task_success(event.fields.get("status") or "OK") else "tasks"

@@ -24,9 +24,7 @@ def build_cluster_state(view: TimelineIndex, history: History) -> ClusterState:
     ha = find_ha_manager(view, configured, intervals)
     records = guest_records(history)
     configuration = with_guests_on_last_nodes(view, configured, ha, nodes, records)
-    locks = (
-        interval.fields for interval in intervals if interval.subject.startswith("lock:") and interval.state == "set"
-    )
+    locks = (interval.fields for interval in intervals if interval.is_about("lock") and interval.state == "set")
     return ClusterState(
         configuration=configuration,
         cluster=view.cluster,

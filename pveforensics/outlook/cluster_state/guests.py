@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.records import EndOfLogs, GuestRecord
 from pveforensics.index.copies_of_etc_pve import copy_of_file
-from pveforensics.index.evidence import evidence_of_row, whole_number
+from pveforensics.index.evidence import whole_number
 from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import GuestState, NodeAtEnd
@@ -168,7 +168,7 @@ def _listings(view: TimelineIndex) -> Iterator[tuple[tuple[str, str], StateReadi
             if (runs := _RUNS_BY_LISTED_STATUS.get(row.get("status", ""))) is not None:
                 yield (
                     (f"{kind}:{row.get('vmid', '')}", dump.node),
-                    StateReading(at_us, runs, evidence_of_row(dump, row)),
+                    StateReading(at_us, runs, dump.line_of_row(row)),
                 )
 
 

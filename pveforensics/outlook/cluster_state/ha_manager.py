@@ -8,7 +8,6 @@ from msgspec.structs import replace
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, guest_changes
 from pveforensics.index.by_node import remembered
 from pveforensics.index.copies_of_etc_pve import copy_of_file
-from pveforensics.index.evidence import evidence_of_row
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.outlook.cluster_state import HaManager, HaServiceStatus
@@ -83,7 +82,7 @@ def _masters(view: TimelineIndex, intervals: tuple[Interval, ...]) -> Iterator[S
     status = newest_ha_status(view)
     if status is not None and (name := status.fields.get("master_node") or status.fields.get("master")):
         row = next((row for row in status.rows if row.get("type") == "master"), {})
-        yield StateReading(time_of_ha_status_us(view), view.resolve(name), evidence_of_row(status, row))
+        yield StateReading(time_of_ha_status_us(view), view.resolve(name), status.line_of_row(row))
     for term in intervals:
         if term.subject == "ha:master":
             yield StateReading(term.start.us if term.start else UNDATED_US, term.state, first_line(term.evidence))
@@ -104,7 +103,7 @@ def _disarm_modes(view: TimelineIndex, intervals: tuple[Interval, ...]) -> Itera
 def _version(view: TimelineIndex, master: str) -> tuple[tuple[int, ...] | None, Evidence | None]:
     """Return the version of pve-ha-manager on the master, or else the oldest one, and its line."""
     installed = [
-        (dump.node != master, numbers, evidence_of_row(dump, row))
+        (dump.node != master, numbers, dump.line_of_row(row))
         for dump in view.dumps("pveversion")
         for row in dump.rows
         if row["package"] == "pve-ha-manager" and (numbers := _version_numbers(row["version"]))
@@ -141,7 +140,7 @@ def _service(view: TimelineIndex, status: Snapshot, row: Mapping[str, str]) -> H
         node=view.resolve(row.get("node", "")),
         target=row.get("target", ""),
         maintenance_node=row.get("maintenance_node", ""),
-        evidence=evidence_of_row(status, row),
+        evidence=status.line_of_row(row),
     )
 
 

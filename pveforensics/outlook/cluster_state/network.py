@@ -75,7 +75,7 @@ def _has_no_vote_in_status(view: TimelineIndex) -> bool:
 def _is_unreachable_in_logs(view: TimelineIndex, intervals: Sequence[Interval]) -> bool:
     """Return whether each node that has a log was still failing to connect to the QDevice when that log ended."""
     log_ends = {member.name: end for member in view.cluster.members if (end := view.last_sign(member.name))}
-    outages = (each for each in intervals if each.subject.startswith("qdevice:") and each.node in log_ends)
+    outages = (each for each in intervals if each.is_about("qdevice") and each.node in log_ends)
     failing = {each.node for each in outages if each.end and log_ends[each.node].seconds_since(each.end) <= _RETRY_S}
     return bool(failing) and failing == log_ends.keys()
 
@@ -118,9 +118,9 @@ def _nodes_without(storage: Storage, intervals: Sequence[Interval]) -> tuple[str
     outages = (
         interval
         for interval in intervals
-        if interval.subject.startswith("storage:") and interval.state == "offline" and interval.end is None
+        if interval.is_about("storage") and interval.state == "offline" and interval.end is None
     )
-    nodes = {outage.subject.partition("@")[2] for outage in outages if outage.fields.get("storage") == storage.id}
+    nodes = {outage.node for outage in outages if outage.fields.get("storage") == storage.id}
     return tuple(sorted(filter(None, nodes)))
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.nodes.last_period import last_logged_period
-from pveforensics.index.evidence import evidence_of_row, line_of_field, whole_number
+from pveforensics.index.evidence import line_of_field, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, History, Interval, Member, NodePeriod, NodeState, PeriodBasis, Snapshot
 from pveforensics.outlook.cluster_state import ClusterNode, LrmStatus
@@ -88,7 +88,7 @@ def _states_for_ha(view: TimelineIndex, node: str) -> Iterator[StateReading[str]
         if status and row.get("type") == "node" and row.get("name") == node:
             is_entering_maintenance = row["status"] == "online" and _is_maintenance_requested(status, node)
             state = "maintenance" if is_entering_maintenance else row["status"]
-            yield StateReading(time_of_dump_us(view, status), state, evidence_of_row(status, row))
+            yield StateReading(time_of_dump_us(view, status), state, status.line_of_row(row))
     for at, event in view.events_of_all("crm_node_state_changed"):
         if event.fields.get("node") == node:
             yield StateReading(at.us, event.fields.get("to", ""), first_line(event.evidence))
@@ -107,7 +107,7 @@ def _offline_by_member_lists(view: TimelineIndex, member: Member) -> Iterator[St
     for dump in quorate_dumps(view, "members", "cluster_status"):
         for row in dump.rows:
             if row.get("name") == member.name and row.get("online"):
-                yield StateReading(time_of_dump_us(view, dump), row["online"] == "no", evidence_of_row(dump, row))
+                yield StateReading(time_of_dump_us(view, dump), row["online"] == "no", dump.line_of_row(row))
     for dump in view.uncut_dumps("quorum_status"):
         if dump.fields.get("quorate") == "yes" and dump.rows and dump.at is not None:
             listed = {view.resolve(row.get("nodeid") or row.get("name", "")) for row in dump.rows}
@@ -133,7 +133,7 @@ def _is_out_of_cluster(last: NodePeriod) -> bool:
     """Return whether a node gives no vote. After a clean stop of corosync, it is expected to be started again."""
     if last.state is NodeState.CLUSTER_STOPPED:
         return not last.planned
-    has_ended = last.state in (NodeState.DOWN, NodeState.SHUT_DOWN) or last.basis is PeriodBasis.FATAL_LINE
+    has_ended = last.state.is_off or last.basis is PeriodBasis.FATAL_LINE
     return last.end is None and (last.absent or has_ended)
 
 
@@ -157,7 +157,7 @@ def _lrm_statuses(view: TimelineIndex, node: str) -> Iterator[StateReading[LrmSt
         for row in dump.rows:
             if row.get("type") == "lrm" and row.get("name") == node and row.get("status") in _LRM_OF_STATUS_WORD:
                 state, mode = _LRM_OF_STATUS_WORD[row["status"]]
-                yield StateReading(time_of_dump_us(view, dump), LrmStatus(state, mode, evidence_of_row(dump, row)))
+                yield StateReading(time_of_dump_us(view, dump), LrmStatus(state, mode, dump.line_of_row(row)))
     for at, event in view.dated_events(node, "lrm_status_changed"):
         state = event.fields.get("to", "")
         mode = "maintenance" if state == "maintenance" else "active"
@@ -170,7 +170,7 @@ def _memory_sizes(view: TimelineIndex, node: str) -> Iterator[StateReading[int]]
         for row in dump.rows:
             if row.get("name") == node and (size := whole_number(row.get("maxmem"))):
                 # The row cites its uptime, so the citation is put together from the value that matters here.
-                line = evidence_of_row(dump, row)
+                line = dump.line_of_row(row)
                 cited = replace(line, text=f"{node}: maxmem {size}", derived=True) if line else None
                 yield StateReading(time_of_dump_us(view, dump), size, cited)
     for dump in (*view.snapshots_of(node, "memory_total"), *view.snapshots_of(node, "meminfo")):

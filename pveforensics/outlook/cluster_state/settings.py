@@ -37,4 +37,4 @@ def datacenter_settings(view: TimelineIndex, preferred_copy: str) -> FileSetting
 
 def _settings_of_file(view: TimelineIndex, path: str) -> FileSettings:
     own = (each for each in view.timeline.settings if each.evidence and each.evidence[0].path == path)
-    return FileSettings({each.subject.partition("/")[2]: each for each in own})
+    return FileSettings({each.setting_key: each for each in own})

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.index.evidence import distinct_lines, evidence_of_row, line_of_field, lines_of_rows, whole_number
+from pveforensics.index.evidence import distinct_lines, line_of_field, lines_of_rows, whole_number
 from pveforensics.index.setting_lines import lines_of_options, lines_of_settings, value_of_setting
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Cluster, Evidence, Interval, Member, Snapshot, join_names
@@ -117,10 +117,6 @@ def _conf_lines(view: TimelineIndex, *keys: str, value: str = "") -> tuple[Evide
     return lines_of_settings(view, next(iter(view.cluster.evidence), None), *keys, value=value)
 
 
-def _conf_value(view: TimelineIndex, key: str) -> str:
-    return value_of_setting(view, next(iter(view.cluster.evidence), None), key)
-
-
 def _risk_of_tie(nodes: int, *, two_node: bool) -> tuple[str, dict[str, object]] | None:
     """Return the risk and its facts for a cluster with one vote per node and no QDevice, or None if there is none.
 
@@ -215,7 +211,7 @@ def _faults_of_settings(view: TimelineIndex) -> Iterator[SharedFault]:
         yield "flags", "against_qdevice", lines, {"options": join_names(options, None)}
     elif cluster.two_node and len(cluster.members) > 2:
         yield "flags", "two_node", _conf_lines(view, _TWO_NODE), {"nodes": len(cluster.members)}
-    stated = _conf_value(view, "quorum.expected_votes")
+    stated = value_of_setting(view, next(iter(view.cluster.evidence), None), "quorum.expected_votes")
     votes = sum(member.votes for member in cluster.members) + (cluster.qdevice_votes if cluster.qdevice else 0)
     if stated.isdigit() and whole_number(stated) != votes:
         lines = _conf_lines(view, r"quorum\.expected_votes")
@@ -397,7 +393,7 @@ def _packages_with_mixed_versions(view: TimelineIndex) -> Iterator[tuple[str, di
     for dump in view.dumps_of_known_nodes("pveversion"):
         for row in dump.rows:
             if MIXED.fullmatch(row["package"]) and row["version"][:1].isdigit():
-                packages[row["package"]].setdefault(dump.node, _Installed(row["version"], evidence_of_row(dump, row)))
+                packages[row["package"]].setdefault(dump.node, _Installed(row["version"], dump.line_of_row(row)))
     for package, by_node in sorted(packages.items()):
         if len({installed.version for installed in by_node.values()}) > 1:
             yield package, by_node

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.index.evidence import distinct_lines, evidence_of_row, lines_of_rows
+from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.setting_lines import lines_of_options, lines_of_settings
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
@@ -109,7 +109,7 @@ def _mounts(view: TimelineIndex, configuration: Configuration) -> Iterator[Inter
                 )
             elif row := next((row for row in df_by_node[node].rows if row["mount"].rstrip("/") == path), None):
                 lines = distinct_lines(
-                    *lines_of_options(view, storage.evidence, "path"), evidence_of_row(df_by_node[node], row)
+                    *lines_of_options(view, storage.evidence, "path"), df_by_node[node].line_of_row(row)
                 )
                 yield make_risk("mounts", node, "not_marked", lines, storage=storage.id, path=path)
 
@@ -181,7 +181,7 @@ def _backups(view: TimelineIndex, configuration: Configuration) -> Iterator[Inte
         if job.get("storage") and configuration.storages is not None and (storage is None or storage.disabled):
             fault = "disabled" if storage is not None else "not defined"
             disabled = lines_of_options(view, storage.evidence, "disable") if storage is not None else ()
-            lines = (*lines_of_options(view, evidence_of_row(dump, job), "storage"), *disabled)
+            lines = (*lines_of_options(view, dump.line_of_row(job), "storage"), *disabled)
             yield make_risk("backup", "", "no_storage", lines, job=job["_id"], storage=job["storage"], fault=fault)
     yield from _guests_without_backup(view, configuration, dump, jobs)
 
@@ -193,7 +193,7 @@ def _guests_without_backup(
     guests = [guest for guest in configuration.guests.values() if not guest.template]
     unprotected = [(guest, guest.evidence) for guest in guests if lacks_backup_job(view, guest.vmid, guest.node)]
     options = ("exclude", "vmid", "node")
-    selections = [line for job in jobs for line in lines_of_options(view, evidence_of_row(dump, job), *options)[:1]]
+    selections = [line for job in jobs for line in lines_of_options(view, dump.line_of_row(job), *options)[:1]]
     # Backup jobs belong to the cluster, so the risks of all nodes become one finding.
     in_order = sorted((guest for guest, _ in unprotected), key=lambda guest: guest.sid)
     of_cluster = {"all_guests": name_guests(in_order, 12), "total": str(len(in_order))}

@@ -6,9 +6,10 @@ from collections.abc import Sequence
 from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.compare.phrases import SEVERITY_RANKS, length_words
+from pveforensics.compare.phrases import length_words
 from pveforensics.compare.schema import Comparison, Difference, LostSight, Observation, Period, Row
 from pveforensics.compare.summary import is_problem, is_recovery_leading
+from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import TOPICS, label_of
@@ -284,13 +285,9 @@ def describe_gap(gap: LostSight) -> str:
     return f"{gap.what}: {as_sentence(gap.why)}" if gap.why else gap.what
 
 
-def _status_word(row: Row) -> str:
-    return _RECURRING if row.recurred else _STATUS_WORDS[row.status]
-
-
 def describe_rows(rows: Sequence[Row], noun: str) -> str:
     """Return a text such as `7 more findings (2 unchanged, 5 resolved)`."""
-    counts = Counter(_status_word(row) for row in rows if not row.is_history)
+    counts = Counter(_RECURRING if row.recurred else _STATUS_WORDS[row.status] for row in rows if not row.is_history)
     parts = [f"{counts[word]:,} {word}" for word in _TALLY_ORDER if counts[word]]
     if past := sum(row.is_history for row in rows):
         parts.append(count_words(past, "earlier event"))

@@ -67,7 +67,7 @@ def find_lanes(report: ReportContent, window: tuple[int, int], to_scale_us: int 
     """
     # Times are compared in steps of a fiftieth of the chart, because smaller differences are hardly visible.
     grid = _Grid(window[0], max(SECOND, (to_scale_us or window[1] - window[0]) // 50))
-    intervals = group_by_key((each.subject, each) for each in report.doc.intervals if each.subject.startswith("node:"))
+    intervals = group_by_key((each.subject, each) for each in report.doc.intervals if each.is_about("node"))
     nodes = {node.name: node for node in report.doc.nodes}
     node_lanes = [
         Lane(_node_name(name), _flatten(_node_bars(report, nodes[name], intervals[f"node:{name}"], window), window))

@@ -12,7 +12,8 @@ from pveforensics.case.fleet_schema import (
     VersionCorrelation,
 )
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import LIKELY, Criticality, WallClock
+from pveforensics.model import LIKELY, WallClock
+from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import label_of
@@ -23,7 +24,6 @@ from pveforensics.timebase import DAY
 
 _LONGEST_NAME = 32
 _LONGEST_SENTENCE = 160
-_RANKS = {each.value: each.rank for each in Criticality}
 _COMPONENTS = {
     "kernel": "kernel",
     "qemu": "QEMU",
@@ -106,7 +106,7 @@ def mark_possible(*, is_possible: bool) -> str:
 
 def severity_rank(criticality: str) -> int:
     """Return the position of a severity, from 0 for info."""
-    return _RANKS.get(criticality, 0)
+    return SEVERITY_RANKS.get(criticality, 0)
 
 
 def version_name(version: VersionCorrelation | CompanionVersion) -> str:

@@ -8,6 +8,7 @@ from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Criticality
+from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.whatif.schema import BAD_SEVERITIES, PredictedGuest, Scenario, WhatIfDocument
 
@@ -15,7 +16,6 @@ Tone = Literal["bad", "unknown", "down", "fine", "untouched"]
 """How much attention a cell needs. It only supports the text of the cell."""
 
 _TONES: tuple[Tone, ...] = ("bad", "unknown", "down", "fine", "untouched")
-_RANKS = {severity.value: severity.rank for severity in Criticality}
 _MOST_FENCED_NAMED = 2
 
 # A cell with different results counts them with these words, in this order. Capitals mark what is bad.
@@ -121,7 +121,7 @@ class MatrixBuilder:
         results = self._results[guest]
         ranks = [0] * len(self._scenarios)
         for index, result in results.items():
-            ranks[index] = _RANKS.get(result.criticality, 0)
+            ranks[index] = SEVERITY_RANKS.get(result.criticality, 0)
         is_spared = [rank < Criticality.HIGH.rank for rank in ranks]
         return is_spared, [-rank for rank in ranks], not results
 

@@ -216,13 +216,13 @@ class _WhatIfScreen(TextScreen):
 
 def _grid_of(matrix: FailureMatrix, *, has_severity: bool) -> list[list[MatrixCell]]:
     """Return the lines of the header, and the rows."""
-    titles = ["failure", *["severity"] * has_severity, "quorum", "fenced"]
+    titles = ["failure", "severity", "quorum", "fenced"] if has_severity else ["failure", "quorum", "fenced"]
     grid = [[MatrixCell(title) for title in titles + [column.title for column in matrix.columns]]]
     grid.append([MatrixCell()] * len(titles) + [MatrixCell(column.detail) for column in matrix.columns])
     for row in matrix.rows:
         scenario = row.scenario
         failure = MatrixCell(scenario.id + _footnote_mark(scenario))
-        severity = [MatrixCell(severity_label(scenario))] * has_severity
+        severity = [MatrixCell(severity_label(scenario))] if has_severity else []
         fenced = row.fenced if row.fenced.text else MatrixCell("-")
         guests = [cell if cell.text else MatrixCell(".") for cell in row.cells]
         grid.append([failure, *severity, row.quorum, fenced, *guests])

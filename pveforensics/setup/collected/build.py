@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
 from pveforensics.index.copies_of_etc_pve import CopiesOfEtcPve
-from pveforensics.index.evidence import evidence_of_row, whole_number
+from pveforensics.index.evidence import whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.setup.collected.affinity import (
@@ -173,7 +173,7 @@ def _section_lines(copies: CopiesOfEtcPve, kind: str, *types: str) -> list[Line]
     best = next(iter(copies.uncut(kind)), None)
     if best is None:
         return None
-    return [(row, evidence_of_row(best, row)) for row in best.rows if not types or row["_type"] in types]
+    return [(row, best.line_of_row(row)) for row in best.rows if not types or row["_type"] in types]
 
 
 def _removed_by_recovery(copies: CopiesOfEtcPve) -> frozenset[str]:
@@ -218,7 +218,7 @@ def _guest(dump: Snapshot, kind: str, vmid: str) -> Guest:
     # Rows inside a section belong to a snapshot or to pending changes, not to the current configuration.
     current_rows = [row for row in dump.rows if not row["section"]]
     options = {row["key"]: row["value"] for row in current_rows}
-    lines = {row["key"]: line for row in current_rows if (line := evidence_of_row(dump, row))}
+    lines = {row["key"]: line for row in current_rows if (line := dump.line_of_row(row))}
     disks = [parse_disk(key, value, kind, lines.get(key)) for key, value in options.items()]
     snapshots = [row["section"] for row in dump.rows if row["section"] not in ("", "PENDING")]
     return Guest(
@@ -244,15 +244,13 @@ def with_only_option(guest: Guest, key: str, value: str) -> Guest:
 
 
 def _lxc_entries(dump: Snapshot, rows: Iterable[Mapping[str, str]]) -> list[LxcEntry]:
-    return [
-        LxcEntry(row["key"], row["value"], evidence_of_row(dump, row)) for row in rows if row["key"].startswith("lxc.")
-    ]
+    return [LxcEntry(row["key"], row["value"], dump.line_of_row(row)) for row in rows if row["key"].startswith("lxc.")]
 
 
 def _incomplete_snapshots(dump: Snapshot) -> dict[str, Evidence]:
     """Return the `snapstate` lines of a guest configuration, by the name of their snapshot."""
     unfinished = (row for row in dump.rows if row["section"] and row["key"] == "snapstate")
-    return {row["section"]: line for row in unfinished if (line := evidence_of_row(dump, row))}
+    return {row["section"]: line for row in unfinished if (line := dump.line_of_row(row))}
 
 
 _DISK_KIND_BY_KEY = {
@@ -311,7 +309,7 @@ def _jobs(view: TimelineIndex, copies: CopiesOfEtcPve, homes: Mapping[str, str])
     listed = next(iter(copies.uncut("pvesr_list")), None)
     if lines is None and listed is not None:
         rows = [_as_job_section(row) for row in listed.rows]
-        lines = [(row, evidence_of_row(listed, row)) for row in rows]
+        lines = [(row, listed.line_of_row(row)) for row in rows]
     if lines is None:
         return () if _has_no_replication_file(view, copies) else None
     return tuple(_replication_job(row, line, homes) for row, line in lines)
@@ -362,12 +360,12 @@ def _read_by_node(copies: CopiesOfEtcPve, kind: str, read: Callable[[list[Row]],
 
 def _logical_volumes(rows: Iterable[Row]) -> dict[tuple[str, str], Evidence]:
     """Return the lines of `lvs` by volume group and volume name."""
-    return {(row["vg"], row["lv"]): line for dump, row in rows if (line := evidence_of_row(dump, row))}
+    return {(row["vg"], row["lv"]): line for dump, row in rows if (line := dump.line_of_row(row))}
 
 
 def _storage_status(rows: Iterable[Row]) -> dict[str, tuple[str, str, Evidence | None]]:
     """Return the status, total size and line of each storage in `pvesm status`. API lists have no size."""
-    return {row["storage"]: (row["status"], row.get("total", ""), evidence_of_row(dump, row)) for dump, row in rows}
+    return {row["storage"]: (row["status"], row.get("total", ""), dump.line_of_row(row)) for dump, row in rows}
 
 
 def _bridges_by_node(view: TimelineIndex) -> dict[str, frozenset[str]]:
@@ -405,7 +403,7 @@ def _merge_zfs_lists(rows: Iterable[Row]) -> NodeDatasets:
     latest = 0
     for dump, row in rows:
         dataset, at_sign, snapshot_name = row["name"].partition("@")
-        line = evidence_of_row(dump, row)
+        line = dump.line_of_row(row)
         if line is not None:
             evidence.setdefault(row["name"], line)
         creation = whole_number(row.get("creation")) or None

@@ -99,10 +99,6 @@ class Configuration(Struct, frozen=True, dict=True):
             storage for storage in (self.storages or {}).values() if storage.is_usable_on(node) and not storage.disabled
         ]
 
-    def storages_of_type(self, *types: str) -> list[Storage]:
-        """Return the storages of these types, enabled or not."""
-        return [storage for storage in (self.storages or {}).values() if storage.type in types]
-
     def guests_on(self, *storages: str) -> dict[str, Guest]:
         """Return the guests of all nodes that cannot run without one of these storages, by service ID."""
         return {guest.sid: guest for name in storages for guest in self._guests_of_storages.get(name, ())}

@@ -109,6 +109,7 @@ class LiveInterface(Struct, frozen=True):
     master: str
     parent: str
     mtu: int
+    mac: str
     addresses: tuple[str, ...]
     altnames: tuple[str, ...]
     is_vlan_aware: bool
@@ -173,6 +174,10 @@ class NodeNetwork(Struct, frozen=True, dict=True):
         ports = self.option(name, key).partition("#")[0].split()
         # Open vSwitch lists the node's own internal ports together with the uplinks.
         return [port for port in ports if port != "none" and self.option(port, "ovs-type") != "OVSIntPort"]
+
+    def is_internal_bridge(self, name: str) -> bool:
+        """Return whether a bridge is configured to have no uplink."""
+        return self.option(name, "bridge-ports") == "none"
 
     def live_ports(self, name: str) -> Sequence[str]:
         """Return the interfaces that are directly below a running one, without those of guests."""
@@ -247,6 +252,7 @@ def _live_interface(output: Snapshot, row: Mapping[str, str]) -> LiveInterface:
         master=row["master"],
         parent=row["parent"],
         mtu=whole_number(row["mtu"]),
+        mac=row["mac"],
         addresses=tuple(row["addresses"].split()),
         altnames=tuple(row["altnames"].split()),
         is_vlan_aware=row["vlan_filtering"] in ("1", "yes"),

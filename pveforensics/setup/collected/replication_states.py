@@ -7,7 +7,7 @@ from datetime import datetime
 from msgspec.structs import replace
 
 from pveforensics.index.copies_of_etc_pve import CopiesOfEtcPve
-from pveforensics.index.evidence import evidence_of_row, whole_number
+from pveforensics.index.evidence import whole_number
 from pveforensics.index.logged_runs import instants_of_epochs
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
@@ -89,7 +89,7 @@ def _state(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str], seen: In
         running=("pid" in row and cut_at is None) or state == "SYNCING",
         cut_at=cut_at,
         jobid=row.get("job", ""),
-        evidence=evidence_of_row(dump, row),
+        evidence=dump.line_of_row(row),
         last_written=last_text if is_local_time else "",
     )
 

@@ -57,7 +57,7 @@ def _settings_by_file(view: TimelineIndex) -> Mapping[tuple[str, str], Mapping[s
         for line in setting.evidence[:1]:
             if line.path.endswith((_LOCAL_CONF[1:], _SHARED_CONF[1:])):
                 path = _LOCAL_CONF if line.path.endswith(_LOCAL_CONF[1:]) else _SHARED_CONF
-                files.setdefault((line.node, path), {})[setting.subject.partition("/")[2]] = setting
+                files.setdefault((line.node, path), {})[setting.setting_key] = setting
     return files
 
 

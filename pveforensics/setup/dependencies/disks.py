@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
 from pveforensics.index.command_outputs import thin_pool_fault
@@ -156,7 +156,7 @@ def name_thin_pool(view: TimelineIndex, node: str, fault: Mapping[str, str]) -> 
     if storage is not None and storage.thin_pool:
         return storage.thin_pool
     pools = list(_thin_pools(view, node))
-    return pools[0] if len(pools) == 1 else ""
+    return only_name(pools)
 
 
 def parse_mib(size: str) -> int:

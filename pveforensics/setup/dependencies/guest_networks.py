@@ -128,7 +128,7 @@ def _refused_tag(view: TimelineIndex, network: NodeNetwork, bridge: Resource) ->
             applied_section(view, network.node, "vnet", bridge.name) or sections_of(view, "sdn_vnets").rows[bridge.name]
         )
         return None if is_set(vnet.values, "vlanaware") else vnet.defect(DefectKind.DISABLED, "vlanaware 1")
-    if network.option(bridge.name, "bridge-ports") != "none" or network.live_ports(bridge.name):
+    if not network.is_internal_bridge(bridge.name) or network.live_ports(bridge.name):
         return None
     line = network.stanzas[bridge.name].line_of("bridge-ports")
     return Defect(DefectKind.DISABLED, "bridge-vlan-aware yes", evidence=distinct_lines(line))

@@ -57,7 +57,7 @@ def describe_interface(view: TimelineIndex, resource: Resource) -> ResourceState
         # A tunnel also looks like a NIC, but it needs a route.
         is_complete = bool(PHYSICAL_NIC.fullmatch(resource.name))
     else:
-        is_complete = uplink is not None or network.option(resource.name, "bridge-ports") == "none"
+        is_complete = uplink is not None or network.is_internal_bridge(resource.name)
     return ResourceState(
         requirements=(uplink,) if uplink else (),
         defect=_link_defect(live, resource) if live else _absence(network, resource),

@@ -173,7 +173,7 @@ def _corosync_copies(view: TimelineIndex) -> Sequence[FileVersion]:
     by_path = group_by_key((setting.evidence[0].path, setting) for setting in settings)
     by_number = {}
     for path in sorted(path for path in by_path if path.endswith("/corosync.conf")):
-        keyed = {setting.subject.partition("/")[2]: setting for setting in by_path[path]}
+        keyed = {setting.setting_key: setting for setting in by_path[path]}
         if number := keyed.pop("totem.config_version", None):
             by_number[whole_number(number.state)] = (modification_times(view).get(path), keyed)
     versions = []

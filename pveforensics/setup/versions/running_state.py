@@ -1,9 +1,8 @@
 """The values that a node and its guests are running with, which an edit of their files has not reached yet."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.index.by_node import remembered
 from pveforensics.index.command_outputs import listed_as_running
 from pveforensics.index.finished_tasks import finished_tasks
 from pveforensics.index.timeline_index import TimelineIndex
@@ -24,29 +23,22 @@ _BRIDGE_NAME = LazyPattern(r"vmbr\d+")
 _VLAN_SUFFIX = LazyPattern(r"(?<=\d)v\d+$")
 
 
-@remembered
-def _interfaces_of(view: TimelineIndex, node: str) -> Mapping[str, tuple[Mapping[str, str], Evidence | None]]:
-    dumps = [dump for dump in view.snapshots_of(node, "ip_addresses") if "is_cut" not in dump.fields][-1:]
-    return {row["iface"]: (row, dump.line_of_row(row)) for dump in dumps for row in dump.rows}
-
-
 def find_live_bridges(view: TimelineIndex, node: str, guest: str, settings: Settings) -> dict[SettingKey, SettingValue]:
     """Return the network devices of a guest that are attached to another bridge than its file names."""
-    live = _interfaces_of(view, node)
+    live = network_of(view, node).live
     vmid = guest.partition(":")[2]
     found = {}
     for (subject, key), value in settings.items():
         configured = _BRIDGE.search(value.text) if key.startswith("net") else None
         number = key.removeprefix("net")
         names = (f"fwpr{vmid}p{number}", f"tap{vmid}i{number}", f"veth{vmid}i{number}") if configured else ()
-        row, line = next((live[name] for name in names if name in live), ({"master": ""}, None))
-        master = row["master"]
-        if not configured or master in ("", "ovs-system") or GUEST_PORT.fullmatch(master):
+        port = next((live[name] for name in names if name in live), None)
+        if not configured or port is None or port.master in ("", "ovs-system") or GUEST_PORT.fullmatch(port.master):
             continue
         # A tag on a bridge that is not VLAN aware creates a bridge such as vmbr0v20.
-        if master != configured[0] and not master.startswith(f"{configured[0]}v"):
-            running = value.text.replace(f"bridge={configured[0]}", f"bridge={_VLAN_SUFFIX.sub('', master)}")
-            found[subject, key] = SettingValue(running, line)
+        if port.master != configured[0] and not port.master.startswith(f"{configured[0]}v"):
+            running = value.text.replace(f"bridge={configured[0]}", f"bridge={_VLAN_SUFFIX.sub('', port.master)}")
+            found[subject, key] = SettingValue(running, port.evidence)
     return found
 
 
@@ -68,36 +60,27 @@ def find_live_network(view: TimelineIndex, node: str, file: FileVersion) -> Sett
 
 def _unconfigured_bridges(view: TimelineIndex, node: str) -> Iterator[tuple[SettingKey, SettingValue]]:
     """Yield the settings of the bridges that exist although no file has them any longer."""
-    for name, (row, line) in _interfaces_of(view, node).items():
-        if _BRIDGE_NAME.fullmatch(name) and row["type"] == "bridge" and name not in network_of(view, node).stanzas:
+    network = network_of(view, node)
+    for name, live in network.live.items() if network.listing else ():
+        if _BRIDGE_NAME.fullmatch(name) and live.type == "bridge" and name not in network.stanzas:
             values = {key: " ".join(_live_values(view, node, name, key)[0]) for key in ("address", "gateway")}
-            values["bridge-ports"] = " ".join(_ports_by_master(view, node).get(name, ["none"]))
-            values["bridge-vlan-aware"] = "yes" if row["vlan_filtering"] == "1" else ""
+            values["bridge-ports"] = " ".join(network.live_ports(name)) or "none"
+            values["bridge-vlan-aware"] = "yes" if live.is_vlan_aware else ""
             values[SECTION_KEY] = "interface"
-            yield from (((f"interface:{name}", key), SettingValue(text, line)) for key, text in values.items())
+            yield from (((f"interface:{name}", key), SettingValue(text, live.evidence)) for key, text in values.items())
 
 
-def _live_values(view: TimelineIndex, node: str, name: str, key: str) -> tuple[list[str], Evidence | None]:
-    interfaces = _interfaces_of(view, node)
-    if key == "address" and name in interfaces:
-        row, line = interfaces[name]
-        return [address for address in row["addresses"].split() if ":" not in address], line
-    if key in ("bridge-ports", "bond-slaves") and (ports := _ports_by_master(view, node).get(name)):
-        return ports, interfaces[ports[0]][1]
+def _live_values(view: TimelineIndex, node: str, name: str, key: str) -> tuple[Sequence[str], Evidence | None]:
+    network = network_of(view, node)
+    if key == "address" and (live := network.live.get(name)):
+        return [address for address in live.addresses if ":" not in address], live.evidence
+    if key in ("bridge-ports", "bond-slaves") and network.listing and (ports := network.live_ports(name)):
+        return ports, next((network.live[port].evidence for port in ports if port in network.live), None)
     for dump in view.snapshots_of(node, "ip_routes") if key == "gateway" else ():
         for route in dump.rows:
             if (route["destination"], route["dev"]) == ("default", name) and "." in route["via"]:
                 return [route["via"]], dump.line_of_row(route)
     return [], None
-
-
-@remembered
-def _ports_by_master(view: TimelineIndex, node: str) -> Mapping[str, list[str]]:
-    ports: dict[str, list[str]] = {}
-    for name, (row, _) in _interfaces_of(view, node).items():
-        if not GUEST_PORT.fullmatch(name):
-            ports.setdefault(row["master"], []).append(name)
-    return ports
 
 
 def list_state(view: TimelineIndex) -> Iterator[tuple[FileId, FileVersion]]:
@@ -119,17 +102,18 @@ def has_other_nics_than_configured(view: TimelineIndex, node: str, file: Setting
     """Return whether NICs with a stanza are gone while others have none. Proxmox VE writes a stanza for every NIC."""
     stanzas = {subject.removeprefix("interface:") for subject, _ in file}
     present = {name.text for name in _nic_names(view, node).values()}
-    gone = (name for name in stanzas - _interfaces_of(view, node).keys() if name.startswith(("en", "eth", "nic")))
+    gone = (name for name in stanzas - network_of(view, node).live.keys() if name.startswith(("en", "eth", "nic")))
     return any(gone) and bool(present - stanzas)
 
 
 def _nic_names(view: TimelineIndex, node: str) -> Settings:
     """Return the name of each NIC by its MAC address. The ports of a bond share one, so they cannot be distinguished."""
-    interfaces = _interfaces_of(view, node)
-    bonds = {name for name, (row, _) in interfaces.items() if row["type"] == "bond"}
+    network = network_of(view, node)
+    interfaces = network.live.values() if network.listing else ()
+    bonds = {interface.name for interface in interfaces if interface.type == "bond"}
     return {
-        (f"nic:{row['mac']}", "name"): SettingValue(name, line)
-        for name, (row, line) in interfaces.items()
-        if row["mac"] and row["type"] in ("", "veth") and not row["parent"]
-        if row["master"] not in bonds and not GUEST_PORT.fullmatch(name)
+        (f"nic:{nic.mac}", "name"): SettingValue(nic.name, nic.evidence)
+        for nic in interfaces
+        if nic.mac and nic.type in ("", "veth") and not nic.parent
+        if nic.master not in bonds and not GUEST_PORT.fullmatch(nic.name)
     }

@@ -68,7 +68,11 @@ def read_object(line: str) -> dict[str, str]:
     elif not line.startswith("{"):
         line = _TAGGED.sub(r'{"time":"\1","tag":"\2",', line, count=1)
     line = line.rstrip(",").replace("\t", " ")  # An editor may have put tabs into strings, which JSON forbids.
-    line = line[line.startswith("[{") : len(line) - line.endswith("}]")]  # Remove the brackets of a list.
+    # The first and the last line of a list have its brackets.
+    if line.startswith("[{"):
+        line = line.removeprefix("[")
+    if line.endswith("}]"):
+        line = line.removesuffix("]")
     try:
         return _flatten(_decode(line)) if line.startswith("{") and line.endswith("}") else {}
     except (msgspec.DecodeError, RecursionError, UnicodeError):

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator, Mapping
 
 from msgspec import Struct, field
 
+from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.dates import time_in_file_name
 from pveforensics.sources.documents.page import LOG_LINE, DocumentPage
@@ -124,7 +125,7 @@ def node_of_prompts(head: bytes) -> str:
     lines = head[:_LONGEST_SESSION_HEAD].decode("utf-8", "replace").splitlines()
     prompts = (prompt_command(line) for line in lines if "@" in line)
     nodes = {node for node, _ in filter(None, prompts) if node}
-    return nodes.pop() if len(nodes) == 1 else ""
+    return only_name(nodes)
 
 
 def is_terminal_session(text: bytes) -> bool:

@@ -2,6 +2,7 @@
 
 import re
 
+from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, plain_lines, score_by_lines
 from pveforensics.sources.documents.dumps.load_records import score_series
@@ -128,7 +129,7 @@ def read_pressure(page: DocumentPage) -> DocumentReading:
 def _only_resource(text: str) -> str:
     """Return the resource in a path such as `/proc/pressure/io`, or an empty string unless there is exactly one."""
     resources = _RESOURCE.findall(text)
-    return resources[0] if len(resources) == 1 else ""
+    return only_name(resources)
 
 
 READERS = (

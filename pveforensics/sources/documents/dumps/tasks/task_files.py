@@ -8,6 +8,7 @@ from itertools import takewhile
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.raw_lines import shown_part
 from pveforensics.rulepack.reasons import (
@@ -342,7 +343,7 @@ def read_grepped_tasks(page: DocumentPage) -> DocumentReading:
 def _list_of_tasks(output: CommandOutput) -> DocumentReading:
     """Return the rows as a task list, which is assigned to a node if all tasks ran on the same one."""
     nodes = {row["node"] for row in output.rows}
-    output.node = nodes.pop() if len(nodes) == 1 else ""
+    output.node = only_name(nodes)
     return output.table(LIST)
 
 

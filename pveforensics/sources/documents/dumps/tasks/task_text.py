@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 
+from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.rulepack.reasons import FailureReason, find_reason, is_trouble, is_vague, ssh_target, unwrap_reason
@@ -310,7 +311,7 @@ def _guest_of_errors(lines: Iterable[str]) -> tuple[str, ...]:
 def _only_guest(lines: Sequence[str]) -> str:
     """Return the VMID of a backup that covers exactly one guest, or an empty string."""
     guests = {found["tid"] or found["other"] for line in lines if (found := _BACKUP.search(line))} - {None}
-    return guests.pop() if len(guests) == 1 else ""
+    return only_name(guests)
 
 
 def _find_reason(lines: Sequence[str], error: str) -> FailureReason:
@@ -348,7 +349,7 @@ def seconds_stopped(lines: Sequence[str]) -> str:
     if not _only_guest(lines) or not any(line.startswith("INFO: restarting vm") for line in lines):
         return ""
     pauses = [found[1] for line in lines if (found := _ONLINE_AGAIN.match(line))]
-    return pauses[0] if len(pauses) == 1 else ""
+    return only_name(pauses)
 
 
 def has_lost_guest(lines: Sequence[str]) -> bool:

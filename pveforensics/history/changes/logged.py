@@ -1,4 +1,4 @@
-"""What people did: tasks, commands for the cluster, HA and ZFS, and logins."""
+"""The changes that tasks, commands and logins show, as candidates for the cause of a later failure."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -70,7 +70,7 @@ def _tasks(view: TimelineIndex, node: str) -> Iterator[Change]:
     """Yield the tasks that changed a guest, a storage, a service or the cluster."""
     for task in tasks_of_node(view, node):
         # A network reload that ends in an error has still applied all that it could.
-        has_effect = task.status.startswith(("OK", "WARNINGS")) or (task.type, task.tid) == ("srvreload", "networking")
+        has_effect = task.has_succeeded or (task.type, task.tid) == ("srvreload", "networking")
         if task.type not in CHANGES or not has_effect:
             continue
         # A numeric ID is a VMID, except in tasks for Ceph, services and storages, where it may be an OSD number.
