@@ -148,3 +148,13 @@ def test_every_status_severity_and_confidence_level_is_documented():
     assert {name.lower() for name in first_column(page, "Severity")} == {each.value for each in Criticality}
     for word, score in (("Confirmed", CONFIRMED), ("Likely", LIKELY), ("Possible", POSSIBLE)):
         assert f"| {word} | {score} " in section(page, "Confidence")
+
+
+@pytest.mark.parametrize("page", ["CONTRIBUTING.md", "docs/development/architecture.md"])
+def test_the_named_modules_and_directories_exist(page):
+    names = re.findall(r"`((?:\w+/)+(?:\w+\.(?:py|toml))?)`", (ROOT / page).read_text(encoding="utf-8"))
+    sources = [name for name in names if not name.startswith(("build/", "dist/", "screenshots/"))]
+    assert sources
+    assert [
+        name for name in sources if not (ROOT / name).exists() and not (ROOT / "pveforensics" / name).exists()
+    ] == []
