@@ -114,3 +114,19 @@ examples:
   - name: the interface has another address
     base: readdressed-member
     expect: {commands: [sed -i 3s/10.0.0.11/192.0.2.11/ /etc/network/interfaces, ifreload -a]}
+  - name: the peers refused a mistyped address in their subnet
+    base: three-nodes
+    files:
+      alpha/ip-address.txt: |
+        1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN
+            inet 127.0.0.1/8 scope host lo
+        2: nic0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc mq state UP
+            inet 192.0.2.21/24 scope global nic0
+      alpha/etc/network/interfaces: |
+        auto nic0
+        iface nic0 inet static
+            address 192.0.2.21/24
+    lines:
+      beta: |
+        Mar 14 02:13:07 beta corosync[1532]:   [TOTEM ] new config has different address for link 0 (addr changed from 192.0.2.21 to 192.0.2.11). Internal value was NOT changed.
+    expect: {commands: [corosync-cmapctl nodelist], never: [ifreload], says: [replace 192.0.2.11 with 192.0.2.21]}

@@ -22,6 +22,7 @@ steps:
     on: "{node}"
     command: ha-manager status
     expect: the LRM of {node} is `active` or `idle` within 30 seconds.
+    otherwise: Check that the master is `active`. The request waits until pve-ha-crm runs on a node.
 examples:
   - name: a request during the maintenance
     base: move-to-maintenance-node

@@ -14,7 +14,7 @@ steps:
     text: Verify the HA status.
     on: "{any_node}"
     command: ha-manager status
-    expect: fencing is `armed`.
+    expect: fencing is `armed` within 30 seconds.
 examples:
   - name: disarmed during an outage
     base: repaired-start

@@ -30,7 +30,7 @@ steps:
     text: Verify the HA status.
     on: "{node}"
     command: ha-manager status | grep -w {guest}
-    expect: the guest is listed in its requested state.
+    expect: the guest is listed in its requested state within a minute.
 examples:
   - name: removed during its outage
     base: repaired-start

@@ -12,16 +12,8 @@ steps:
     text: Resume the stopped pmxcfs process, unless somebody is debugging it.
     on: "{node}"
     command: systemctl kill --signal=SIGCONT pve-cluster
-  # The LRM writes this file every few seconds. Reading alone still works after a database error.
+  # Reading still works after a database error, and a recent file time can predate that error.
   - role: check
-    unless: [is_suspended, lacks_lrm]
-    text: Check that /etc/pve is still not being updated.
-    on: "{node}"
-    command: timeout -k 5 10 find /etc/pve/local/lrm_status -mmin -1
-    expect: an error or no output.
-    otherwise: Do not restart pve-cluster, because it works again.
-  - role: check
-    when: lacks_lrm
     unless: is_suspended
     text: Check that /etc/pve still refuses writes. This changes only the time of a certificate file.
     on: "{node}"
@@ -44,18 +36,10 @@ steps:
     command: systemctl restart pve-cluster
   - {include: start-units}
   - role: verify
-    when: lacks_lrm
     text: Verify that /etc/pve accepts writes.
     on: "{node}"
     command: timeout -k 5 10 touch -c /etc/pve/pve-root-ca.pem && echo writable
-    expect: "`writable`."
-    otherwise: Collect again.
-  - role: verify
-    unless: lacks_lrm
-    text: Verify that /etc/pve is updated again.
-    on: "{node}"
-    command: timeout -k 5 10 find /etc/pve/local/lrm_status -mmin -1
-    expect: the file is listed within 30 seconds.
+    expect: "`writable` within 30 seconds."
     otherwise: Collect again from all nodes, because a hung pmxcfs on one node can block the cluster.
 examples:
   - name: the process was stopped by a signal
@@ -68,7 +52,7 @@ examples:
     lines:
       alpha: |
         Mar 14 02:13:07 alpha pmxcfs[900]: [database] crit: commit transaction failed: database or disk is full
-    expect: {commands: [lrm_status, df -h, systemctl restart pve-cluster]}
+    expect: {commands: [echo writable, df -h, systemctl restart pve-cluster]}
   - name: the root file system is read-only, and its repair reboots the node
     lines:
       alpha: |

@@ -40,3 +40,14 @@ examples:
         2026-03-14 01:15:00 can't migrate local disk 'local:iso/a.iso': local cdrom image
         TASK ERROR: migration aborted
     expect: {commands: ["qm set 100 --ide2 none,media=cdrom", qm migrate 100 beta --online]}
+  - name: a local ISO image is attached during a live migration
+    base: missing-migration-network
+    files:
+      alpha/etc/pve/datacenter.cfg: "keyboard: en-us\n"
+      alpha/etc/pve/storage.cfg: "dir: local\n\tpath /var/lib/vz\n\tcontent iso\n"
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: "cores: 1\nide2: local:iso/a.iso,media=cdrom\nmemory: 512\n"
+      "alpha/var/log/pve/tasks/0/UPID:alpha:00001234:00015F90:69B4B694:qmigrate:100:root@pam:": |
+        2026-03-14 01:15:00 starting migration of VM 100 to node 'beta' (192.0.2.12)
+        2026-03-14 01:15:00 can't migrate local disk 'local:iso/a.iso': can't live migrate attached local disks without with-local-disks option
+        TASK ERROR: migration aborted
+    expect: {commands: ["qm set 100 --ide2 none,media=cdrom", qm migrate 100 beta --online]}

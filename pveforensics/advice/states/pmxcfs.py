@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from pveforensics.advice.states.context import StateContext
 from pveforensics.model import Event, Finding, NodeState
 from pveforensics.setup.dependencies.node_name import management_address
-from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.timebase import MINUTE
 
 _OBSTACLES = {
@@ -34,8 +33,6 @@ def pmxcfs_facts(context: StateContext, node: str, findings: Sequence[Finding]) 
         "interface": interface,
         "address": address,
         "peer": next(peers, ""),
-        # The status file of a stopped LRM shows nothing about pmxcfs.
-        "lacks_lrm": listed_service(context.view, node, "pve-ha-lrm").is_down,
     }
 
 
