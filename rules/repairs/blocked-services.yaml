@@ -61,8 +61,8 @@ steps:
     when: part.fields.name=pveproxy-ssl.pem
     text: Check that the custom certificate and its key are still unusable.
     on: "{node}"
-    command: "openssl x509 -noout -pubkey -in /etc/pve/local/pveproxy-ssl.pem && openssl pkey -pubout -passin pass: -in /etc/pve/local/pveproxy-ssl.key"
-    expect: an error, or two different public keys.
+    command: "openssl x509 -noout -pubkey -in /etc/pve/local/pveproxy-ssl.pem && openssl pkey -pubout -in /etc/pve/local/pveproxy-ssl.key"
+    expect: an error, a prompt for a passphrase, or two different public keys.
     otherwise: Skip the next step if the pair has been replaced since the collection.
   - role: change
     when: part.fields.name=pveproxy-ssl.pem

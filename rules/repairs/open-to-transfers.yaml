@@ -107,18 +107,18 @@ steps:
     command: sed -i.bak {number}s/{announced}/{peer_address}/ /etc/hosts
   - role: check
     when: problem=address
+    text: Check that {node} still announces the wrong address.
+    on: "{node}"
+    command: grep -w {node} /etc/pve/.members
+    expect: "`{announced}`."
+    otherwise: Do not restart pve-cluster, because the address has been corrected.
+  - role: check
+    when: problem=address
     text: Check the address of the node's name. If pve-cluster fails to restart, active HA fences the node.
     on: "{node}"
     command: hostname --ip-address
     expect: "{peer_address}."
     otherwise: Stop, and correct /etc/hosts first.
-  - role: check
-    when: problem=address
-    text: Check that {node} still announces the wrong address.
-    on: "{node}"
-    command: grep -w {node} /etc/pve/.members
-    expect: "`{announced}`."
-    otherwise: Skip the next step.
   - role: change
     when: problem=address
     text: Restart pve-cluster, which announces the address only when it starts. The guests keep running.
