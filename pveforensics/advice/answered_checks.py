@@ -1,22 +1,52 @@
 """Leaves out the checks whose output the report already quotes."""
 
 from collections.abc import Collection
+from pathlib import PurePosixPath
 
-from pveforensics.model import AdvisedStep, Case
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.model import AdvisedStep, Case, Finding, Purpose
 
 _READ_TASK_LOG = "pvenode task log "
 _LIST_BLOCKED_PROCESSES = "ps -eo pid,stat,wchan:32,comm |"
+_FIND_LOCK_HOLDER = ("lslocks ", "fuser -v /var/lock/", "fuser -v /run/lock/")
+_NAMES_LOCK_HOLDER = "lock-held-by-task"
+_TIME_LIMIT = LazyPattern(r"^timeout -k \d+ \d+ ")
 
 
 def without_answered_checks(case: Case, nodes_with_quoted_process: Collection[str]) -> tuple[AdvisedStep, ...]:
-    """Return the steps without a look at blocked processes that are named, or at a task log that is only its error."""
+    """Return the steps without those that would show what the report has. A check before a change always stays."""
     logs = (source for source in case.sources if source.kind == "task_log" and source.lines == 1)
-    answered = {_READ_TASK_LOG + log.path.rpartition("/")[2] for log in logs}
+    quoted_logs = {_READ_TASK_LOG + log.path.rpartition("/")[2] for log in logs}
+    by_id = {finding.id: finding for finding in case.findings}
+    with_holder = _find_with_named_holder(case)
+    guarded = {key for step in case.steps if step.remedy.follows_check for key in step.findings}
 
     def is_answered(step: AdvisedStep) -> bool:
-        command = step.remedy.command.replace("'", "")
+        command = _TIME_LIMIT.sub("", step.remedy.command.replace("'", ""))
         if command.startswith(_LIST_BLOCKED_PROCESSES):
             return step.remedy.node in nodes_with_quoted_process
-        return command in answered
+        if command.startswith(_FIND_LOCK_HOLDER):
+            return with_holder.issuperset(step.findings)
+        if command in quoted_logs:
+            return True
+        only_informs = (
+            step.purpose == Purpose.DIAGNOSE and not step.remedy.requires and guarded.isdisjoint(step.findings)
+        )
+        finding = by_id.get(step.main_finding)
+        return only_informs and finding is not None and _quotes_output(finding, command, step.remedy.node)
 
     return tuple(step for step in case.steps if step.repair or not is_answered(step))
+
+
+def _find_with_named_holder(case: Case) -> set[str]:
+    """Return the findings about a guest whose incident names the task that held its lock."""
+    incident_of = {key: incident.id for incident in case.incidents for key in incident.findings}
+    holders = (finding for finding in case.findings if finding.rule == _NAMES_LOCK_HOLDER)
+    locked_guests = {(incident_of.get(holder.id), holder.guests) for holder in holders}
+    return {finding.id for finding in case.findings if (incident_of.get(finding.id), finding.guests) in locked_guests}
+
+
+def _quotes_output(finding: Finding, command: str, node: str) -> bool:
+    """Return whether a finding cites the collected output of a command, whose file is named after it."""
+    name = command.replace(" ", "-")
+    return any(line.node == node and PurePosixPath(line.path).name == f"{name}.txt" for line in finding.evidence)

@@ -121,6 +121,7 @@ def _describe_hold(
         "why": why,
         "task": _TASK_NOUNS.get(holder.type, holder.type),
         "type": holder.type,
+        "upid": f"UPID:{holder.upid}:{holder.user}:" if holder.user else "",
         "user": holder.user,
         "began": holder.start.utc_words() if holder.start else "",
         "refused": " or ".join(refused),

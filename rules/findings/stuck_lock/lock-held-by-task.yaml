@@ -34,11 +34,7 @@ diagnose: []
 avoid:
   - text: "Do not unlock {guests} or delete its lock file while its {lock.fields.task} task is running"
     while: lasting
-fix:
-  - text: "Stop the {lock.fields.task} task of {guests} in the task list of {node}, which releases the lock, and then repeat the request"
-    caution: "A guest that ignores a shutdown has to be stopped, which loses its unsaved data. Try to shut it down from its console first."
-    where: {why: unfinished}
-    while: lasting
+fix: []
 prevent:
   - text: "Install and enable the QEMU guest agent in {guests}, so that its shutdown does not depend on the ACPI power button"
     where: {type: [qmshutdown, qmreboot]}
