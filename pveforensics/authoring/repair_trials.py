@@ -24,9 +24,8 @@ def describe_risks(procedure: Procedure, procedures: Sequence[Procedure]) -> str
     return ", ".join(_RISKS[risk] for risk in risks_of_procedure(procedure, by_id))
 
 
-def describe_trial(procedure: Procedure) -> str:
+def describe_trial(trial: RepairTrial) -> str:
     """Return how much of a repair was tested, and on which version."""
-    trial = procedure.tested or RepairTrial()
     return f"{_EXTENTS[trial.extent].format(version=trial.version)} {trial.limits}".rstrip()
 
 

@@ -26,7 +26,7 @@ from pveforensics.rulepack.clauses import (
     Where,
     all_clauses,
 )
-from pveforensics.rulepack.procedures import Procedure
+from pveforensics.rulepack.procedures import Procedure, RepairTrial
 from pveforensics.rulepack.stories import StoryTemplate
 from pveforensics.rulepack.yamlfile import read_rule_text
 from pveforensics.summary.stories.facts import describe_facts
@@ -110,7 +110,7 @@ def _repair_page(procedure: Procedure, pack: RulePack) -> str:
     if risks := describe_risks(procedure, pack.procedures):
         lines.append(f"# Risks: {risks}.")
     if procedure.goal:
-        lines.append(f"# Lab test: {describe_trial(procedure)}")
+        lines.append(f"# Lab test: {describe_trial(procedure.tested or RepairTrial())}")
     return "\n".join([*lines, _source_text(Path(procedure.path), procedure.line)])
 
 

@@ -6,7 +6,10 @@ starts: included
 goal: Stop the backup that keeps {label} frozen.
 cautions:
   - Do not unlock or stop {guest} while its backup is running.
-tested: {extent: none}
+tested:
+  extent: commands
+  version: Proxmox VE 9.1.7
+  limits: The backup hung in a hook script instead of on FUSE. The manual thaw, which that needs, was not tested.
 steps:
   - role: check
     when: freeze.fields.why=stalled
@@ -16,7 +19,7 @@ steps:
     expect: the last line is much older than that step usually takes.
     otherwise: Wait, because the backup thaws {guest} by itself.
   - role: change
-    text: Stop the backup job, which thaws and unlocks {guest}. Existing backups are kept, but the job skips its remaining guests.
+    text: Stop the backup job, which thaws and unlocks {guest}. Existing backups are kept. If the job continues with its next guest, the command reports a failure that you can ignore.
     on: "{node}"
     command: vzdump --stop 1
   - role: change
@@ -62,4 +65,4 @@ examples:
          PID PPID STAT ELAPSED WCHAN COMMAND
         1029 988 S 167 request_wait_answer rsync
         # ended 2026-03-14T02:30:00+0000, ok, exit 0
-    expect: {commands: [vzdump --stop 1], never: [pct unlock]}
+    expect: {commands: [vzdump --stop 1], never: [pct unlock], says: [continues with its next guest]}

@@ -3,21 +3,24 @@ stage: storage
 goal: Restore the full ratio of Ceph, which blocks writes at only {usage}% usage.
 cautions:
   - "Do not delete data, stop an OSD or mark one as out before you have checked the full ratio."
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Ceph 18.2.7
+  limits: The cluster had one OSD and no guests.
 steps:
   - role: check
     text: Compare the usage of the OSDs with the limits.
     on: "{node}"
     command: "timeout -k 5 20 ceph osd df tree; timeout -k 5 20 ceph osd dump | grep full_ratio"
     expect: "`full_ratio` is below the default of 0.95, and `%USE` of every OSD is below 90."
-    otherwise: Skip the next step, and add OSDs.
+    otherwise: Skip the next step. If `%USE` is 90 or more, add OSDs.
   - role: change
     text: Unless the limit was lowered on purpose, restore it with `ceph osd set-full-ratio 0.95`. If the other two are low as well, run `ceph osd set-backfillfull-ratio 0.9` and `ceph osd set-nearfull-ratio 0.85`.
   - role: verify
     text: Verify that Ceph accepts writes.
     on: "{node}"
     command: "timeout -k 5 20 ceph health detail"
-    expect: "Neither `OSD_FULL` nor `POOL_FULL` is listed."
+    expect: "Neither `OSD_FULL` nor `POOL_FULL` is listed after 30 seconds."
 examples:
   - name: all OSDs are full at a low usage
     files:

@@ -3,7 +3,10 @@ stage: storage
 goal: Make room in Ceph[[ pool {pool}]] so that it accepts writes again.
 cautions:
   - {text: "Do not stop a full OSD or mark it as out, because its data would fill the others.", unless: pool}
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Ceph 18.2.7
+  limits: The cluster had one OSD and no guests.
 steps:
   - role: check
     text: Check that Ceph has room for a higher quota.
@@ -29,7 +32,7 @@ steps:
     text: Verify that Ceph accepts writes.
     on: "{node}"
     command: "timeout -k 5 20 ceph health detail"
-    expect: "Neither `OSD_FULL` nor `POOL_FULL` is listed."
+    expect: "Neither `OSD_FULL` nor `POOL_FULL` is listed after 30 seconds."
 examples:
   - name: an OSD is full
     files:
@@ -38,4 +41,4 @@ examples:
         HEALTH_ERR 1 full osd(s)
         [ERR] OSD_FULL: 1 full osd(s)
             osd.2 is full
-    expect: {commands: [ceph osd df tree, ceph health detail], never: [ceph df detail]}
+    expect: {commands: [ceph osd df tree, ceph health detail], never: [ceph df detail], says: [after 30 seconds]}

@@ -2,8 +2,16 @@ id: container-disk-full
 stage: storage
 goal: Enlarge the full disk {volume} of {label}.
 goal_many: Enlarge the full container disks {subjects}.
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
 steps:
+  - role: check
+    text: Check that the disk is still full.
+    on: "{node}"
+    command: "pct df {vmid}"
+    expect: "`Avail` of {volume} is near 0."
+    otherwise: Stop, because an enlarged disk cannot be shrunk.
   - role: check
     text: Check that the ZFS pool itself has free space.
     on: "{node}"
@@ -33,4 +41,4 @@ examples:
         tank                   zfs   500G  128K  500G   1% /tank
         tank/subvol-210-disk-1 zfs   8.0G  8.0G     0 100% /tank/subvol-210-disk-1
       alpha/etc/pve/nodes/alpha/lxc/210.conf: "arch: amd64\nhostname: photos\nmp0: tank:subvol-210-disk-1,mp=/photos,size=8G\nrootfs: tank:subvol-210-disk-0,size=4G\n"
-    expect: {commands: [zfs list, pct resize 210 mp0 +2G, pct df 210]}
+    expect: {commands: [pct df 210, zfs list, pct resize 210 mp0 +2G, pct df 210]}

@@ -22,6 +22,11 @@ steps:
     on: "{source}"
     command: "{tool} set {vmid} --{option} {new_value}"
   - role: change
+    when: error=volume-not-replicable
+    unless: is_vm
+    text: If {guest} is running, restart it with `pct reboot {vmid}` at a suitable time. Until then, the change stays pending, and replication keeps failing.
+    on: "{source}"
+  - role: change
     when: error=storage-not-on-node
     text: If {excluded} has the pool or share of storage {storage}, add it to the nodes of that storage. Otherwise, move the disks of {every_guest} to a storage that both nodes have.
     on: "{source}"

@@ -6,7 +6,9 @@ goal_many: Identify the volumes that block the replication jobs.
 table: {Job: job}
 cautions:
   - Do not start the guest from the replica or destroy either side until you know which one is correct.
-tested: {extent: none}
+tested:
+  extent: commands
+  version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
 steps:
   - role: check
     risks: data_loss
@@ -17,6 +19,7 @@ steps:
       a disk exists on both nodes without a common snapshot. If the guest runs on the source with the correct data,
       rename all of its disks on the target with the prefix `old-`. The next run is then a full sync.
     otherwise: Rename nothing, and collect a complete bundle from both nodes.
+    last: true
 examples:
   - name: only the journal
     lines:

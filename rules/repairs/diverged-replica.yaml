@@ -5,8 +5,17 @@ goal_many: Replace the diverged replicas with a full sync.
 table: {Guest: guest, Job: job, Source: source, Target: target, Disks: datasets}
 cautions:
   - Do not start a guest from its replica on {target} until the full sync has finished.
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
 steps:
+  - role: check
+    each: disks
+    text: Check that the replica has not been set aside already.
+    on: "{target}"
+    command: zfs list {aside}
+    expect: "`dataset does not exist`."
+    otherwise: Stop, and collect again.
   - role: protect
     each: enabled_jobs
     text: Disable replication, so that no run starts while you rename the disks.
@@ -33,6 +42,7 @@ examples:
         rpool/data/vm-100-disk-0  1G  100G  1G  -
     expect:
       commands:
+        - zfs list rpool/data/old-2-vm-100-disk-0
         - pvesr disable 100-0
         - zfs rename rpool/data/vm-100-disk-0 rpool/data/old-2-vm-100-disk-0
         - pvesr enable 100-0

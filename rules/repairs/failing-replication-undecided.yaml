@@ -5,7 +5,10 @@ stage: redundancy
 goal: Restore replication[[ job {job}]][[ to {target}]] without overwriting data on the replica.
 goal_many: Restore the replication jobs without overwriting data on their replicas.
 table: {Job: job}
-tested: {extent: none}
+tested:
+  extent: commands
+  version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  limits: The restart that applies a pending change was not tested.
 steps:
   - role: check
     when: target

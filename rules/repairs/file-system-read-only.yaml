@@ -5,7 +5,10 @@ goal_many: Make the file systems on {subjects} writable again.
 table: {Device: device, Node: node, Mount point: mount}
 cautions:
   - Do not repair a file system while it is mounted or its disk still fails, because that can destroy data.
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Debian 13 with Linux 6.12
+  limits: It covered ext4 and XFS data disks without guests.
 steps:
   - role: check
     text: Identify the file system, because the bundle does not show where {device} is mounted.
@@ -16,10 +19,10 @@ steps:
     unless: mount
     last: true
   - role: check
-    text: Check that the device still has the same name.
+    text: Check that the device still has the same name and refuses writes. This can change only the time of the directory.
     on: "{node}"
-    command: "findmnt {mount}"
-    expect: "`SOURCE` is {device}."
+    command: "findmnt {mount}; touch -c {mount}"
+    expect: "`SOURCE` is {device}, and `touch` prints an error."
     otherwise: Stop, and collect again.
   - role: protect
     text: Copy the data of {mount} to another disk. If it is unreadable, save an image of {device}.
@@ -64,7 +67,7 @@ examples:
         root@alpha:~# df -hT
         Filesystem Type  Size  Used Avail Use% Mounted on
         /dev/sdb1  ext4  900G  100G  800G  12% /srv/vms
-    expect: {commands: [findmnt /srv/vms, umount /srv/vms, e2fsck -f -p /dev/sdb1, findmnt /srv/vms && touch -c /srv/vms]}
+    expect: {commands: [findmnt /srv/vms; touch -c, umount /srv/vms, e2fsck -f -p /dev/sdb1, findmnt /srv/vms && touch -c /srv/vms]}
   - name: the root file system
     lines:
       alpha: |

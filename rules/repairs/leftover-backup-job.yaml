@@ -1,7 +1,9 @@
 id: leftover-backup-job
 stage: leftovers
 goal: Enable backup job {job} again. It is disabled, and jobs.cfg was last changed at {at}.
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
 steps:
   - role: change
     risks: data_loss

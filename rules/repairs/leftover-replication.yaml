@@ -3,7 +3,10 @@ stage: leftovers
 goal: Enable replication job {job} of {guest} again. It is disabled, and replication.cfg was last changed at {at}.
 goal_many: Enable the replication jobs {subjects} again.
 table: {Job: job, Source: source, Target: target}
-tested: {extent: none}
+tested:
+  extent: commands
+  version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  limits: Its main commands ran as steps of other repairs.
 steps:
   - include: check-replica
   - include: enable-replication

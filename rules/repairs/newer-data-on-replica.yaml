@@ -12,7 +12,10 @@ forbids:
 afterward:
   - text: Once {target} has rejoined, run `pvesr schedule-now {job}` on {source}, and verify the sync with `pvesr status`.
     when: target_rejoins_later
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  limits: The full sync ran with the failback instead of on schedule.
 steps:
   - {include: hold-replication}
   - {include: rename-replica}

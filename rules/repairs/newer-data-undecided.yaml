@@ -10,7 +10,10 @@ forbids:
   - "{tool} migrate {vmid}"
   - "ha-manager migrate {guest}"
   - "ha-manager relocate {guest}"
-tested: {extent: none}
+tested:
+  extent: commands
+  version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  limits: Its main commands ran as steps of other repairs.
 steps:
   - {include: hold-replication}
   - role: check

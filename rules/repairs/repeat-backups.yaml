@@ -4,7 +4,10 @@ when: run.fields.pending
 subject: "{node} {run.fields.target} {run.fields.pending}"
 stage: redundancy
 goal: Repeat the interrupted backup on {node}.
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered containers only.
 steps:
   - {include: back-up-with-fuse, each: guest_records, when: has_fuse_guest}
   - role: change

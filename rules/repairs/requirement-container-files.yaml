@@ -8,7 +8,10 @@ goal: Repair the disk `{need.fields.option}` of {label}.
 cautions:
   - text: Do not restore a backup over {guest}, because its disk may have the newest data.
     when: need.fields.problem=damaged|damaged_volume|truncated|missing|no_system
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered a damaged raw image, and the commands for a thin volume.
 steps:
   - role: check
     text: Check that the storage works and has free space.
@@ -17,18 +20,7 @@ steps:
     command: timeout -k 5 20 pvesm status --storage {need.fields.storage}
     expect: The status is `active`, and `Available` is well above the size of the disk.
     otherwise: Repair the storage or free up space first.
-  - role: protect
-    text: Keep HA from starting {guest} during the repair.
-    when: [is_ha, need.fields.defect=damaged]
-    on: "{node}"
-    command: ha-manager set {guest} --state disabled
-  - role: check
-    text: Check that {guest} is still stopped, because a repair destroys a mounted file system.
-    when: need.fields.defect=damaged
-    on: "{node}"
-    command: pct status {vmid}
-    expect: "`status: stopped`."
-    otherwise: Stop, and collect again.
+  - {include: keep-guest-stopped, when: need.fields.defect=damaged}
   - role: protect
     text: Copy the image, because a repair can discard data.
     when: need.fields.problem=damaged
@@ -46,7 +38,7 @@ steps:
     on: "{node}"
     command: lsblk -d -o SIZE {need.fields.expected}; df -h /var/lib/vz
     expect: "`Avail` is well above `SIZE`."
-    otherwise: Use a directory with enough space in the next two steps.
+    otherwise: Use a directory with enough space in the next two steps. If the device is missing, activate a logical volume with `lvchange -ay {need.fields.expected}`.
   - role: protect
     text: Copy the volume, because a repair can discard data.
     when: need.fields.problem=damaged_volume
@@ -99,4 +91,4 @@ examples:
         run_buffer: 571 Script exited with status 32
         lxc_init: 845 Failed to run lxc.hook.pre-start for container "200"
         TASK ERROR: startup for container '200' failed
-    expect: {commands: [pvesm status, cp --backup, e2fsck -f -y]}
+    expect: {commands: [pvesm status, pct status 200, cp --backup, e2fsck -f -y]}

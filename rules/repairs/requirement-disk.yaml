@@ -11,7 +11,10 @@ cautions:
   - Do not create an empty disk of the same name, and do not restore a backup over {every_guest}, because the data may still exist.
   - text: Do not stop {every_guest} if it is running, because its process may hold the last copy of a deleted disk.
     when: need.fields.role=risk
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered a renamed volume.
 steps:
   - role: check
     text: Look for the volume under another name or on another node.[[ {node} has {need.fields.similar}.]]

@@ -7,7 +7,10 @@ stage: guests
 goal: Make the disk {need.fields.resource} of {label} usable.
 cautions:
   - Do not delete the image or restore a backup over {guest}, because the image has its newest data.
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered a corrupt qcow2 image, with and without HA.
 steps:
   - role: check
     text: Find the process that has the image open.
@@ -26,11 +29,7 @@ steps:
     command: timeout -k 5 20 pvesm status --storage {need.fields.storage}
     expect: "`Available` is well above the size of the disk."
     otherwise: Free up space first.
-  - role: protect
-    text: Keep HA from starting {guest} during the repair.
-    when: [is_ha, need.fields.defect=damaged]
-    on: "{node}"
-    command: ha-manager set {guest} --state disabled
+  - {include: keep-guest-stopped, when: need.fields.defect=damaged}
   - role: protect
     text: Copy the image, because a repair can discard data.
     when: need.fields.problem=damaged

@@ -8,8 +8,17 @@ stage: storage
 goal: Mount {need.fields.mount} on {node}.
 cautions:
   - Do not format the disk, and do not remove `is_mountpoint` from its storage.
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered a destroyed ext4 superblock.
 steps:
+  - role: check
+    text: Check that {need.fields.mount} is still not mounted.
+    on: "{node}"
+    command: findmnt -t noautofs {need.fields.mount}
+    expect: No output.
+    otherwise: Stop if its files are readable. If they are not, shut down the guests that use it, and unmount it first.
   - role: check
     text: Find the disk, because {need.fields.resource} does not exist.
     when: need.fields.thing=device
@@ -82,4 +91,4 @@ examples:
       alpha/proc/self/mounts: |
         /dev/sda3 / ext4 rw,relatime 0 0
         proc /proc proc rw,relatime 0 0
-    expect: {commands: [systemctl start /mnt/usb, findmnt /mnt/usb]}
+    expect: {commands: [findmnt -t noautofs /mnt/usb, -type f, systemctl start /mnt/usb, findmnt /mnt/usb]}

@@ -3,12 +3,15 @@ rules: requirement-unmet
 when: need.fields.thing=pool|dataset|vg|thinpool
 unless: need.fields.role=dormant
 subject: "{need.fields.resource} on {node}"
-answers: [storage-offline, guest-start-failed]
+answers: [storage-offline, pool-missing, guest-start-failed]
 stage: storage
 goal: Bring back {need.fields.resource} on {node}.
 cautions:
   - Do not create {need.fields.resource} again and do not wipe any disk, because that destroys its data.
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  limits: It covered an exported pool.
 steps:
   - role: check
     text: Check whether the pool can be imported.
@@ -16,7 +19,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 60 zpool import
     expect: "{need.fields.resource} is listed as `ONLINE`, and no other system has accessed it."
-    otherwise: Stop. Reconnect its disks, and make sure that no other host uses the pool.
+    otherwise: Skip the next step if `zpool list` already shows the pool. If it does not, stop, reconnect its disks, and make sure that no other host uses the pool.
   - role: change
     text: Import the pool.
     when: need.fields.thing=pool

@@ -15,7 +15,10 @@ cautions:
     when: need.fields.problem=wrong_owner
   - text: Windows can lose its network settings when the machine version changes.
     when: need.fields.option=machine
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered `args` and an LXC hook, but no hibernated VM.
 steps:
   - role: protect
     text: Keep a copy of the configuration.

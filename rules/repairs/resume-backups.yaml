@@ -3,7 +3,9 @@ rules: scheduled-backup-not-run
 subject: "{node} {gap.fields.guest}[[ {gap.fields.target}]]"
 stage: redundancy
 goal: Resume the scheduled backups on {node}.
-tested: {extent: none}
+tested:
+  extent: commands
+  version: Proxmox VE 9.1.7
 steps:
   - role: check
     text: Find the running backup, and read its log with `pvenode task log` and its UPID.

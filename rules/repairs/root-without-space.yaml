@@ -4,7 +4,10 @@ goal: Free up space on the root file system[[ of {node}]].
 goal_many: Free up space on the root file systems of {subjects}.
 cautions:
   - {text: "Do not delete guest disks, the journals of this incident, or anything in /var/lib/pve-cluster.", unless: is_backup_server}
-tested: {extent: none}
+tested:
+  extent: commands
+  version: Proxmox VE 9.1.7
+  limits: The root file system was an overlay, so the search for large files ran on ext4 instead.
 steps:
   - role: check
     text: Check which file system is out of space or inodes.

@@ -3,7 +3,10 @@ stage: storage
 goal: Mount the share {storage}[[ on {node}]] again.
 goal_many: Mount the {subjects:share|shares} {subjects} again.
 table: {Storage: storage, Node: node, Mount point: mount}
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Debian 13 with Linux 6.12
+  limits: It covered an NFS share without guest disks.
 steps:
   - role: check
     text: Identify the mount that is stale.
@@ -45,6 +48,7 @@ steps:
     on: "{node}"
     command: "timeout -k 5 20 pvesm status --storage {storage}"
     expect: "The status is `active`."
+    otherwise: Repeat the command, because the call that mounts a share still shows it as `inactive`.
   - {include: start-guest, each: running}
 examples:
   - name: a share that may hold guest disks is never forced
@@ -58,7 +62,7 @@ examples:
         Mar 14 02:14:07 alpha pvestatd[1820]: unable to open file '/mnt/pve/nas/.tmp' - Stale file handle
     files:
       alpha/etc/pve/storage.cfg: "nfs: nas\n\tserver 10.0.0.5\n\texport /dump\n\tpath /mnt/pve/nas\n\tcontent backup\n"
-    expect: {commands: [umount -f -l /mnt/pve/nas], never: [qm list]}
+    expect: {commands: [umount -f -l /mnt/pve/nas], never: [qm list], says: [Repeat the command]}
   - name: pvestatd does not log why the directory is unusable
     lines:
       alpha: |

@@ -126,7 +126,8 @@ steps:
     command: "qm resume {vmid}"
     when: lock=suspending
 afterward:
-  - {text: "Back up {guest} again.", when: lock=backup}
+  - {text: "Back up {guest} again.", when: lock=backup, unless: allows_fuse}
+  - {text: "Back up {guest} again in stop mode, because the other modes can leave a container with FUSE mounts frozen.", when: [lock=backup, allows_fuse]}
 examples:
   - name: an interrupted backup
     base: ha-guest-on-nas

@@ -5,7 +5,10 @@ goal_many: Free up space on the {subjects:storage|storages} {subjects}.
 table: {Storage: storage, Node: node}
 cautions:
   - Do not delete the last good backup of a guest.
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered a directory for backups.
 steps:
   - role: check
     text: Find what uses the space.

@@ -3,7 +3,10 @@ stage: storage
 goal: Extend the full thin pool[[ {pool}]][[ on {node}]].
 goal_many: Extend the full thin {subjects:pool|pools} {subjects}.
 table: {Pool: pool, Node: node, Extend by: growth}
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Debian 13 with Linux 6.12
+  limits: No guest was running.
 steps:
   - role: check
     text: Identify the full pool, which the logs do not name.
@@ -19,7 +22,7 @@ steps:
     command: "lvs -o +vg_free {pool}"
     expect: "`Data%` is near 100, and `VFree` is above 0."
     otherwise: Do not extend a pool that has space again. If `VFree` is 0, first add an empty disk with `vgextend`.
-    unless: [growth, is_group_full]
+    unless: is_group_full
   - role: change
     text: Add an empty disk to the volume group {group} with `vgextend`, because the group is full too. Without one, move a guest disk to another storage with “Delete source”, and skip the next step.
     when: is_group_full
@@ -61,7 +64,7 @@ examples:
           PV         VG  Fmt  Attr PSize    PFree
           /dev/sda3  pve lvm2 a--  <900.00g 500.00g
           /dev/sdb   ssd lvm2 a--  <420.00g <16.00g
-    expect: {commands: [lvextend -L +8192M ssd/vms, lvs ssd/vms], never: [poolmetadatasize +]}
+    expect: {commands: [lvs -o +vg_free ssd/vms, lvextend -L +8192M ssd/vms, lvs ssd/vms], never: [poolmetadatasize +]}
   - name: the volume group is full too
     files:
       alpha/lvs.txt: |

@@ -1,7 +1,10 @@
 id: undo-zfs-command
 stage: storage
 goal: Undo the change of dataset {name}[[ on {node}]].
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  limits: It covered a renamed dataset, without the start of its guest.
 steps:
   - role: check
     text: Confirm that {name} was not changed on purpose.

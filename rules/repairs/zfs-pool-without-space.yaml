@@ -5,7 +5,9 @@ goal_many: Free up space in the ZFS {subjects:pool|pools} of {subjects}.
 table: {Storage: storage, Node: node, Pool: pool}
 cautions:
   - Do not delete `__replicate_` snapshots, or volumes of guests that run on other nodes. They can be replicas or the only copy of newer data.
-tested: {extent: none}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
 steps:
   - role: check
     text: Check which datasets, snapshots and reservations use the space.

@@ -9,12 +9,13 @@ from msgspec.structs import replace
 from pveforensics.authoring.repair_trials import describe_risks, describe_trial, trial_problems
 from pveforensics.authoring.rule_page import show_entry
 from pveforensics.authoring.run_examples import case_of_example
+from pveforensics.common.grouping import group_by_key
 from pveforensics.report.repairs import RepairSelection, display_repairs
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.procedures import Procedure, RepairRisk, RepairTrial, StepTemplate, TrialExtent
 
 MANUAL = Path(__file__).parents[3] / "docs/reference/repairs.md"
-HEADER = "| Repair | Risks | Lab test |\n|---|---|---|\n"
+HEADER = "| Lab test | Repairs |\n|---|---|\n"
 TESTED = RepairTrial(TrialExtent.COMMANDS, "Proxmox VE 9.1")
 
 
@@ -64,11 +65,9 @@ def test_rules_show_begins_with_the_record():
 
 
 def test_the_manual_lists_every_risky_repair(pack):
-    rows = sorted(
-        f"| `{repair.id}` | {risks.capitalize()} | {describe_trial(repair)} |\n"
-        for repair in pack.procedures
-        if repair.goal and (risks := describe_risks(repair, pack.procedures))
-    )
+    risky = (repair for repair in pack.procedures if repair.goal and describe_risks(repair, pack.procedures))
+    by_trial = group_by_key((describe_trial(replace(repair.tested, limits="")), f"`{repair.id}`") for repair in risky)
+    rows = sorted(f"| {trial} | {', '.join(sorted(names))} |\n" for trial, names in by_trial.items())
     introduction, _ = MANUAL.read_text().split(HEADER)
     expected = introduction + HEADER + "".join(rows)
     if os.environ.get("UPDATE_GOLDEN"):
