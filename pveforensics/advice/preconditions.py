@@ -61,8 +61,9 @@ class PreconditionEvidence:
             return
         check = self._check_for(remedy, precondition, finding)
         if answer is Passes.MAYBE:
-            unproven = replace(precondition, withheld=remedy.command or remedy.text)
-            yield replace(check, expect=_expected_result(remedy, precondition), requires=unproven)
+            action = _describe_action(remedy, precondition)
+            unproven = replace(precondition, withheld=remedy.command or remedy.text, action=action)
+            yield replace(check, expect=precondition.outcomes([action]), requires=unproven)
             return
         yield check
         condition = f"The state may have changed since the bundle was collected. Proceed only if {check.expect}"
@@ -116,15 +117,13 @@ class PreconditionEvidence:
         return Passes.YES if guest in self._with_incomplete_snapshot else Passes.MAYBE
 
 
-def _expected_result(remedy: Remedy, precondition: Precondition) -> str:
-    """Return the expected result of a check that replaces a remedy, followed by what to do in either case."""
+def _describe_action(remedy: Remedy, precondition: Precondition) -> str:
+    """Return a remedy as the check that replaces it names it."""
     action = remedy.text[:1].lower() + remedy.text[1:]
-    sentences = [precondition.check.expect, f"Only in that case, {action}."]
+    sentences = [f"{action}."]
     if precondition.quotes_command and remedy.command:
         where = f" on {remedy.node}" if remedy.node else ""
         sentences.append(f"The command{where} is `{remedy.command}`.")
     if remedy.caution:
         sentences.append(remedy.caution)
-    if precondition.otherwise:
-        sentences.append(f"With any other result, {precondition.otherwise}")
     return " ".join(sentences)

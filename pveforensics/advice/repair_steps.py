@@ -49,6 +49,8 @@ class StepWriter:
         self.afterward: dict[str, None] = {}
         self.unfinished: set[Need] = set()
         """The needs whose steps end before their state is repaired."""
+        self.ends_with_decision = False
+        """Whether the steps of a subject end with a check, on whose result the rest depends."""
         self.template_ids: list[int] = []
         """The identities of the templates that applied. Subjects for which these are equal differ only in their names."""
 
@@ -107,6 +109,7 @@ class StepWriter:
             subject = f" for {name_guests(need.subject)}" if self._has_several_subjects else ""
             self._append([PlannedStep(RepairStep(StepRole.PROTECT, f"Stop here{subject}. {obstacle}"))])
         if template.last:
+            self.ends_with_decision |= template.role is StepRole.CHECK
             self.unfinished.update(use.need for use in uses)
 
     def _write_guards(self, filled: Mapping[RepairStep, Sequence[_Use]]) -> None:

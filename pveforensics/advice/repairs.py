@@ -13,9 +13,11 @@ from pveforensics.advice.pacemaker import is_general_repair, is_pacemaker_cluste
 from pveforensics.advice.placeholders import RepairFacts, fill_shell, names_in, select_facts
 from pveforensics.advice.plan.drafts import RepairDraft, uses_table, write_goal
 from pveforensics.advice.plan.order import order_drafts
+from pveforensics.advice.plan.repeats import remove_repeated_steps
 from pveforensics.advice.plan.review import review_plan, start_checker
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.repair_steps import StepWriter
+from pveforensics.advice.repeated_backups import guard_repeated_backups
 from pveforensics.advice.states import FINDERS
 from pveforensics.advice.states.combined import combine_needs, suspends_ha
 from pveforensics.advice.states.context import Need, StateContext
@@ -36,6 +38,7 @@ from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.rulepack.procedures import Procedure
 
 _GENERAL_SEARCHES = ("no-quorum", "corosync-down")
+_NODE_DOWN = "node-down"
 _LOSS = "repairs may be missing"
 
 
@@ -54,6 +57,7 @@ class RepairPlanner:
             return case
         context = StateContext(index, incidents, self._view)
         case = set_aside_done_prevention(replace(case, steps=without_finished_steps(case.steps, context)), context)
+        case = guard_repeated_backups(case, context)
         notes = list(case.notes)
         needs: list[Need] = []
         needs += attempt(notes, (), find_matched_needs, context, self._procedures.values(), loss=_LOSS)
@@ -223,6 +227,7 @@ class _Plan:
     def finish(self) -> list[Repair]:
         """Return the repairs in order, as far as they pass the checker."""
         review_plan(self._drafts, self._new_checker())
+        remove_repeated_steps(self._drafts)
         return [draft.finish() for draft in self._drafts]
 
     def write_alternatives(self, alternatives: Iterable[tuple[Need, Need]]) -> Iterator[Repair]:
@@ -261,8 +266,14 @@ def _only_restores_cluster(start: Need, before: Mapping[Need, RepairDraft]) -> b
     drafts = [
         draft for draft in before.values() if draft.stage is not RepairStage.DATA or start.subject in draft.guests
     ]
-    restoring = PlanCondition(ConditionKind.QUORUM)
-    return bool(drafts) and all(draft.stage is RepairStage.QUORUM and restoring in draft.provides for draft in drafts)
+    return bool(drafts) and all(map(_restores_cluster, drafts))
+
+
+def _restores_cluster(draft: RepairDraft) -> bool:
+    """Return whether a repair ends with quorum. That of a node only verifies it if another has powered the node on."""
+    if draft.procedure.id == _NODE_DOWN:
+        return True
+    return draft.stage is RepairStage.QUORUM and PlanCondition(ConditionKind.QUORUM) in draft.provides
 
 
 def _without_settled(starts: Iterable[Need], needs: Iterable[Need]) -> list[Need]:

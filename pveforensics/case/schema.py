@@ -315,6 +315,7 @@ class Repair(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     requires: list[str] | None = None  # It is None in the report of an earlier release.
     alternative_to: str | None = None
     untested: bool = False
+    manual: str = ""
 
 
 class Measure(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -26,6 +26,7 @@ def merge_equal_steps(
     known = {*node_names, *(node for finding in by_id.values() for node in finding.nodes)}
     merged = [_most_careful(group) for group in _group_by(steps, lambda step: step.remedy.goal or id(step))]
     merged = [_join_findings(group[0], group) for group in _group_by(merged, _action_on_node)]
+    merged = [_join_checks(group, by_id) for group in _group_by(merged, lambda step: (scope(step), _check_of(step)))]
     return _merge_across_guests(_merge_across_nodes(merged, by_id, known, scope), scope)
 
 
@@ -52,6 +53,25 @@ def _action_on_node(step: AdvisedStep) -> Hashable:
 def _withheld_step(step: AdvisedStep) -> str:
     """Return the step that a check replaces. Equal checks for different steps differ in what they say to do next."""
     return step.remedy.requires.withheld if step.remedy.requires else ""
+
+
+def _check_of(step: AdvisedStep) -> Hashable:
+    """Return a key that is equal for the checks that replace different steps with the same precondition."""
+    required = step.remedy.requires
+    if required is None or not required.withheld:
+        return id(step)
+    return step.remedy.node, required.check, required.otherwise
+
+
+def _join_checks(group: Sequence[AdvisedStep], by_id: Mapping[str, Finding]) -> AdvisedStep:
+    """Return one check that names every step that depends on it. Steps for named guests replace a general one."""
+    first = group[0]
+    required = first.remedy.requires
+    if len(group) == 1 or required is None:
+        return first
+    specific = [step for step in group if by_id[step.main_finding].guests] or group
+    actions = [step.remedy.requires.action for step in specific if step.remedy.requires]
+    return replace(_join_findings(first, group), remedy=replace(first.remedy, expect=required.outcomes(actions)))
 
 
 def _group_by(steps: Iterable[AdvisedStep], key: Callable[[AdvisedStep], Hashable]) -> list[list[AdvisedStep]]:

@@ -1,6 +1,7 @@
 """What to do: the remedies of findings, and repairs."""
 
 import enum
+from collections.abc import Iterable
 
 from msgspec import Struct
 
@@ -66,6 +67,13 @@ class Precondition(Struct, frozen=True):
     quotes_command: bool = False
     withheld: str = ""
     """The command or text of the step that this check replaces in a report."""
+    action: str = ""
+    """The sentences that describe that step, beginning in lowercase."""
+
+    def outcomes(self, actions: Iterable[str]) -> str:
+        """Return the expected result of the check, followed by what to do in either case."""
+        otherwise = f" With any other result, {self.otherwise}" if self.otherwise else ""
+        return f"{self.check.expect} Only in that case, {' Likewise, '.join(dict.fromkeys(actions))}{otherwise}"
 
 
 class Purpose(enum.StrEnum):
@@ -174,3 +182,5 @@ class Repair(Struct, frozen=True, kw_only=True):
     """The goal of the repair that this one replaces if its condition holds."""
     untested: bool = False
     """Whether it has a risky step and has never been run against the real programs."""
+    manual: str = ""
+    """The section of the Proxmox VE manual to continue with, if the repair ends with the check that decides."""

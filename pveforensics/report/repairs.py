@@ -161,13 +161,14 @@ def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedActi
     is_alternative = repair.alternative_to is not None
     label = "Left over from the repair" if repair.stage == RepairStage.LEFTOVERS else "Repair"
     cautions = [as_sentence(caution) for caution in repair.cautions]
+    reading = [f"See {repair.manual} before you go further."] if repair.manual else []
     return DisplayedRepair(
         anchor=f"repair-{number}",
         title=_labeled("Alternative" if is_alternative else label, repair.goal),
         cautions=[*cautions, _UNTESTED] if repair.untested else cautions,
         table=repair.table,
         steps=[*map(_display_action, preceding), *_display_steps(repair.steps)],
-        afterward=_labeled(_AFTERWARD, " ".join(repair.afterward)),
+        afterward=_labeled(_AFTERWARD, " ".join((*reading, *repair.afterward))),
         findings=repair.findings,
         is_immediate=repair.immediate,
         protects_data=repair.stage == RepairStage.DATA,

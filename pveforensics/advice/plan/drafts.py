@@ -109,8 +109,12 @@ class RepairDraft:
             findings=tuple(dict.fromkeys(self._findings)),
             guests=tuple(self.guests),
             requires=tuple(draft.id for draft in self.requires),
+            manual=self._manual() if self.shown.ends_with_decision else "",
             untested=not self.procedure.is_tested and any(planned.is_risky for planned in self.shown.steps),
         )
+
+    def _manual(self) -> str:
+        return next((finding.manual for need in self.needs for finding in need.findings if finding.manual), "")
 
     def _table_row(self, need: Need) -> tuple[str, ...]:
         return tuple(name_guests(", ".join(names_in(need.facts, fact))) for fact in self.procedure.table.values())

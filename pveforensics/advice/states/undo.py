@@ -54,10 +54,14 @@ def find_undos(context: StateContext) -> Iterator[Need]:
 def prefer_undos(undos: Iterable[Need], corrections: Sequence[Need]) -> list[Need]:
     """Return the undos, and the corrections that none replaces. An undo takes over what its correction answered."""
     by_finding = group_by_key((need.findings[0].id, need) for need in corrections)
+    by_subject = group_by_key(((need.procedure, need.subject), need) for need in corrections)
     merged = []
     replaced: set[Need] = set()
     for undo in undos:
-        rivals = [need for finding in undo.findings for need in by_finding[finding.id] if _has_same_aim(undo, need)]
+        direct = (need for finding in undo.findings for need in by_finding[finding.id] if _has_same_aim(undo, need))
+        # Other findings can ask for the same correction, as a storage and its guests do for a missing dataset.
+        subjects = dict.fromkeys((need.procedure, need.subject) for need in direct)
+        rivals = [need for subject in subjects for need in by_subject[subject] if _has_same_aim(undo, need)]
         if undo.procedure == _KERNEL and rivals:
             continue
         replaced.update(rivals)

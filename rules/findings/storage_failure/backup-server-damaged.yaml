@@ -46,9 +46,11 @@ fix:
     where: {how: unreadable}
     while: lasting
   - text: "Run a new backup of {guests} and verify it. After a failed verification of the latest snapshot, the backup uploads all its chunks again"
+    acts: [vzdump]
     where: {guests: {not: ""}}
     while: lasting
   - text: "Look up the snapshots whose verify state is failed in the datastore's content, then back up those guests again"
+    acts: [vzdump]
     where: {guests: ""}
     while: lasting
   - text: "Verify all snapshots of the datastore[[ {damage.fields.store}]] again, because other backups can share the affected chunks"

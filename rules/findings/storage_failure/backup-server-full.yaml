@@ -46,6 +46,7 @@ fix:
     allow: {program: "the backup server has this program"}
     while: lasting
   - text: "Run the failed backups again once the datastore has free space"
+    acts: [vzdump]
     while: lasting
 prevent:
   - text: "Schedule prune and garbage collection jobs for the datastore, and monitor its usage so that it keeps free space"

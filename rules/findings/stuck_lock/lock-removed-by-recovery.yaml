@@ -27,6 +27,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Run the backup of {guests} again"
+    acts: [vzdump]
     where: {lock: backup}
 why: |
   HA removes the locks of backups, migrations, snapshots and clones so that it can start a recovered guest. It neither

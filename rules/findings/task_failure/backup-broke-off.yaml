@@ -35,6 +35,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the free space on the backup storage, the connection to the backup server and its API token, then run the backup again"
+    acts: [vzdump]
     explained: false
   - text: "Run the backup again once the cause is fixed"
     acts: ["retry backup"]

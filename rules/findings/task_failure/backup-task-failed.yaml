@@ -38,15 +38,12 @@ diagnose:
 avoid: []
 fix:
   - text: "Run the backup again once the cause is fixed"
-    where: {saved: "", pending: "", allows_fuse: "", reason: {lacks: unable to find VM}}
+    where: {saved: "", pending: "", reason: {lacks: unable to find VM}}
     acts: ["retry backup"]
   - text: "Run the backup again once the cause is fixed[[. Its {task.fields.disruptive_mode} mode interrupts running guests]]"
     on: "{node}"
     command: "vzdump {task.fields.pending} --storage {task.fields.target} --mode {task.fields.mode} --compress zstd --prune-backups keep-all=1"
-    where: {pending: {not: ""}, allows_fuse: "", reason: {lacks: unable to find VM}}
-    acts: ["retry backup"]
-  - text: "Run the backup again once the cause is fixed. Use stop mode for a container with FUSE mounts, because the other modes can leave it frozen"
-    where: {saved: "", allows_fuse: "yes", reason: {lacks: unable to find VM}}
+    where: {pending: {not: ""}, reason: {lacks: unable to find VM}}
     acts: ["retry backup"]
 why: |
   A backup that fails before it finishes creates no new restore point, and it can leave the guest locked.

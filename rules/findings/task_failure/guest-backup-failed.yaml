@@ -31,8 +31,10 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the free space on the backup storage, the connection to it, the guest agent and the guest's lock, then run the backup again"
+    acts: [vzdump]
     explained: false
   - text: "Run the backup again once the cause is fixed"
+    acts: [vzdump]
     explained: true
 why: |
   A failed backup creates no new restore point for the guest.

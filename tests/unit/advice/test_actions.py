@@ -1,7 +1,10 @@
 """The recommended actions: each one once, the immediate ones first."""
 
+import re
+
 import pytest
 from facts import at
+from msgspec.structs import replace
 from pve import case, excerpt
 
 from pveforensics.advice.actions import order_actions
@@ -302,3 +305,15 @@ def test_every_preserved_volume_has_its_caution_on_the_first_screen():
 def test_one_manual_check_names_all_of_its_guests():
     losses = (finding("a", Remedy(f"Check the data of VM {vmid}", "look"), start=vmid) for vmid in (100, 101, 102))
     assert texts(order(*losses)) == ["Check the data of VM 100, VM 101 and VM 102"]
+
+
+def test_one_check_names_all_steps_that_wait_for_it():
+    check = Remedy("tasks", "look", "pvenode task list", expect="no task.")
+
+    def lock(name, *guests):
+        required = Precondition(check, withheld=name, action=f"unlock {name}.", otherwise="wait.")
+        return finding(name, replace(check, requires=required), guests=guests)
+
+    (step,) = order(lock("it"), lock("100", "vm:100"), lock("101", "vm:101"))
+    assert sorted(re.findall(r"unlock (\w+)", step.remedy.expect)) == ["100", "101"]
+    assert step.remedy.expect.endswith("With any other result, wait.")

@@ -87,6 +87,28 @@ def test_a_prohibition_stops_other_repairs_but_not_its_own(plan):
     assert (commands(first), commands(second)) == (["ls b", "touch b"], ["ls a", None])
 
 
+OFF = replace(CHANGE, commands=("pvesr disable 100-0",))
+ON = replace(CHANGE, commands=("pvesr enable 100-0",))
+VERIFY = replace(CHECK, role=StepRole.VERIFY, commands=("pvesr list",))
+FORCE = replace(CHANGE, commands=("pvecm expected 1",))
+REPEATS = {
+    "a change that is still in effect, with its verification": ((OFF, VERIFY, CHANGE), (OFF, VERIFY, ON), (ON,)),
+    "a change that was undone": ((OFF, ON), (OFF, ON), (OFF, ON)),
+    "a change that may not have lasted": ((FORCE, CHANGE), (FORCE, ON), (FORCE, ON)),
+    "a check with no change in between": ((CHANGE, VERIFY), (VERIFY, ON), (ON,)),
+    "a check after a change": ((VERIFY, CHANGE), (VERIFY, ON), (VERIFY, ON)),
+}
+
+
+@pytest.mark.parametrize(("first", "second", "remaining"), REPEATS.values(), ids=REPEATS)
+@pytest.mark.parametrize("is_required", [True, False])
+def test_a_step_is_left_out_if_a_required_repair_has_taken_it(plan, first, second, remaining, is_required):
+    procedures = [replace(FIX, steps=first), replace(FIX, id="next", stage=RepairStage.SERVICES, steps=second)]
+    later = replace(need("a", guests=("vm:100",) if is_required else ()), procedure="next")
+    *_, repair = plan(procedures, need("a", guests=("vm:100",)), later)
+    assert commands(repair) == [step.commands[0] for step in (remaining if is_required else second)]
+
+
 def test_many_subjects_give_one_procedure_and_a_sorted_table(plan):
     names = [f"disk{number}" for number in range(200)]
     _, repair = plan([replace(FIX, table={"Disk": "name"})], *map(need, reversed(names)))

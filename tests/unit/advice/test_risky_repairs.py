@@ -4,6 +4,7 @@ import os
 import shutil
 import subprocess
 from functools import cache
+from types import SimpleNamespace
 
 import pytest
 from collected_state import PACK
@@ -13,10 +14,13 @@ from msgspec.structs import replace
 
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states.context import Need
+from pveforensics.advice.states.undo import prefer_undos
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.model import StepRole
 from pveforensics.pipeline import analyze
+from pveforensics.report.repairs import display_repairs
 from pveforensics.rulepack import load_pack
+from pveforensics.rulepack.clauses import Example
 from pveforensics.rulepack.procedures import Procedure, StepTemplate
 
 shipped_pack = cache(load_pack)
@@ -32,11 +36,16 @@ def text_of(steps):
     return "\n".join(f"{step.text} {step.command or ''}" for step in steps)
 
 
-def repair_text(procedure, example_name, files):
-    """Return the steps for an example of a procedure in which some files are replaced."""
-    examples = next(entry.examples for entry in shipped_pack().procedures if entry.id == procedure)
+def edited_example(name, example_name, files):
+    """Return the case for an example of a procedure or rule in which some files are replaced."""
+    pack = shipped_pack()
+    examples = next(entry.examples for entry in (*pack.procedures, *pack.rules) if entry.id == name)
     example = next(example for example in examples if example.name == example_name)
-    case = case_of_example(replace(example, files={**example.files, **files}), shipped_pack())
+    return case_of_example(replace(example, files={**example.files, **files}), pack)
+
+
+def repair_text(procedure, example_name, files):
+    case = edited_example(procedure, example_name, files)
     return text_of(step for repair in case.repairs if repair.procedure == procedure for step in repair.steps)
 
 
@@ -170,3 +179,77 @@ def test_a_guest_that_starts_with_its_node_is_only_verified():
     (repair,) = (repair for repair in case.repairs if repair.procedure == "node-down")
     assert "“Start at boot” has started CT 200" in text_of(repair.steps)
     assert "pct start" not in text_of(repair.steps)
+
+
+LOSS_OF_ALPHA = """\
+Mar 14 01:00:00 beta corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+Mar 14 01:09:55 beta corosync[1532]:   [TOTEM ] A new membership (2.30) was formed. Members left: 1
+Mar 14 01:09:55 beta corosync[1532]:   [TOTEM ] Failed to receive the leave message. failed: 1
+Mar 14 01:09:55 beta corosync[1532]:   [QUORUM] Members[2]: 2 3
+Mar 14 01:11:59 beta pve-ha-crm[2061]: fencing: acknowledged - got agent lock for node 'alpha'
+Mar 14 03:17:01 beta CRON[2201]: (root) CMD (true)
+"""
+
+
+def test_a_guest_also_starts_with_a_node_that_the_repair_of_its_replicas_powers_on():
+    files = {
+        "alpha/etc/pve/nodes/alpha/lxc/300.conf": "hostname: dns\nonboot: 1\n",
+        "beta/var/log/daemon.log": LOSS_OF_ALPHA,
+    }
+    case = edited_example("newer-data-on-replica", "automatic rebalancing", files)
+    text = text_of(step for repair in case.repairs if not repair.alternative_to for step in repair.steps)
+    assert "Bring alpha back online" in text
+    assert "“Start at boot” has started CT 300" in text
+
+
+@pytest.mark.parametrize("fuse", [0, 1])
+def test_a_backup_of_unknown_guests_has_the_caution_if_the_node_has_a_container_with_fuse(fuse):
+    files = {
+        "alpha/etc/pve/nodes/alpha/lxc/300.conf": f"hostname: cloud\nfeatures: fuse={fuse}\n",
+        "alpha/var/log/pve/tasks/index": "UPID:alpha:00001000:00002000:69B3CF10:vzdump::root@pam: 69B3D000 unexpected status\n",
+    }
+    case = edited_example("backup-task-aborted", "the task ends without a result", files)
+    (step,) = (step for step in case.steps if "retry backup" in step.remedy.acts)
+    assert ("Use stop mode" in step.remedy.text) == bool(fuse)
+
+
+def test_new_ticket_keys_are_loaded_on_every_node():
+    keys = (
+        "### [alpha] query ticket_keys ###\n# began 2026-03-14T02:30:00+0000, limit 10 s\n"
+        "path=/etc/pve/authkey.pub\tstate=empty\n# ended 2026-03-14T02:30:00+0000, ok, exit 0\n"
+    )
+    example = Example(name="empty key", base="three-nodes", files={"alpha/commands/ticket-keys.txt": keys}, fires=True)
+    (repair,) = case_of_example(example, shipped_pack()).repairs
+    restarted = [step.node for step in repair.steps if step.command == "systemctl restart pvedaemon pveproxy"]
+    assert restarted == ["alpha", "every other node"]
+
+
+@pytest.mark.parametrize("procedure", ["requirement-image", "requirement-container-files"])
+def test_ha_is_not_asked_to_stop_a_guest_whose_disk_works_again(procedure):
+    facts = {"tool": "qm", "vmid": "100", "guest": "vm:100", "is_ha": True, "need.fields.defect": "damaged"}
+    commands = [planned.step.command for planned in write(PROCEDURES[procedure], facts).steps]
+    assert commands[:2] == ["qm status 100", "ha-manager set vm:100 --state disabled"]
+
+
+@pytest.mark.parametrize("is_vm", [True, False])
+def test_only_a_container_needs_a_restart_to_exclude_a_volume_from_replication(is_vm):
+    names = dict.fromkeys(("tool", "vmid", "guest", "volume", "option", "new_value", "source"), "name")
+    writer = write(PROCEDURES["correct-transfer"], {**names, "error": "volume-not-replicable", "is_vm": is_vm})
+    assert ("pct reboot" in text_of(planned.step for planned in writer.steps)) != is_vm
+
+
+@pytest.mark.parametrize(
+    ("example", "has_link"), [("only the device number is known", True), ("the volume group has free space", False)]
+)
+def test_a_repair_that_ends_with_the_deciding_check_refers_to_the_manual(example, has_link):
+    (repair,) = display_repairs(edited_example("thin-pool-without-space", example, {}).repairs)
+    assert ("https://pve.proxmox.com/" in repair.afterward) == has_link
+
+
+def test_an_undo_replaces_a_correction_for_every_finding_that_asks_for_it():
+    of_storage, of_guest = (SimpleNamespace(id=name) for name in ("storage", "guest"))
+    undo = Need("undo-zfs-command", "tank/guests", {}, (of_storage,))
+    for_storage = Need("requirement-pool", "tank/guests on alpha", {}, (of_storage,))
+    for_guest = replace(for_storage, findings=(of_guest,), guests=("ct:233",))
+    (remaining,) = prefer_undos([undo], [for_storage, for_guest])
+    assert (remaining.procedure, list(remaining.guests)) == ("undo-zfs-command", ["ct:233"])

@@ -1,0 +1,40 @@
+"""Warns against repeating a backup in a mode that can leave a container frozen, whichever rule asks for it."""
+
+from msgspec.structs import replace
+
+from pveforensics.advice.states.context import StateContext
+from pveforensics.diagnosis.guests.backup_freezes import allows_fuse
+from pveforensics.model import Case, Finding, Remedy
+
+_BACKUP_ACTS = frozenset({"retry backup", "vzdump"})
+_CAUTION = "Use stop mode for a container with FUSE mounts, because the other modes can leave it frozen"
+
+
+def guard_repeated_backups(case: Case, context: StateContext) -> Case:
+    """Return the case with a caution in place of the command of each backup that may include such a container."""
+    with_fuse = {guest.sid: guest.node for guest in context.configuration.guests.values() if allows_fuse(guest)}
+    if not with_fuse:
+        return case
+    nodes = set(with_fuse.values())
+
+    def may_freeze(finding: Finding) -> bool:
+        if finding.guests:
+            return any(guest in with_fuse for guest in finding.guests)
+        return not nodes.isdisjoint(finding.nodes)
+
+    at_risk = {finding.id for finding in case.findings if may_freeze(finding)}
+    findings = tuple(
+        replace(finding, remedies=tuple(map(_guard, finding.remedies))) if finding.id in at_risk else finding
+        for finding in case.findings
+    )
+    steps = tuple(
+        step if at_risk.isdisjoint(step.findings) else replace(step, remedy=_guard(step.remedy)) for step in case.steps
+    )
+    return replace(case, findings=findings, steps=steps)
+
+
+def _guard(remedy: Remedy) -> Remedy:
+    if _BACKUP_ACTS.isdisjoint(remedy.acts):
+        return remedy
+    # The text carries the caution, because steps with equal texts are merged later.
+    return replace(remedy, text=f"{remedy.text}. {_CAUTION}", command="", node="")
