@@ -298,7 +298,7 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign, at: Ins
         "storage": ids[0] if len(ids) == 1 else sign.name,
         "kind": known[0].type if known and not is_below_storage else sign.kind,
         "source": sign.source,
-        "pool": sign.name,
+        "pool": _name_of_pool(sign, storages.get(sign.name)),
         **_describe_name(sign, ids),
         "named_by": missing_part if len(ids) != 1 else "",
         "lacks": missing_part,
@@ -325,6 +325,14 @@ def _most_important_content(storages: Iterable[Storage]) -> str:
     if "backup" in content:
         return "backups"
     return "images" if content else ""
+
+
+def _name_of_pool(sign: StorageSign, storage: Storage | None) -> str:
+    """Return the configured pool if a sign has only the ID of a ZFS storage. `local-zfs` is the name of no pool."""
+    if storage is None or storage.type != "zfspool" or sign.by == "pool":
+        return sign.name
+    configured = storage.options.get("pool", sign.name)
+    return sign.name if configured.partition("/")[0] == sign.name else configured
 
 
 def _describe_name(sign: StorageSign, ids: Sequence[str]) -> dict[str, str]:

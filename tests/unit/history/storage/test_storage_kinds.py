@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+import pve
 import pytest
 from pve import case, excerpt, findings_of, fired, tree, vm
 
@@ -291,3 +292,13 @@ def test_an_unmounted_storage_was_offline_for_the_stated_reason():
 def test_the_type_of_a_storage_is_not_its_name():
     files = excerpt("01:00:00 kernel: INFO: task txg_sync:700 blocked for more than 120 seconds.")
     assert findings_of("slow-storage", files)[0].storages == ()
+
+
+def test_the_id_of_an_inactive_zfs_storage_is_not_called_a_pool():
+    files = {
+        "alpha/etc/pve/storage.cfg": "zfspool: fast\n\tpool tank\n\tcontent images\n",
+        "alpha/pvesm-status.txt": "Name Type Status Total Used Available %\nfast zfspool inactive 0 0 0 0.00%\n",
+    }
+    (missing,) = (finding for finding in pve.case(files).findings if finding.rule == "pool-missing")
+    assert missing.title.startswith("ZFS pool tank ")
+    assert missing.storages == ("fast",)
