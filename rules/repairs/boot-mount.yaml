@@ -29,6 +29,7 @@ steps:
     text: Continue the boot, which starts the services and the guests.
     on: "{node}"
     command: systemctl daemon-reload && systemctl default
+    changes: [quorum]
   - role: verify
     text: Verify the services.
     on: "{node}"
@@ -43,13 +44,26 @@ examples:
       alpha/etc/fstab: |
         /dev/pve/root / ext4 defaults 0 1
         UUID=1234 /mnt/old-disk ext4 defaults 0 2
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: "memory: 2048\nonboot: 1\n"
+      alpha/commands/qm-list.txt: |
+        ### [alpha] qm list ###
+        # began 2026-03-14T02:20:00+0000, limit 20 s
+              VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID
+               100 web                  stopped    2048               0.00 0
+        # ended 2026-03-14T02:20:00+0000, ok, exit 0
       alpha/proc/self/mounts: |
         /dev/mapper/pve-root / ext4 rw,relatime 0 0
       alpha/commands/unit-properties.txt: |
         ### [alpha] query unit_properties ###
         # began 2026-03-14T02:20:00+0000, limit 10 s
         unit=pveproxy.service	active=inactive	startup=enabled
+        unit=pve-guests.service	active=inactive	startup=enabled
         unit=local-fs.target	active=inactive	requires=mnt-old\x2ddisk.mount
         unit=mnt-old\x2ddisk.mount	active=inactive
         # ended 2026-03-14T02:20:00+0000, ok, exit 0
-    expect: {commands: [sed -n 2p /etc/fstab, lsblk -f, systemctl default], says: [Comment out line 2]}
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha pvedaemon[1600]: VM 100 started with PID 40211.
+        Mar 14 02:10:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.8.12-4
+        Mar 14 02:11:30 alpha systemd[1]: Reached target emergency.target - Emergency Mode.
+    expect: {commands: [sed -n 2p /etc/fstab, lsblk -f, systemctl default, qm list], never: [qm start], says: [Comment out line 2]}

@@ -1,5 +1,6 @@
 id: renamed-node
 rules: [guests-under-former-name]
+answers: [corosync-crashed, pmxcfs-without-corosync, start-without-quorum]
 stage: quorum
 starts: node_waits
 goal: Make the guests of {renamed.fields.former} available again.
@@ -15,6 +16,7 @@ steps:
     when: renamed.fields.clustered
     text: Replace {renamed.fields.actual} with {renamed.fields.former} in /etc/hosts, and reboot the node.
     on: "{node}"
+    changes: [quorum]
   - role: protect
     unless: renamed.fields.clustered
     text: Copy the directory of the old name to /root.

@@ -8,6 +8,7 @@ from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
+from pveforensics.setup.dependencies.mounts import find_boot_mount
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.parts import is_set
 from pveforensics.setup.service_table import AUTOSTART
@@ -100,7 +101,7 @@ def _awaits_cluster(context: StateContext, guest: str) -> bool:
     if configured is None or not is_set(configured.options, "onboot"):
         return False
     autostart = listed_service(context.view, node, AUTOSTART)
-    if autostart.is_waiting or autostart.active == "activating":
+    if autostart.is_waiting or autostart.active == "activating" or find_boot_mount(context.view, node):
         return True
     waits = context.view.events_of(node, "guests_waiting_for_quorum", "guests_got_quorum", "boot_started")
     return context.is_off(node) or (bool(waits) and waits[-1].kind == "guests_waiting_for_quorum")

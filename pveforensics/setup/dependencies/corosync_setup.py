@@ -18,6 +18,7 @@ from pveforensics.setup.dependencies.corosync_members import (
 )
 from pveforensics.setup.dependencies.listings import ListedRow, last_change_of, listing_of
 from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction, epoch_time, last_boot_start
+from pveforensics.setup.dependencies.node_name import find_rename
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.timebase import SECOND, Instant
 
@@ -136,6 +137,8 @@ def _rejected_conf(view: TimelineIndex, node: str) -> NodeDefect | None:
     errors = [event for _, event in logged if event.fields.get("error")]
     if not errors or any("authkey" in line.text for event in errors for line in event.evidence):
         return None
+    if errors[0].fields["error"].startswith("No valid name") and find_rename(view, node):
+        return None  # The file is right, and the host name is wrong.
     peer = _model_for(view, node, _LOCAL_CONF)
     is_local = peer is not None and _is_conf_different(view, node, peer.name)
     return NodeDefect(

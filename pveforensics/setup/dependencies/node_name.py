@@ -22,7 +22,7 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
         user = NodeFunction.NAME_RESOLUTION.on(node)
         hosts = Resource(ResourceKind.FILE, "/etc/hosts", node)
         yield Requirement(user, (hosts,), RequirementPurpose.START, defect=check_hosts_entry(view, node))
-        if defect := _find_rename(view, node):
+        if defect := find_rename(view, node):
             directory = Resource(ResourceKind.FILE, f"/etc/pve/nodes/{defect.expected}", node)
             yield Requirement(
                 NodeFunction.GUEST_INVENTORY.on(node), (directory,), RequirementPurpose.RUN, defect=defect
@@ -84,7 +84,7 @@ def management_address(view: TimelineIndex, node: str) -> tuple[str, str]:
     return candidates[0]["iface"], candidates[0]["address"].split()[0].partition("/")[0]
 
 
-def _find_rename(view: TimelineIndex, node: str) -> NodeDefect | None:
+def find_rename(view: TimelineIndex, node: str) -> NodeDefect | None:
     """Return the directory with the guests of a node that looks for them under another name."""
     name, since, lines = _name_in_use(view, node)
     guests = _stranded_guests(view, node, name) if view.resolve(name) == node else ()

@@ -40,7 +40,7 @@ merge: 30m
 find:
   - {as: trouble, state: service.blocked, where: {unit: pve-cluster, how: stuck}, on: same}
   - as: alive
-    absence: {state: service.down, where: {unit: pve-cluster}, on: same, between: [trouble.start - 1m, trouble.end + 1m]}
+    absence: {state: service.down, where: {unit: pve-cluster}, on: same, between: [trouble.start, trouble.end + 1m]}
     coverage: best_effort
   - as: loaded
     absence: {event: pmxcfs_db_error, where: {path: {not: ""}}, on: same, between: [trouble.start - 5s, trouble.start + 5s]}
@@ -114,3 +114,10 @@ examples:
       alpha: |
         Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
     expect: {could_not_check: true}
+  - name: the database fails again after a restart
+    lines:
+      alpha: |
+        Mar 14 02:13:00 alpha systemd[1]: pve-cluster.service: Failed with result 'timeout'.
+        Mar 14 02:13:01 alpha systemd[1]: Started pve-cluster.service - The Proxmox VE cluster filesystem.
+        Mar 14 02:13:07 alpha pmxcfs[364]: [database] crit: commit transaction failed: database or disk is full#010
+    expect: {fires: {nodes: [alpha]}}
