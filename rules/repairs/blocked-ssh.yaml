@@ -8,7 +8,7 @@ goal: Restore SSH access[[ to {node}]].
 cautions:
   - text: The console needs this shell too. Without an open session, boot with `init=/bin/bash`.
     when: part.fields.problem=shell
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only an invalid line in sshd_config was tested."}
 steps:
   - role: check
     when: part.fields.problem=sshd_config

@@ -6,7 +6,7 @@ subject: "{part.fields.needs}"
 starts: node_waits
 stage: quorum
 goal: Let {node} complete its boot. Use the console.
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "The missing device was an image file on a standalone node."}
 steps:
   - role: check
     text: Check that line {part.fields.number} of /etc/fstab is unchanged.

@@ -4,7 +4,7 @@ unless: loss.fields.unused
 subject: "{loss.fields.bridge} {node}"
 stage: quorum
 goal: Restore the uplink of {loss.fields.bridge}[[ on {node}]]. Use the console, because the connection may drop.
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a renamed NIC was tested."}
 steps:
   - role: change
     when: loss.fields.successor

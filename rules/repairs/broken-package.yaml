@@ -10,7 +10,7 @@ cautions:
     when: part.fields.problem=package_unfinished|package_removed
 forbids:
   - {text: apt-get install -f, when: part.fields.problem=package_unfinished|package_removed}
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only an edited file was tested, on a standalone node with a package that has no maintainer scripts."}
 steps:
   - role: change
     when: part.fields.problem=package_unfinished

@@ -10,7 +10,7 @@ cautions:
   - text: If the new address is intended, restore the old one first anyway. corosync.conf can be changed only with quorum.
     when: link.fields.problem=changed
 forbids: [pvecm expected]
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a mistyped address in corosync.conf was tested, before any peer had restarted corosync."}
 steps:
   - {include: check-still-outside, when: link.fields.peer}
   - {include: before-power-on}

@@ -3,7 +3,7 @@ stage: quorum
 goal: Start corosync[[ on {node}]].
 goal_many: Start corosync on {subjects}.
 table: {Node: node}
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7}
 steps:
   - role: check
     text: Check the configuration of corosync.

@@ -3,7 +3,7 @@ rules: [no-route-out]
 starts: node_waits
 stage: quorum
 goal: Restore the network connection[[ of {node}]]. Use the console, because the connection may drop.
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only an uplink that was set down was tested."}
 steps:
   - role: check
     when: route.fields.problem=suspect

@@ -3,7 +3,7 @@ rules: [address-conflict]
 subject: "{use.fields.newest} {use.fields.nic}"
 stage: guests
 goal: Give {use.fields.newest} its own {use.fields.family} address.
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only two containers with one IP address were tested."}
 steps:
   - role: check
     when: use.fields.basis=suspected

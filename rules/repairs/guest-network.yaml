@@ -5,7 +5,7 @@ stage: guests
 goal: Restore the network of {label}.
 goal_many: Restore the network of {subjects}.
 table: {Guest: guest, Node: node, Option: cut.fields.option, New value: cut.fields.new_value}
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a disconnected device and a missing address of containers on a standalone node were tested."}
 steps:
   - role: check
     text: Confirm that nobody isolated {every_guest} intentionally, as for a restored copy or after an intrusion.

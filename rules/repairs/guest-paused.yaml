@@ -7,7 +7,7 @@ goal_many: Bring the paused {subjects} back into service.
 cautions:
   - text: Do not stop or reset {every_guest}, because the pending writes would be lost.
     when: pause.fields.status=io-error
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only SIGSTOP and the option `freeze` were tested."}
 steps:
   - role: check
     text: Check that the storage of {every_guest} is active and has free space.

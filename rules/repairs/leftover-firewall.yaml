@@ -1,7 +1,7 @@
 id: leftover-firewall
 stage: leftovers
 goal: Enable the firewall of the datacenter again. It is disabled, and cluster.fw was last changed at {at}.
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7}
 steps:
   - include: check-firewall-rules
   - role: change

@@ -3,7 +3,7 @@ stage: leftovers
 goal: Move {label} back to {home}, unless it is meant to stay on {node}. It was moved at {at}.
 goal_many: Move {subjects} back, unless they are meant to stay on their new nodes.
 table: {Guest: guest, Node: node, Former node: home}
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a VM was tested."}
 steps:
   - role: change
     when: is_vm

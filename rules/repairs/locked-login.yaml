@@ -6,7 +6,7 @@ goal: Restore the login[[ of {lock.fields.account}]], unless it was blocked inte
 cautions:
   - text: The console refuses this account too. Without an SSH key or another administrator, boot a rescue system.
     when: lock.fields.problem=password_locked|system_expired|pam_module
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a disabled account and an empty ticket key were tested."}
 steps:
   - role: check
     when: lock.fields.problem=refused

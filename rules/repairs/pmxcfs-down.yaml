@@ -6,7 +6,7 @@ cautions:
     unless: [obstacle, was_stopped]
   - text: Do not change or delete config.db before you have a copy of it.
     when: obstacle=database
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a damaged database on a cluster member was tested."}
 steps:
   - role: check
     unless: [obstacle=hosts|space]

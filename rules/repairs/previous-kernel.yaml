@@ -3,7 +3,7 @@ stage: redundancy
 goal: Boot {node} once with its previous kernel, to find out whether {new} causes the failure.
 cautions:
   - Have the console at hand. The previous kernel cannot import a ZFS pool that has been upgraded since.
-tested: {extent: none}
+tested: {extent: none, limits: "The lab nodes were containers without a boot loader."}
 steps:
   - role: check
     text: Check that the previous kernel is still installed.

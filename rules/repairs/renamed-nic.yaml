@@ -3,7 +3,7 @@ rules: [nic-name-changed]
 subject: "{port.fields.port} {node}"
 stage: quorum
 goal: Restore the uplink of {port.fields.iface}[[ on {node}]]. Use the console, because the connection may drop.
-tested: {extent: none}
+tested: {extent: commands, version: Proxmox VE 9.1.7, limits: "The lab had no kernel messages, from which this repair takes the new name."}
 steps:
   - role: change
     text: Replace {port.fields.port} with {renamed.fields.new} everywhere in /etc/network/interfaces. If the file already has {renamed.fields.new}, rename that NIC first.

@@ -4,7 +4,7 @@ answers: [corosync-crashed, pmxcfs-without-corosync, start-without-quorum]
 stage: quorum
 starts: node_waits
 goal: Make the guests of {renamed.fields.former} available again.
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "No storage was restricted to the old name."}
 steps:
   - {include: guard-rejoin, when: renamed.fields.clustered}
   - role: change

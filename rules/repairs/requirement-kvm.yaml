@@ -6,7 +6,7 @@ subject: "{need.fields.resource} on {node}"
 answers: guest-start-failed
 stage: services
 goal: Enable hardware virtualization on {node}.
-tested: {extent: none}
+tested: {extent: commands, version: Proxmox VE 9.1.7, limits: "The lab had no hardware virtualization, so only the fallback to emulation was tested."}
 steps:
   - role: change
     risks: guest_stop

@@ -8,7 +8,7 @@ stage: guests
 goal: Give `{need.fields.option}` of {label} a network that works on {node}.
 goal_many: Give the guests networks that work on their nodes.
 table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fields.new_value}
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only an inactive bridge was tested."}
 steps:
   - role: check
     text: Confirm that {need.fields.candidate} is the network that {need.fields.resource} stood for.

@@ -10,7 +10,7 @@ goal_many: Correct the passthrough devices of the guests.
 cautions:
   - text: Do not guess a PCI address, because the node loses any NIC or disk controller that a VM takes over.
     when: [need.fields.thing=pci, need.fields.problem=missing|mismatch]
-tested: {extent: none}
+tested: {extent: commands, version: Proxmox VE 9.1.7, limits: "The lab had no device to pass through, so only the removal of the option was tested."}
 steps:
   - role: check
     text: Find the current address of the device.

@@ -1,7 +1,7 @@
 id: resume-scheduler
 stage: services
 goal: Let {node} run its scheduled jobs again.
-tested: {extent: none}
+tested: {extent: commands, version: Proxmox VE 9.1.7, limits: "No replication job existed."}
 steps:
   - role: change
     text: Start the scheduler again, which also runs the backups.

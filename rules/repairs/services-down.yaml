@@ -4,7 +4,7 @@ goal: Restore the Proxmox VE services[[ on {node}]].
 forbids:
   - {text: systemctl restart pve-ha-lrm, when: lrm}
   - {text: systemctl kill pve-ha-lrm, when: lrm}
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only pvestatd and pvescheduler were tested."}
 steps:
   - {include: start-units}
 examples:

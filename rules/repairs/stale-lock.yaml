@@ -11,7 +11,7 @@ cautions:
 forbids:
   - {text: "{tool} start {vmid}", when: is_incomplete}
   - {text: "ha-manager set {guest} --state started", when: is_incomplete}
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only backup, migration and snapshot locks were tested, and they were set manually."}
 steps:
   - role: check
     text: "Check that the lock of {every_guest} is unchanged."

@@ -8,7 +8,7 @@ cautions:
     when: rejoins
 forbids:
   - {text: pvecm expected, when: rejoins}
-tested: {extent: none}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only changed management and corosync addresses were tested."}
 steps:
   - role: change
     text: Restore the previous `{key}` of {name}[[, which was {old}]].
