@@ -9,7 +9,7 @@ steps:
     on: "{any_node}"
     command: pvesr list
     expect: "no guest that HA recovers from that node has an enabled job, unless you have renamed its disks there."
-    otherwise: Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved the disks on that node.
+    otherwise: Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved the disks on that node. Then wait until `pvesr status` on their nodes shows none as `SYNCING`.
   - role: check
     when: [may_be_overwritten, is_quorum_missing]
     text: Before the nodes reconnect, check that no replication job can overwrite newer data on one of them.

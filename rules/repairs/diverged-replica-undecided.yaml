@@ -7,8 +7,9 @@ table: {Job: job}
 cautions:
   - Do not start the guest from the replica or destroy either side until you know which one is correct.
 tested:
-  extent: commands
+  extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  limits: Its listing ran only on the source.
 steps:
   - role: check
     risks: data_loss

@@ -6,9 +6,9 @@ goal: Restore replication[[ job {job}]][[ to {target}]] without overwriting data
 goal_many: Restore the replication jobs without overwriting data on their replicas.
 table: {Job: job}
 tested:
-  extent: commands
+  extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: The restart that applies a pending change was not tested.
+  limits: It covered a mount point that cannot be replicated. The sync was started with `pvesr run` instead of by the scheduler.
 steps:
   - role: check
     when: target

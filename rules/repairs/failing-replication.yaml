@@ -4,9 +4,9 @@ goal: Bring the replica of {guest} on {target} up to date.
 goal_many: Bring the outdated replicas up to date.
 table: {Guest: guest, Job: job, Source: source, Target: target}
 tested:
-  extent: commands
+  extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: Its main commands ran as steps of other repairs.
+  limits: It covered a full target. The sync was started with `pvesr run` instead of by the scheduler.
 steps:
   # A job retries by itself, so removing the cause of its failure already overwrites the replica.
   - {include: check-replica}

@@ -4,9 +4,8 @@ goal: Enable replication job {job} of {guest} again. It is disabled, and replica
 goal_many: Enable the replication jobs {subjects} again.
 table: {Job: job, Source: source, Target: target}
 tested:
-  extent: commands
+  extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: Its main commands ran as steps of other repairs.
 steps:
   - include: check-replica
   - include: enable-replication

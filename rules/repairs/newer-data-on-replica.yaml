@@ -15,7 +15,7 @@ afterward:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: The full sync ran with the failback instead of on schedule.
+  limits: The sync was started with `pvesr run` instead of by the scheduler.
 steps:
   - {include: hold-replication}
   - {include: rename-replica}
@@ -57,7 +57,7 @@ examples:
         - zfs rename rpool/data/vm-100-disk-1 rpool/data/old-vm-100-disk-1
         - pvesr enable 100-0
       never: [vm-100-disk-2, schedule-now]
-      says: [Bring alpha back online]
+      says: [Bring alpha back online, is still trying to]
   - name: automatic rebalancing
     base: recovered-onto-replica
     files:

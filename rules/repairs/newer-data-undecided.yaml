@@ -11,9 +11,9 @@ forbids:
   - "ha-manager migrate {guest}"
   - "ha-manager relocate {guest}"
 tested:
-  extent: commands
+  extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: Its main commands ran as steps of other repairs.
+  limits: It covered a target that was down.
 steps:
   - {include: hold-replication}
   - role: check

@@ -7,9 +7,9 @@ cautions:
   - Do not start {every_guest} on the replica or use a migration instead. A migration overwrites the newest data, even if the job is disabled.
 forbids: ["{tool} start {vmid}", "ha-manager set {guest} --state started", "migrate {vmid}", "retry start of {vmid}"]
 tested:
-  extent: commands
+  extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: The test ended before HA had started the guest.
+  limits: It covered a container under HA.
 steps:
   - {include: clear-ha-error, when: is_ha}
   - role: check

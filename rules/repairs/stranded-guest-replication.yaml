@@ -15,7 +15,7 @@ steps:
     text: "Verify that the replication of {every_guest} is disabled."
     on: "{any_node}"
     command: "pvesr list"
-    expect: "`no` in the column `Enabled`."
+    expect: "`no` in the column `Enabled`. That does not stop a run in progress, so wait while `pvesr status` on the guest's node shows `SYNCING`."
 examples:
   - name: only one of two disks is replicated
     base: three-nodes
