@@ -369,3 +369,22 @@ def test_of_thousands_of_updates_each_guest_keeps_its_latest_without_a_gap(tmp_p
     events = analyze([str(tmp_path)], pack, Options(logs=False)).events
     options = [event.fields["options"] for event in events if event.kind == "guest.updated"]
     assert options == ["-cores 8", *(f"-memory {number}" for number in range(1501, 2000))]
+
+
+def test_logins_from_changing_addresses_and_stray_logouts_do_not_all_become_events(tmp_path, pack):
+    simulation = Simulation(DAY)
+    logout = "pam_unix(sshd:session): session closed for user"
+    for number in range(1_500):
+        login = f"Accepted publickey for build from 10.0.{number // 250}.{number % 250} port 4000 ssh2"
+        simulation.say("alpha", 100 + 10 * number, f"sshd[{10_000 + number}]", login)
+        simulation.say("alpha", 105 + 10 * number, f"sshd[{20_000 + number}]", f"{logout} build")
+    for pid, method in enumerate(("publickey", "password"), 500):
+        simulation.say("alpha", 20 * HOUR, f"sshd[{pid}]", f"Accepted {method} for root from 192.0.2.9 port 4000 ssh2")
+        simulation.say("alpha", pid + 21 * HOUR, f"sshd[{pid}]", f"{logout} root")
+    simulation.save(tmp_path)
+
+    events = analyze([str(tmp_path)], pack).events
+
+    of_root = sorted(event.kind for event in events if event.fields.get("user") == "root")
+    assert of_root == ["session.closed", "session.closed", "session.opened", "ssh_password_login"]
+    assert sum(event.count for event in events if event.fields.get("user") == "build") == 200

@@ -33,6 +33,7 @@ ABOUT = frozenset({"lock.guest_locked", "guest.cleanup"})
 _LAST_TIME_SOURCES = 20
 _LAST_TEARDOWNS = 20
 _PORT_LINES = 500
+_LOGIN_KINDS = frozenset({"session.opened", "ssh_password_login"})
 _INFREQUENT_KINDS = frozenset({"service.started", "service.stopped", "storage.zed_event"})
 _UNIT = re.compile(rb"(?:: (?:Started|Stopping|Stopped) | class=)([^@.]+)")
 """The unit or its description without an instance name, or the class of a ZFS event with its pool."""
@@ -67,9 +68,10 @@ def select_routine_lines(
     }
     news = [NewsOfLog(find_news(scan.records, index), moments[scan.path], boots) for scan in scans]
     places, thinned_logs = _select_across_logs(logs, index, ends, news)
+    logins = _pids_of_logins(scans)
     completed = list(scans)
     for number, log in logs.items():
-        chosen = _select_within_log(log, index, news[number], guests)
+        chosen = _select_within_log(log, index, news[number], guests, logins)
         # With a gap between the updates of a guest, an outdated value would pass for the previous one.
         chosen.difference_update(find_updates(log, index).tolist())
         chosen |= places[number]
@@ -120,7 +122,9 @@ def _select_across_logs(
     return places, backups.thinned_logs
 
 
-def _select_within_log(log: RoutineLog, index: SignatureIndex, news: NewsOfLog, guests: set[bytes]) -> set[int]:
+def _select_within_log(
+    log: RoutineLog, index: SignatureIndex, news: NewsOfLog, guests: set[bytes], logins: set[bytes]
+) -> set[int]:
     """Return the positions of the routine lines of one log that are worth keeping. A short log keeps them all.
 
     Otherwise, a line is kept if it is close to an event in `news`, concerns one of the `guests`, or is a rare service
@@ -133,13 +137,17 @@ def _select_within_log(log: RoutineLog, index: SignatureIndex, news: NewsOfLog, 
     chosen = set(range(len(log))) if has_few_others else news.near_lines(log, index)
     # A login that was kept without its logout would seem to stay open.
     chosen.difference_update(sessions.tolist())
-    chosen.update(select_session_lines(log, sessions))
+    chosen.update(select_session_lines(log, sessions, logins))
     chosen.update(_lines_about_guests(log, guests), _rare_lines(log, index))
     time_sources = log.places_of(index, lambda signature: signature.kind == "time.source")
     chosen.update(time_sources[-_LAST_TIME_SOURCES:].tolist())
     # Storms and recurring messages that are not routine were set aside only because they have so many lines.
     chosen.update(log.places_of(index, lambda signature: signature.everyday is None).tolist())
     return chosen
+
+
+def _pids_of_logins(scans: Sequence[ScannedLog]) -> set[bytes]:
+    return {record.pid.encode() for scan in scans for record in scan.records if record.kind in _LOGIN_KINDS}
 
 
 def _guests_with_locks(scans: Sequence[ScannedLog]) -> Iterator[str]:

@@ -2,16 +2,19 @@
 
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Numbers
 from pveforensics.sources.logs.routine.habits import HABIT
 
 _KINDS = frozenset({"session.opened", "session.closed", "sudo.command"})
+_MOST_PERSONAL = 1_000
+"""A user with more logins in one file is automated, even if each address is rare."""
 _PID_AND_ORIGIN = re.compile(
-    rb"[\[:](?:(?<=:)|(?<=\[)(\d+)\]:) (?:Accepted \S+ for (\S+ from \S+)|pam_unix| *(\S+ : (?:TTY=[pt])?))"
+    rb"[\[:](?:(?<=:)|(?<=\[)(\d+)\]:) (?:Accepted \S+ for (\S+ from \S+)|pam_unix(?:\(login)?| *(\S+ : (?:TTY=[pt])?))"
 )
 """The origin is a user with an address, or a user of sudo. A logout and a login at a console have none.
 
@@ -24,18 +27,40 @@ def find_session_lines(log: RoutineLog, index: SignatureIndex) -> Numbers:
     return log.places_of(index, lambda signature: signature.kind in _KINDS)
 
 
-def select_session_lines(log: RoutineLog, positions: Numbers) -> Iterator[int]:
-    """Yield the positions of the lines that can be a person's: those at a terminal, and those of a rare origin."""
+def select_session_lines(log: RoutineLog, positions: Numbers, parsed_logins: Collection[bytes]) -> Iterator[int]:
+    """Yield the positions of the lines that can be a person's: those at a terminal, and those of a rare origin.
+
+    `parsed_logins` has the PIDs of the logins that are not routine, such as those with a password.
+    """
     counts = Counter(found[2] or found[3] for _, found in log.search(_PID_AND_ORIGIN, positions))
-    automated_pids = set()
+    automated = _automated_origins(counts)
+    is_personal = dict.fromkeys(parsed_logins, True)
+    unpaired = []
     for position, found in log.search(_PID_AND_ORIGIN, positions):
         pid, client, sudo_user = found.groups()
         if sudo_user:
-            if b"TTY=" in sudo_user or counts[sudo_user] <= HABIT:
+            if b"TTY=" in sudo_user or sudo_user not in automated:
                 yield position
-        elif client and counts[client] > HABIT:
-            automated_pids.add(pid)
-        elif pid in automated_pids:
-            automated_pids.remove(pid)
-        else:
+        elif client:
+            is_personal[pid] = client not in automated
+            if is_personal[pid]:
+                yield position
+        elif pid in is_personal:
+            if is_personal.pop(pid):
+                yield position
+        elif pid in parsed_logins or found[0].endswith(b"(login"):
             yield position
+        else:
+            unpaired.append(position)
+    # The first logouts can end the logins of the previous file.
+    yield from unpaired[:HABIT]
+
+
+def _automated_origins(counts: Counter[bytes]) -> set[bytes]:
+    """Return the frequent origins, and all of a user who keeps logging in from new addresses, as a build server does."""
+    rare = (origin for origin, count in counts.items() if origin and count <= HABIT)
+    automated = {origin for origin, count in counts.items() if count > HABIT}
+    for origins in group_by_key((origin.partition(b" ")[0], origin) for origin in rare).values():
+        if sum(counts[origin] for origin in origins) > _MOST_PERSONAL:
+            automated.update(origins)
+    return automated
