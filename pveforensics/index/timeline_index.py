@@ -39,11 +39,13 @@ class NodeEvents(Struct, frozen=True):
 
     def of_kinds(self, kinds: Iterable[str] = (), programs: Iterable[str] = ()) -> tuple[Event, ...]:
         """Return the events that have one of these kinds or come from one of these programs, in order."""
-        lists = [self.kinds.get(kind, []) for kind in set(kinds)] + [
-            self.programs.get(name, []) for name in set(programs)
-        ]
+        lists = [self.kinds[kind] for kind in kinds if kind in self.kinds]
+        if programs:
+            lists += [self.programs[name] for name in programs if name in self.programs]
+        if not lists:
+            return ()
         positions = lists[0] if len(lists) == 1 else sorted(set().union(*lists))
-        return tuple(self.events[index] for index in positions)
+        return tuple(map(self.events.__getitem__, positions))
 
 
 class DumpsByKind:
@@ -55,8 +57,8 @@ class DumpsByKind:
 
     def of_kinds(self, kinds: Iterable[str]) -> Iterator[Snapshot]:
         """Return the dumps that have one of these kinds, in their original order."""
-        positions = sorted(position for kind in set(kinds) for position in self._positions[kind])
-        return (self.dumps[position] for position in positions)
+        positions = [position for kind in self._positions.keys() & kinds for position in self._positions[kind]]
+        return map(self.dumps.__getitem__, sorted(positions))
 
 
 _LISTS = frozenset({"corosync_members", "corosync_sync_members"})

@@ -13,7 +13,6 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.model import join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.resources import rules_folder
-from pveforensics.rulepack.yamlfile import load_yaml
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.whatif.fixes.draft import FixStep
 
@@ -57,8 +56,14 @@ class FixText(Struct, frozen=True):
 @functools.cache
 def fix_templates() -> Mapping[str, FixTemplate]:
     """Return the shipped templates by key."""
-    templates = msgspec.convert(load_yaml(rules_folder() / "fixes.yaml"), dict[str, FixTemplate])
+    templates = msgspec.convert(_read_rule_file("fixes.yaml"), dict[str, FixTemplate])
     return {key: _with_shared_command(template) for key, template in templates.items()}
+
+
+def _read_rule_file(name: str) -> object:
+    from pveforensics.rulepack.yamlfile import load_yaml  # noqa: PLC0415 - Most analyses propose no fix.
+
+    return load_yaml(rules_folder() / name)
 
 
 def _with_shared_command(template: FixTemplate) -> FixTemplate:
@@ -76,7 +81,7 @@ def _live_checks(key: str) -> tuple[SharedStep, ...]:
 
 
 def _read_steps(procedure: str) -> tuple[SharedStep, ...]:
-    return msgspec.convert(load_yaml(rules_folder() / "repairs" / f"{procedure}.yaml"), _SharedProcedure).steps
+    return msgspec.convert(_read_rule_file(f"repairs/{procedure}.yaml"), _SharedProcedure).steps
 
 
 def write_fix(configuration: Configuration, steps: Sequence[FixStep]) -> FixText:

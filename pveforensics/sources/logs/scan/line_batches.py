@@ -36,9 +36,16 @@ def whole_line_pieces(chunks: Iterable[bytes], least: int = 0) -> Iterator[bytes
         open_line_length = len(part) - last_newline - 1 if last_newline >= 0 else open_line_length + len(part)
         length += len(part)
         if last_newline >= 0 and length >= least:
-            yield b"".join((*waiting, memoryview(part)[:last_newline]))
+            yield _join_and_clear(waiting, memoryview(part)[:last_newline])
             waiting, length = [part[last_newline + 1 :]], open_line_length
         else:
             waiting.append(part)
     if length:
-        yield b"".join(waiting).removesuffix(b"\n")
+        yield _join_and_clear(waiting, b"").removesuffix(b"\n")
+
+
+def _join_and_clear(parts: list[bytes], last: bytes | memoryview) -> bytes:
+    """Join the parts and release them, so that a page is not held twice while it is scanned."""
+    joined = b"".join((*parts, last))
+    parts.clear()
+    return joined

@@ -58,6 +58,7 @@ def scan_by_page(chunks: Iterable[bytes], scan: TextScan, matcher: Matcher, sink
                 line_starts = page.starts.data if page.data is piece else ()
         if scan.keeper is not None:
             scan.keeper.take(piece, line_starts)
+        del piece, data, page  # Otherwise, they stay in memory while the next page is assembled.
     scan.finish()
 
 
