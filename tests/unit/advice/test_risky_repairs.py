@@ -150,6 +150,7 @@ SYSTEM_PATH = f"{os.environ['PATH']}:/usr/sbin"
 
 
 @pytest.mark.skipif(not shutil.which("e2fsck", path=SYSTEM_PATH), reason="e2fsprogs is not installed")
+@pytest.mark.slow
 def test_the_printed_commands_repair_a_volume_that_was_formatted_as_by_proxmox(tmp_path):
     def run(command):
         return subprocess.run(
@@ -174,6 +175,7 @@ def test_the_printed_commands_repair_a_volume_that_was_formatted_as_by_proxmox(t
     assert (tmp_path / "damaged/ct-200-rootfs.raw").read_bytes() == damaged
 
 
+@pytest.mark.slow
 def test_a_guest_that_starts_with_its_node_is_only_verified():
     case = lived_in_case("power-loss-and-missing-bridge")
     (repair,) = (repair for repair in case.repairs if repair.procedure == "node-down")

@@ -22,7 +22,7 @@ from pveforensics.timebase import MINUTE
 MOST = 2_000_000
 """The limit on stored lines per file. No known fault needs more."""
 
-_PIECE = 1 << 17
+_PIECE = 1 << 13
 Numbers = npt.NDArray[np.int64]
 Mask = npt.NDArray[np.bool_]
 
@@ -63,9 +63,8 @@ def unpack(packed: bytes, size: int) -> mmap.mmap:
         mmap.mmap(-1, size, access=mmap.ACCESS_COPY),
         igzip_lib.IgzipDecompressor(igzip_lib.DECOMP_ZLIB),
     )
-    while not unpacker.eof:
-        unpacked.write(unpacker.decompress(packed, _PIECE))
-        packed = b""
+    for start in range(0, len(packed), _PIECE):  # The unpacker would keep a copy of a larger input.
+        unpacked.write(unpacker.decompress(packed[start : start + _PIECE]))
     return unpacked
 
 

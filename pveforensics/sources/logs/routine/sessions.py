@@ -14,7 +14,7 @@ _KINDS = frozenset({"session.opened", "session.closed", "sudo.command"})
 _MOST_PERSONAL = 1_000
 """A user with more logins in one file is automated, even if each address is rare."""
 _PID_AND_ORIGIN = re.compile(
-    rb"[\[:](?:(?<=:)|(?<=\[)(\d+)\]:) (?:Accepted \S+ for (\S+ from \S+)|pam_unix(?:\(login)?| *(\S+ : (?:TTY=[pt])?))"
+    rb"[\[:](?:(?<=:)|(?<=\[)(\d+)\]:) (?:Accepted \S+ for (\S+ from \S+)|pam_unix(\(login)?| *(\S+ : (?:TTY=[pt])?))"
 )
 """The origin is a user with an address, or a user of sudo. A logout and a login at a console have none.
 
@@ -32,12 +32,11 @@ def select_session_lines(log: RoutineLog, positions: Numbers, parsed_logins: Col
 
     `parsed_logins` has the PIDs of the logins that are not routine, such as those with a password.
     """
-    counts = Counter(found[2] or found[3] for _, found in log.search(_PID_AND_ORIGIN, positions))
-    automated = _automated_origins(counts)
+    lines = [(position, *found.groups()) for position, found in log.search(_PID_AND_ORIGIN, positions)]
+    automated = _automated_origins(Counter(client or sudo_user for _, _, client, _, sudo_user in lines))
     is_personal = dict.fromkeys(parsed_logins, True)
     unpaired = []
-    for position, found in log.search(_PID_AND_ORIGIN, positions):
-        pid, client, sudo_user = found.groups()
+    for position, pid, client, console, sudo_user in lines:
         if sudo_user:
             if b"TTY=" in sudo_user or sudo_user not in automated:
                 yield position
@@ -48,7 +47,7 @@ def select_session_lines(log: RoutineLog, positions: Numbers, parsed_logins: Col
         elif pid in is_personal:
             if is_personal.pop(pid):
                 yield position
-        elif pid in parsed_logins or found[0].endswith(b"(login"):
+        elif console or pid in parsed_logins:
             yield position
         else:
             unpaired.append(position)
