@@ -5,13 +5,13 @@ Nothing here reads a sentence. Texts are only compared for equality, so steps fr
 
 import enum
 import math
-from collections.abc import Collection, Sequence
+from collections import Counter
+from collections.abc import Collection, Mapping, Sequence
 from functools import partial
 from itertools import filterfalse
 
 from msgspec.structs import replace
 
-from pveforensics.advice.long_lists import drop_side_issues
 from pveforensics.advice.open_problems import DATA_AT_RISK, URGENCY, OpenProblems, is_minor
 from pveforensics.advice.purposes import assign_purposes
 from pveforensics.advice.repair_selection import find_answered, is_outage_addressed, starts_guest
@@ -28,6 +28,9 @@ _RULES_ABOUT_ONLY_COPIES = ("newer-data-set-aside",)
 _STEP_ORDER = {"hold": 0, "look": 1, "press": 2, "later": 3}
 _PREVENTION_ORDER = {"later": 0, "press": 1}
 _PURPOSE_ORDER: dict[str, int] = {purpose: position for position, purpose in enumerate(Purpose)}
+
+_SHORT_LIST = 12
+_MOST_CHECKS_OF_A_RULE = 1
 
 
 class _Scope(enum.IntEnum):
@@ -342,3 +345,40 @@ def _choose_cautions(
 def _is_about_data_loss(step: AdvisedStep, problems: OpenProblems) -> bool:
     findings = (problems.findings[name] for name in step.findings if name in problems.findings)
     return "overwritten" in (step.haste, *(remedy.haste for finding in findings for remedy in finding.remedies))
+
+
+def drop_side_issues(
+    steps: Sequence[AdvisedStep], findings: Mapping[str, Finding], current: Collection[str]
+) -> list[AdvisedStep]:
+    """Return the steps of a long list without most of those for findings that are over and beside the point.
+
+    `current` holds the ids of the leading and the ongoing findings. Of the others, the lasting improvements remain,
+    and one check for each kind of serious failure.
+    The omitted steps remain with their findings.
+    """
+    if len(steps) <= _SHORT_LIST:
+        return list(steps)
+    checks: Counter[str] = Counter()
+    remaining = []
+    for step in steps:
+        reasons = [findings[name] for name in step.findings if name in findings]
+        if _is_essential(step, reasons, current):
+            remaining.append(step)
+        elif step.remedy.step == "look" and any(map(_is_worth_a_check, reasons)):
+            checks[reasons[0].rule] += 1
+            remaining += [step] if checks[reasons[0].rule] <= _MOST_CHECKS_OF_A_RULE else []
+    return remaining
+
+
+def _is_essential(step: AdvisedStep, reasons: Sequence[Finding], current: Collection[str]) -> bool:
+    remedy = step.remedy
+    if step.immediate or step.purpose == Purpose.NOW or remedy.step == "later" or remedy.requires:
+        return True
+    return not reasons or any(finding.id in current or finding.class_ == "misconfiguration" for finding in reasons)
+
+
+def _is_worth_a_check(finding: Finding) -> bool:
+    """Return whether a finding is a serious failure, or a gap in the evidence that may hide one."""
+    if finding.class_ == "planned_shutdown":
+        return False
+    return finding.class_ == "evidence_gap" or finding.criticality.rank >= Criticality.HIGH.rank

@@ -1,5 +1,6 @@
 """The recommended steps: the remedies of all findings, adapted to the state of the cluster at the end of the logs."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
@@ -7,10 +8,8 @@ from functools import partial
 from msgspec.structs import replace
 
 from pveforensics.advice.guest_owners import NEEDS_OWNER
-from pveforensics.advice.later_boots import has_booted_since
 from pveforensics.advice.preconditions import PreconditionEvidence
 from pveforensics.advice.prohibitions import Prohibitions
-from pveforensics.advice.vacuumed_journals import reads_removed_entries
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.pve_versions import major_versions
@@ -25,7 +24,9 @@ from pveforensics.model import (
     NODE_ENDING_CLASSES,
     AdvisedStep,
     AtEnd,
+    Boot,
     Course,
+    Evidence,
     Finding,
     GuestState,
     History,
@@ -35,6 +36,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.wording import name_guests
 from pveforensics.rulepack.vocabulary import HASTES
+from pveforensics.timebase import Instant, parse_moment
 
 _WRITES_TO_ETC_PVE = LazyPattern(
     r"\b(?:qm|pct) (?:unlock|set|create|clone|destroy|migrate|template|delsnapshot|snapshot|rollback|move[-_]disk|disk|resize)\b"
@@ -49,6 +51,9 @@ _ON_OWNER = LazyPattern(r"the node of (?:vm|ct):(?P<vmid>\d+)")
 
 _AFTER_LAST_LINE = ("outlived_log", "watchdog_due")
 """The states in which a node was still running after its last line in the bundle."""
+
+
+_READS_UNTIL = re.compile(r"journalctl [^;|]*--until '(?P<date>\d{4}-\d\d-\d\d) (?P<time>\d\d:\d\d:\d\d) UTC'")
 
 
 def give_advice(
@@ -283,3 +288,39 @@ def _merge_identical(steps: Iterable[AdvisedStep]) -> tuple[AdvisedStep, ...]:
     for step in sorted(steps, key=lambda step: HASTES.index(step.haste)):
         findings[step.remedy, step.haste].update(dict.fromkeys(step.findings))
     return tuple(AdvisedStep(remedy, haste, tuple(names)) for (remedy, haste), names in findings.items())
+
+
+def has_booted_since(finding: Finding, boots: Sequence[Boot]) -> bool:
+    """Return whether every node of a finding began a new boot after its last occurrence.
+
+    Advice to reboot is then moot.
+    """
+    return bool(finding.nodes) and all(_has_booted(node, finding, boots) for node in finding.nodes)
+
+
+def _has_booted(node: str, finding: Finding, boots: Sequence[Boot]) -> bool:
+    """Return whether a node booted after a finding. If nothing is dated, the order of the lines decides."""
+    lines = [line for line in finding.evidence if line.node == node]
+    moments = [finding.start, finding.end, *(line.at for line in lines)]
+    times = [moment.us for moment in moments if moment is not None]
+    ended_boots = [boot for boot in boots if boot.node == node and boot.next_start is not None]
+    if times:
+        return any(boot.next_start and boot.next_start.us > max(times) for boot in ended_boots)
+
+    def precedes_a_reboot(line: Evidence) -> bool:
+        return any(_precedes_end(line, boot) for boot in ended_boots)
+
+    return bool(lines) and all(map(precedes_a_reboot, lines))
+
+
+def _precedes_end(line: Evidence, boot: Boot) -> bool:
+    """Return whether an undated line, as on a console, comes before the line of its file that ended a boot."""
+    return any(end.at is None and end.path == line.path and line.line <= end.line for end in boot.evidence)
+
+
+def reads_removed_entries(command: str, journal_start: Instant | None) -> bool:
+    """Return whether a command reads the journal only up to a time before its oldest entry (`journal_start`)."""
+    found = _READS_UNTIL.match(command)
+    if found is None or journal_start is None:
+        return False
+    return parse_moment(f"{found['date']}T{found['time']}Z").us < journal_start.us

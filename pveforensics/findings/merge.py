@@ -13,7 +13,6 @@ from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.counting import kind_of_rule
 from pveforensics.findings.course import PROOF_LINES
 from pveforensics.findings.failed_capabilities import has_logged_recovery, join_recoveries
-from pveforensics.findings.failing_runs import group_failing_runs
 from pveforensics.findings.index import FactIndex, FactMatch
 from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.losses import end_of_losses_us, is_series_of_outages, losses_around
@@ -30,7 +29,7 @@ from pveforensics.model.outages import (
 )
 from pveforensics.model.wording import list_guests, sort_names
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
-from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, LONGEST_DAILY_PAUSE, SECOND, Instant, Meaning
 
 EVIDENCE_LINES = 40  # A finding cites at most this many lines.
 GUESTS_TOLD = 7  # A sentence names at most this many guests. The finding itself lists all of them.
@@ -521,3 +520,36 @@ def _has_ended(finding: Finding) -> bool:
     if finding.end is None or finding.ending is Ending.LAPSED:
         return False
     return finding.end != finding.start or (finding.class_ == "node_lost" and finding.ending is Ending.RECOVERY)
+
+
+def group_failing_runs(runs: Iterable[FindingDraft], first_step: str, index: FactIndex) -> list[list[FindingDraft]]:
+    """Return the failed runs, which must be in order of time, as series that no success or other error interrupts."""
+    all_series: list[list[FindingDraft]] = []
+    latest: dict[tuple[object, ...], list[FindingDraft]] = {}
+    for run in runs:
+        finding = run.finding
+        job = (finding.nodes, frozenset(finding.guests), finding.storages)
+        series = latest.get(job, [])
+        errors = _errors_of(run, first_step)
+        is_same_error = bool(series) and all(errors) and errors == _errors_of(series[-1], first_step)
+        if not (is_same_error and _is_next_run(series[-1].finding, finding, index)):
+            series = latest[job] = []
+            all_series.append(series)
+        series.append(run)
+    return all_series
+
+
+def _errors_of(run: FindingDraft, first_step: str) -> set[str]:
+    return {member.bound[first_step].fields.get("reason", "") for member in run.members or (run,)}
+
+
+def _is_next_run(previous: Finding, run: Finding, index: FactIndex) -> bool:
+    """Return whether a run followed within about a day, and no backup of its guests is logged in between."""
+    if previous.start is None or run.start is None or run.start.us - previous.start.us > LONGEST_DAILY_PAUSE:
+        return False
+    vmids = frozenset(guest.rpartition(":")[2] for guest in run.guests)
+    for backups in index.events.of_kind("backup.guest_end", None):
+        own = backups.with_values("vmid", vmids) if vmids else backups
+        if own.undated or own.has_any_between(previous.start.us, run.start.us):
+            return False
+    return True

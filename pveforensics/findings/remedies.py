@@ -9,8 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.conditions import Passes, check_fields
-from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, SentenceWords
-from pveforensics.findings.step_text import write_step_text
+from pveforensics.findings.sentences import OPTIONAL, UNKNOWN_NODE, UNKNOWN_TIME, SentenceWords
 from pveforensics.model import NO_FIELDS, Precondition, Remedy
 from pveforensics.rulepack.clauses import PLACEHOLDER, WORDS, RemedyTemplate
 from pveforensics.timebase import SECOND, Instant
@@ -23,6 +22,31 @@ _CLOSED = LazyPattern(r"""(?:[^'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")*+""", re.DOT
 # This matches the beginning of a command after which a storage ID follows.
 _BEFORE_STORAGE_ID = LazyPattern(r"(?:\bpvesm (?:set|remove|list|alloc|prune-backups) |--storage[ =]|/mnt/pve/)$")
 _STORAGE_ID = re.compile(r"[A-Za-z][\w.-]*", re.ASCII)
+
+_NOUNS = "guest|VM|CT|job|pool|storage|datastore|volume group|volume|snapshot|disk|drive|device|NIC|bond|bridge|port"
+_NAMED_THING = LazyPattern(rf"(?:\b(?:[Tt]he )?(?P<noun>{_NOUNS}) )?(?P<placeholder>{PLACEHOLDER.pattern})")
+"""This matches a placeholder, together with the noun before it that says what it names, as in `pool {x.fields.pool}`."""
+
+_NAMES_BY_DESCRIPTION = {
+    "the guest": ("guests", "guest", "sid", "vmid"),
+    "the node in question": ("node", "home", "host", "from", "suspect", "node_before", "node_after"),
+    "the other nodes": ("peer_names",),
+    "the source node": ("source",),
+    "the target node": ("target",),
+    "the server": ("server",),
+    "the address": ("address",),
+    "the service": ("unit",),
+    "the storage": ("storage",),
+    "the pool": ("pool",),
+    "the disk": ("disk",),
+    "the device": ("dev", "device"),
+    "the interface": ("card", "iface", "ifname"),
+    "the bond": ("bond",),
+    "the bridge": ("bridge",),
+    "the path in the error": ("path",),
+    "the time of the incident": ("start", "at", "end"),
+}
+_DESCRIPTIONS = {name: description for description, names in _NAMES_BY_DESCRIPTION.items() for name in names}
 
 
 def write_remedies(
@@ -157,3 +181,33 @@ def _is_placeholder(text: str) -> bool:
     """Return False for braces that belong to the command, as in `awk '{print}'`."""
     found = PLACEHOLDER.fullmatch(text)
     return found is not None and (found[2] is not None or found[1] in WORDS)
+
+
+def write_step_text(template: str, wording: SentenceWords) -> str:
+    """Return a sentence of an action, in which a description such as "the guest" replaces each unknown name.
+
+    The result is empty if an unknown value, such as a number, cannot be described.
+    """
+    text = wording.fill(template)
+    if UNKNOWN_NODE not in text:
+        return text
+
+    def keep_if_known(optional: re.Match[str]) -> str:
+        is_known = wording.value(optional[1]) is not None and not _has_unknown_value(optional[1], wording)
+        return optional[1] if is_known else ""
+
+    def describe(thing: re.Match[str]) -> str:
+        if not _has_unknown_value(thing["placeholder"], wording):
+            return thing[0]
+        name = thing["placeholder"].strip("{}").rpartition(".")[2]
+        description = f"the {thing['noun']}" if thing["noun"] else _DESCRIPTIONS.get(name, thing[0])
+        return f"T{description[1:]}" if thing.start() == 0 and description.startswith("the ") else description
+
+    described = _NAMED_THING.sub(describe, OPTIONAL.sub(keep_if_known, template))
+    return "" if _has_unknown_value(described, wording) else wording.fill(described)
+
+
+def _has_unknown_value(template: str, wording: SentenceWords) -> bool:
+    """Return whether a placeholder would be shown as "unknown", which a tracker can also give as the value itself."""
+    shown = (wording.fill(found[0]) for found in PLACEHOLDER.finditer(template))
+    return any(value in (UNKNOWN_NODE, UNKNOWN_TIME) for value in shown)

@@ -3,11 +3,12 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.fences import find_fence_facts
 from pveforensics.incidents.causes.revealing_edits import confirm_changes, find_revealing_edit
 from pveforensics.incidents.causes.root_cause import decide_cause, find_later_fault, find_node_loss, find_risks
-from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
+from pveforensics.incidents.failures import failure_time, is_failure, is_risk, nodes_of
 from pveforensics.incidents.impact.exposed_guests import find_nodes_without_guests, find_storages_without_guests
 from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.impact.impact_rows import find_impact
@@ -21,10 +22,11 @@ from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import find_response
-from pveforensics.incidents.roles import assign_roles
 from pveforensics.incidents.status import status_of_incident
-from pveforensics.model import Case, Ending, Finding, ImpactRow, IncidentCategory, Status
+from pveforensics.model import Case, Criticality, Ending, Finding, FindingRole, ImpactRow, IncidentCategory, Status
 from pveforensics.timebase import Instant
+
+_ROLES_OF_CLASSES = {"planned_shutdown": "planned", "guest_stopped": "planned", "evidence_gap": "evidence_gap"}
 
 
 class Assessment(NamedTuple):
@@ -149,3 +151,30 @@ def _dating_failures(view: IncidentView) -> Sequence[Finding]:
     """Return the findings that date the main failure. The status of a job has only the time of its last success."""
     runs = [finding for finding in view.findings if finding.rule == "job-failed" and finding.end is None]
     return runs if runs and view.head.rule == "job-failing-by-state" else view.group
+
+
+def assign_roles(view: IncidentView, root: Finding, risks: Sequence[Finding]) -> tuple[FindingRole, ...]:
+    """Return the findings by rule and role: the root cause first, and risks last."""
+    relevant = [each for each in view.findings if not is_risk(each) or each.criticality is not Criticality.INFO]
+    findings = {each.id: each for each in (root, *relevant, *risks[:1])}
+    effects = {link.effect for link in view.incident.links}
+    groups = group_by_key(((each.rule, _role(view, each, root, effects)), each.id) for each in findings.values())
+    roles = [FindingRole(role, tuple(ids)) for (_, role), ids in groups.items()]
+    return tuple(sorted(roles, key=lambda each: each.role in ("risk", "evidence_gap")))
+
+
+def _role(view: IncidentView, finding: Finding, root: Finding, effects: set[str]) -> str:
+    """Return the part that a finding plays in its incident. `effects` holds the ids of findings with a linked cause.
+
+    There is a `root_cause` only if another finding led to the main failure. Findings of the root's rule share that role
+    unless they have a cause themselves. If nothing led to the main failure, its role is `failure`.
+    """
+    if root.id != view.head.id and finding.rule == root.rule and (finding.id == root.id or finding.id not in effects):
+        return "root_cause"
+    if is_risk(finding):
+        return "risk"
+    if finding.class_ in _ROLES_OF_CLASSES:
+        return _ROLES_OF_CLASSES[finding.class_]
+    if finding.rule == view.head.rule and root.id == view.head.id and is_failure(finding):
+        return "failure"
+    return "consequence" if finding.id in effects else "related"

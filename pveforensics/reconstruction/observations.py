@@ -5,8 +5,7 @@ from msgspec.structs import replace
 from pveforensics.diagnosis.observations.jobs import observe_jobs
 from pveforensics.diagnosis.observations.logins import observe_logins
 from pveforensics.diagnosis.observations.output import observe_output
-from pveforensics.history.observations.backups import observe_backups
-from pveforensics.history.observations.logs import observe_ha, observe_tasks, observe_units
+from pveforensics.history.observations.logs import observe_backups, observe_ha, observe_tasks, observe_units
 from pveforensics.history.observations.pauses import observe_pauses
 from pveforensics.history.observations.states import observe_states
 from pveforensics.history.observations.views import close_failed_jobs, states_of_outages

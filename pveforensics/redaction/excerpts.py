@@ -1,14 +1,20 @@
-"""Limits the log excerpts of a redacted report to the lines whose form is known.
+"""Limits the log excerpts of a redacted report, and the lines around each cited line, to what reveals no name.
 
 Names are found through the fields of events. In any other line, a name could remain unnoticed.
 """
 
+import re
 from collections.abc import Iterable
 
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.common.masking import MASK
 from pveforensics.model import Event
+from pveforensics.redaction import words
+
+_TERM = re.compile(r"[^\s/=:,;()\[\]<>\"']+")
+"""What is masked as a whole, so that no half of a name or password remains."""
 
 
 def keep_known_lines(document: schema.Document, events: Iterable[Event] = ()) -> schema.Document:
@@ -34,3 +40,26 @@ def _with_lines(excerpt: schema.LogExcerpt, known: set[tuple[str, int]]) -> sche
         omitted=excerpt.omitted + len(excerpt.lines) - len(lines),
         incomplete_nodes=sorted(nodes.union(excerpt.incomplete_nodes)),
     )
+
+
+class NeighborFilter:
+    """Keeps public words and the words of texts that the report may show anyway.
+
+    Any program can have written the lines around a cited line, so a name in them could remain unnoticed.
+    """
+
+    def __init__(self) -> None:
+        self._allowed: set[str] = set()
+
+    def allow(self, texts: Iterable[str]) -> None:
+        """Allow the words of pseudonyms or of recognized lines."""
+        for text in texts:
+            self._allowed.update(words.split_words(text))
+
+    def show(self, line: str) -> str:
+        """Return a line that already has pseudonyms, with a mask in place of each term that has an unknown word."""
+        return _TERM.sub(self._show_term, line)
+
+    def _show_term(self, term: re.Match[str]) -> str:
+        is_known = all(word in self._allowed or words.is_public_word(word) for word in words.split_words(term[0]))
+        return term[0] if is_known else MASK

@@ -21,11 +21,10 @@ from pveforensics.model import Case, Event, Evidence
 from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.redaction.assign import assign_pseudonyms
 from pveforensics.redaction.collect import Collector
-from pveforensics.redaction.excerpts import keep_known_lines
+from pveforensics.redaction.excerpts import NeighborFilter, keep_known_lines
 from pveforensics.redaction.known_names import collect_from_report, collect_from_sources
 from pveforensics.redaction.leaks import LeakCheck
 from pveforensics.redaction.name_map import NameMap
-from pveforensics.redaction.neighbors import NeighborFilter
 from pveforensics.redaction.placeholders import Marker, ordinary_names
 from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.redaction.values import Rewriter, collect_names

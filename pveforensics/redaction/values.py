@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics import model
 from pveforensics.case import schema
-from pveforensics.redaction.changed_names import collect_from_change
+from pveforensics.model.changes import SECTION_KEY
 from pveforensics.redaction.collect import (
     ACTOR_FIELDS,
     KIND_OF_FIELD,
@@ -19,10 +19,11 @@ from pveforensics.redaction.collect import (
     RESOURCE_FIELDS,
     Collector,
 )
+from pveforensics.redaction.excerpts import NeighborFilter
 from pveforensics.redaction.name_map import NameMap
-from pveforensics.redaction.neighbors import NeighborFilter
 from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.redaction.sentences import Sentences
+from pveforensics.setup.versions.settings import LINE_SEPARATOR
 from pveforensics.timebase import Instant
 from pveforensics.whatif.schema import ListedGuest, PredictedGuest, RankedFix, Scenario
 
@@ -259,3 +260,21 @@ class Rewriter:
         start, end = names.span(names.lastindex or 0)
         middle = self._replacer.replace(subject[start:end], Context.NAME)
         return self.quote(subject[:start]) + middle + self.quote(subject[end:])
+
+
+def collect_from_change(change: model.Change | schema.Change, collector: Collector) -> None:
+    """Collect the names in the old and the new value of a change.
+
+    Those of the old value may be nowhere else in the bundle.
+    """
+    kind = KIND_OF_RESOURCE.get(change.subject.partition(":")[0], "host")
+    for line in (line for value in (change.old, change.new) for line in value.split(LINE_SEPARATOR)):
+        key, value = line.partition(" ")[::2] if change.key == SECTION_KEY else (change.key.rpartition(".")[2], line)
+        if key in ("name", "hostname") and change.guest:
+            collector.add_guest(value, change.guest)
+        elif key == "name":
+            collector.add(kind, value)
+        elif key in ("path", "subdir", "mountpoint"):
+            collector.add("share", value)
+        elif key != "version":
+            collector.read_setting(key, value)

@@ -1,20 +1,26 @@
 """Assembles the summary: chooses what leads the report, and fills the first screen, the impact and the timeline."""
 
-from collections.abc import Callable, Iterator, Sequence
+import math
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import zip_longest
 
 from msgspec.structs import replace
 
+from pveforensics.advice.actions import order_actions
 from pveforensics.advice.finding_remedies import add_repairs_to_findings
+from pveforensics.advice.guest_owners import follow_moved_guests
 from pveforensics.advice.pacemaker import drop_proxmox_steps
 from pveforensics.advice.prevention import choose_prevention
-from pveforensics.advice.repair_selection import find_concurrent_faults, select_repairs
+from pveforensics.advice.repair_selection import find_concurrent_faults, merge_with_repairs, select_repairs
 from pveforensics.advice.repairs import RepairPlanner
+from pveforensics.case.incident_lookup import MOST_IN_FULL
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.assess import Assessment, assess_case
 from pveforensics.incidents.background_errors import mark_background_errors
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import settle_causes
 from pveforensics.incidents.causes.fences import add_mechanisms
-from pveforensics.incidents.failures import failure_time, is_risk
+from pveforensics.incidents.failures import failure_time, is_failure, is_risk
 from pveforensics.incidents.impact.downtime_rows import rows_of_planned_stops
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import (
@@ -26,7 +32,19 @@ from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, Standing
 from pveforensics.incidents.selection import find_requested
 from pveforensics.incidents.status import overall_status, rests_on_partial_export
-from pveforensics.model import Case, Criticality, Finding, IncidentSummary, KeyFact, Status, StoryRow, Summary
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    AdvisedStep,
+    Case,
+    Criticality,
+    Finding,
+    IncidentCategory,
+    IncidentSummary,
+    KeyFact,
+    Status,
+    StoryRow,
+    Summary,
+)
 from pveforensics.model.wording import name_guests
 from pveforensics.summary import key_facts
 from pveforensics.summary.accepted_findings import (
@@ -42,7 +60,6 @@ from pveforensics.summary.headline_names import add_guest_names
 from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.long_standing import NOTHING_NEW, defer_steps, write_own_headline
-from pveforensics.summary.narrated import choose_narrated
 from pveforensics.summary.other_problems import describe_selection, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
 from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes, mark_relevant_changes
@@ -50,7 +67,6 @@ from pveforensics.summary.requested_time import describe_requested_time
 from pveforensics.summary.scope import describe_needed_collection, describe_scope
 from pveforensics.summary.stated import StatedFacts
 from pveforensics.summary.status_line import write_brief_status, write_status_line
-from pveforensics.summary.steps import arrange_steps
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.timeline_rows import write_timeline
 from pveforensics.summary.times import TimePhrases
@@ -62,6 +78,9 @@ from pveforensics.summary.without_failure import (
 from pveforensics.timebase import Instant
 
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Sequence[AssessedIncident]], Opening]
+
+MOST_PAST_WARNINGS = 2 * MOST_IN_FULL
+"""This is more than a page has room for, so that the page can break ties in its own way."""
 
 
 def add_summary(case: Case, planner: RepairPlanner | None = None, teller: Storyteller | None = None) -> Case:
@@ -317,3 +336,71 @@ def _key_facts(
         yield describe_recent_changes(index, lead)
     yield key_facts.describe_confidence(index, lead.view if lead else None)
     yield key_facts.describe_missing_evidence(index, lead.view if lead else None, lead.cause.finding if lead else None)
+
+
+def choose_narrated(incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> set[str]:
+    """Return the IDs of all incidents except the older of many warnings. As on the page, their kinds take turns.
+
+    These get a narrative. A long log has thousands of warnings that no output shows in full.
+    """
+    warnings = [incident for incident in incidents if incident is not lead and _is_past_warning(incident)]
+    warnings.sort(key=lambda incident: incident.at.us if incident.at else 0, reverse=True)
+    chosen: set[str] = set()
+    for turn in zip_longest(*group_by_key((warning.view.head.rule, warning.id) for warning in warnings).values()):
+        if len(chosen) >= MOST_PAST_WARNINGS:
+            break
+        chosen.update(filter(None, turn))
+    omitted = {warning.id for warning in warnings} - chosen
+    return {incident.id for incident in incidents} - omitted
+
+
+def _is_past_warning(incident: AssessedIncident) -> bool:
+    is_current = incident.status is Status.ONGOING or incident.ongoing or incident.is_requested_stop
+    return incident.category is IncidentCategory.WARNING and not is_current
+
+
+def arrange_steps(
+    case: Case,
+    leading: Sequence[Finding],
+    status: Status,
+    lead: AssessedIncident | None,
+) -> tuple[AdvisedStep, ...]:
+    """Return the steps with their purposes, given the findings and the status of what leads the report."""
+    steps = [step for step in case.steps if not step.repair]
+    cited = _cited_failures(case, leading)
+    if status is Status.RECOVERED:
+        # An earlier outage of a node shares only the line of a boot with this one.
+        cited = [failure for failure in cited if failure.class_ not in NODE_ENDING_CLASSES]
+    addressed = {finding.id for finding in (*leading, *cited)}
+    faults = [finding.id for finding in (*lead.faults, *cited)] if lead else []
+    others = order_actions(
+        steps,
+        case.findings,
+        addressed,
+        case.at_end,
+        status,
+        faults=faults,
+        repairs=case.repairs,
+        outages=case.history.outages,
+    )
+    return tuple(follow_moved_guests(merge_with_repairs(others, case.repairs, faults)))
+
+
+def _cited_failures(case: Case, leading: Sequence[Finding]) -> list[Finding]:
+    """Return the failures outside the incident on whose lines it rests, such as a QDevice that was lost long before.
+
+    The latest failure of each such kind is included, because it shows whether that cause persists.
+    """
+    lines = _dated_lines(leading)
+    ids = {finding.id for finding in leading}
+    others = [finding for finding in case.counted_findings if is_failure(finding) and finding.id not in ids]
+    cited = [finding for finding in others if not lines.isdisjoint(_dated_lines([finding]))]
+    rules = {finding.rule for finding in cited}
+    by_time = sorted(others, key=lambda finding: finding.end.us if finding.end else math.inf)
+    latest = {finding.rule: finding for finding in by_time if finding.rule in rules}
+    return [*cited, *latest.values()]
+
+
+def _dated_lines(findings: Iterable[Finding]) -> set[tuple[str, int]]:
+    """Return where the cited log lines are. Unrelated failures share undated lines, such as those of a configuration."""
+    return {(line.path, line.line) for finding in findings for line in finding.evidence if line.line and line.at}

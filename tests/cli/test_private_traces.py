@@ -5,7 +5,7 @@ from command_line import run
 from repair_traces import NAMES, REMOVALS, SECRETS, broken_node, repair
 
 from pveforensics.redaction.collect import Collector
-from pveforensics.redaction.columns import collect_from_cited_row
+from pveforensics.redaction.known_names import collect_from_cited_row
 
 NOTE = "okonkwo called about tannhauser, password=Xk7pLq92"
 

@@ -16,7 +16,7 @@ from pveforensics.model import BackupPeriod, Event
 from pveforensics.pipeline import analyze
 from pveforensics.resources import demo_bundle
 from pveforensics.rulepack import load_pack
-from pveforensics.summary.lead_up.backups import backup_periods
+from pveforensics.summary.lead_up.assemble import backup_periods
 from pveforensics.summary.lead_up.gauges import CPU, GaugeCourse, read_gauge
 from pveforensics.summary.lead_up.sentence import describe_courses
 from pveforensics.timebase import Instant

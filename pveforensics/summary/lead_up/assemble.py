@@ -1,6 +1,6 @@
 """Chooses the period and the series that matter for each incident."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from typing import NamedTuple
 
@@ -9,8 +9,10 @@ from pveforensics.metrics.samples import RATES, MetricSample, MetricSubject, Qua
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     BackupPeriod,
+    Boot,
     Case,
     CauseBasis,
+    Event,
     Finding,
     IncidentCategory,
     IncidentSummary,
@@ -21,7 +23,6 @@ from pveforensics.model import (
     join_names,
 )
 from pveforensics.model.wording import guest_label
-from pveforensics.summary.lead_up.backups import BACKUP_KINDS, backup_periods
 from pveforensics.summary.lead_up.gauges import (
     MEMORY,
     NODE_CHARTS,
@@ -46,6 +47,9 @@ _MINUTE_S = 60
 _HALF_HOUR_S = 1800
 _STORAGE_DELAY_S = 15
 """A write fails at once, but only the next sample shows that the storage is full."""
+
+_START = "backup.guest_start"
+BACKUP_KINDS = frozenset({_START, "backup.guest_end", "backup.guest_failed", "backup.job_end"})
 
 
 class _ChartDraft(NamedTuple):
@@ -259,3 +263,20 @@ def _make_series(course: GaugeCourse) -> MetricSeries:
     subject, gauge = course.last.sample.subject, course.gauge
     points = tuple(MetricPoint(sample.at, round(value, 1), sample.resolution_s) for value, sample in course.drawn)
     return MetricSeries(f"{subject.kind}:{subject.name}", gauge.quantity.value, gauge.label, course.usual, points)
+
+
+def backup_periods(events: Iterable[Event], boots: Sequence[Boot]) -> Iterator[BackupPeriod]:
+    """Yield the backups in the events of one node. vzdump backs up one guest at a time."""
+    dated = sorted((event.at, event.seq, event.kind) for event in events if event.at)
+    for position, (start, _, kind) in enumerate(dated):
+        if kind != _START:
+            continue
+        logged_ends = [at for at, _, following in dated[position + 1 : position + 2] if following != _START]
+        next_at = dated[position + 1][0] if position + 1 < len(dated) else None
+        yield BackupPeriod(start, min((*logged_ends, *_boot_ends(boots, start, next_at)), default=None))
+
+
+def _boot_ends(boots: Sequence[Boot], start: Instant, limit: Instant | None) -> list[Instant]:
+    """Return the ends of boots in a period. They cut off a backup without a message."""
+    ends = (boot.end for boot in boots if boot.end and boot.has_ended)
+    return [end for end in ends if start.us <= end.us and (limit is None or end.us <= limit.us)]

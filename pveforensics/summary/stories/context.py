@@ -10,7 +10,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Evidence, Finding, StepMatch
+from pveforensics.model import Event, Evidence, Finding, StepMatch
 from pveforensics.model.wording import list_nodes
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
@@ -109,3 +109,23 @@ class StoryContext(Struct, frozen=True):
         """Return a fact such as `alpha and beta` or `all 3 nodes`."""
         names = set(nodes)
         return StoryFact(list_nodes(names, self.index.count_nodes(self.finding.start)), count=len(names))
+
+
+def cited_events(context: StoryContext, findings: Iterable[Finding], *kinds: str) -> list[Event]:
+    """Return the events of these kinds that the findings cite, in order of time."""
+    events = (event for finding in findings for event in context.index.events_cited_by(finding))
+    return sorted((event for event in events if event.kind in kinds), key=lambda event: event.at.us if event.at else 0)
+
+
+def first_event(events: Iterable[Event], field: str = "") -> StoryFact | None:
+    """Return the time and lines of the first event, with the value of one of its fields if that is named."""
+    event = next(iter(events), None)
+    if event is None:
+        return None
+    return StoryFact(event.fields.get(field, "") if field else True, event.evidence, event.at)
+
+
+def only_node(context: StoryContext) -> str:
+    """Return the node of the story, or an empty string if it has several, which one node's figures do not describe."""
+    nodes = {node for finding in context.group for node in finding.nodes}
+    return nodes.pop() if len(nodes) == 1 else ""

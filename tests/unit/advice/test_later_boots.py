@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from pveforensics.advice.later_boots import has_booted_since
+from pveforensics.advice.adapt import has_booted_since
 from pveforensics.model import Boot, Evidence
 from pveforensics.timebase import SECOND, Instant
 

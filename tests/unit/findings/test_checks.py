@@ -7,8 +7,7 @@ from facts import covered, event, facts, span
 from msgspec.structs import replace
 from written import HEAD, parsed
 
-from pveforensics.findings.checks import qualify_checks
-from pveforensics.findings.components import COMPONENT_SIGNS, find_components
+from pveforensics.findings.checks import COMPONENT_SIGNS, find_components, qualify_checks
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.manual import MANUAL, manual_section
 from pveforensics.model import Cause, Check, Evidence, Outcome, Snapshot

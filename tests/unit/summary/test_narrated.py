@@ -4,7 +4,7 @@ from pveforensics import pipeline
 from pveforensics.case.document import make_document
 from pveforensics.model import Options
 from pveforensics.rulepack import load_pack
-from pveforensics.summary import narrated
+from pveforensics.summary import assemble
 from pveforensics.summary.migration import lead_with_time
 
 FLAP = """\
@@ -15,7 +15,7 @@ OLDEST = "2026-03-10T10:01:00Z"
 
 
 def test_an_old_warning_has_a_narrative_only_as_the_subject(tmp_path, monkeypatch):
-    monkeypatch.setattr(narrated, "MOST_PAST_WARNINGS", 2)
+    monkeypatch.setattr(assemble, "MOST_PAST_WARNINGS", 2)
     (tmp_path / "syslog").write_text("".join(map(FLAP.format, range(0, 10, 2))))
     pack = load_pack(examples=False)
     document = make_document(pipeline.analyze([str(tmp_path)], pack))

@@ -2,8 +2,7 @@
 
 from pveforensics.history.storage.ceph_settings import find_low_full_ratio
 from pveforensics.index.evidence import line_of_field, lines_of_rows
-from pveforensics.summary.stories.cited import cited_events
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, cited_events
 
 FACTS = {
     "stopped": "The daemons that were stopped on request, with the time of the last request.",

@@ -1,7 +1,6 @@
 """The facts of a disk with I/O errors, and of the file system on it."""
 
-from pveforensics.summary.stories.cited import cited_events, first_event
-from pveforensics.summary.stories.context import StoryContext, StoryFacts
+from pveforensics.summary.stories.context import StoryContext, StoryFacts, cited_events, first_event
 
 FACTS = {
     "operation": "`READ` or `WRITE`, for the first request that failed.",

@@ -2,8 +2,7 @@
 
 from pveforensics.bundle.limits import KIB, size_words
 from pveforensics.index.evidence import line_of_field, whole_number
-from pveforensics.summary.stories.cited import cited_events, only_node
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, cited_events, only_node
 
 FACTS = {
     "memory": "The size of the node's memory.",

@@ -1,8 +1,7 @@
 """The facts of a replication job that cannot update its replica."""
 
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.summary.stories.cited import cited_events, first_event
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, cited_events, first_event
 
 FACTS = {
     "job": "The ID of the job.",

@@ -3,8 +3,7 @@
 from pveforensics.bundle.limits import KIB, size_words
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
-from pveforensics.summary.stories.cited import cited_events, first_event
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, cited_events, first_event
 
 FACTS = {
     "type": "The type of the storage, such as `nfs` or `zfspool`.",

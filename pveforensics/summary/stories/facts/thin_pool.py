@@ -9,8 +9,14 @@ from pveforensics.index.evidence import lines_of_rows
 from pveforensics.model import Snapshot
 from pveforensics.model.wording import count_words
 from pveforensics.setup.dependencies.disks import name_thin_pool, parse_mib
-from pveforensics.summary.stories.cited import cited_events, first_event, only_node
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.summary.stories.context import (
+    StoryContext,
+    StoryFact,
+    StoryFacts,
+    cited_events,
+    first_event,
+    only_node,
+)
 
 FACTS = {
     "pool": "The name of the pool, such as `pve/data`.",
