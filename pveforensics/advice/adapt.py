@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from pveforensics.advice.guest_owners import NEEDS_OWNER
 from pveforensics.advice.preconditions import PreconditionEvidence
 from pveforensics.advice.prohibitions import Prohibitions
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.remedies import extend_until
@@ -21,7 +21,6 @@ from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.recovery import is_over
 from pveforensics.model import (
     LIKELY,
-    NODE_ENDING_CLASSES,
     AdvisedStep,
     AtEnd,
     Boot,
@@ -132,7 +131,7 @@ class _Adviser:
         A remedy whose precondition is not established gives way to the check that would establish it.
         """
         for remedy in map(self._up_to_end_of_node, map(self._on_owner_of_guest, finding.remedies)):
-            node = remedy.node or (finding.nodes[0] if len(finding.nodes) == 1 else "")
+            node = remedy.node or only_name(finding.nodes)
             if reads_removed_entries(remedy.command, self._journal_starts.get(node)):
                 continue
             fits = self._fits_version(remedy, node) and _fits_cause(remedy, finding)
@@ -184,7 +183,7 @@ class _Adviser:
         if not remedy.pve:
             return True
         versions = set(self._versions.values())
-        version = self._versions.get(node) or (versions.pop() if len(versions) == 1 else "")
+        version = self._versions.get(node) or only_name(versions)
         return not version or version in remedy.pve.split()
 
     def _unavailable_caution(self, remedy: Remedy) -> str:
@@ -224,7 +223,7 @@ class _Adviser:
             return "off" if NodeState.NO_QUORUM in map(self._states.get, finding.nodes) else "cause"
         if finding.class_ == "ha_failure" and self._are_guests_running(finding):
             return "cause"
-        if finding.class_ in NODE_ENDING_CLASSES | {"hardware_error"}:
+        if finding.is_node_end or finding.class_ == "hardware_error":
             is_still_down = finding.end is None and not self._unavailable.isdisjoint(finding.nodes)
             return "unprotected" if is_still_down else "cause"
         return str(CLASSES.get(finding.class_, {}).get("urgency", "cause"))

@@ -32,7 +32,7 @@ class PreconditionEvidence:
                 self._targets[interval.fields["jobid"]] = interval.fields["target"]
             if interval.state == "replica":
                 self._replicas[interval.fields["jobid"]] = interval
-            elif interval.state == "set" and interval.subject.startswith("lock:"):
+            elif interval.state == "set" and interval.is_about("lock"):
                 self._locks[interval.fields["guest"]] = interval
             elif interval.state == "incomplete_snapshot":
                 self._with_incomplete_snapshot.add(interval.fields["guest"])

@@ -156,11 +156,11 @@ def _devices(primary: FactMatch, bound: Mapping[str, FactMatch]) -> tuple[str, .
         devices.add(f"rule:{primary.fields.get('what', '')}")
     if primary.subject.startswith(_ERRORS_ABOUT_OBJECTS):
         devices.add(subjects[0].partition("@")[0])
-    if primary.subject.startswith("service:") and primary.fields.get("own"):  # Each daemon has its own recovery.
+    if primary.is_about("service") and primary.fields.get("own"):  # Each daemon has its own recovery.
         devices.add(primary.subject.partition("@")[0])
     if primary.what == "placement" and primary.fields.get("missing"):  # A guest can lack several devices.
         devices.add(f"missing:{primary.fields['missing']}")
-    if primary.subject.startswith("need:"):  # A guest can lack several things.
+    if primary.is_about("need"):  # A guest can lack several things.
         owner = "" if primary.fields.get("guest") else primary.fields["user"]
         devices.add(f"need:{primary.fields['needs']}/{primary.fields['problem']}/{owner}")
     if primary.what == "pressure":  # One listing holds the CPU, memory and I/O pressure.

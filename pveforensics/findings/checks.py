@@ -416,10 +416,10 @@ class _BundleSigns:
         self._by_prefix = {
             "events": {event.kind for event in facts.events},
             "programs": {program for span in facts.coverage for program in span.programs},
-            "settings": {setting.subject.partition("/")[2] for setting in facts.settings},
+            "settings": {setting.setting_key for setting in facts.settings},
         }
         self._by_name = {
-            "states": {f"{each.subject.partition(':')[0]}.{each.state}" for each in facts.history.intervals},
+            "states": {each.qualified_state for each in facts.history.intervals},
             "storage_types": set(_storage_types(facts)),
         }
 
@@ -443,7 +443,7 @@ def _storage_types(facts: Facts) -> Iterator[str]:
         if column := _TYPE_COLUMNS.get(dump.kind):
             yield from (row.get(column, "") for row in dump.rows)
     for interval in facts.history.intervals:
-        if interval.subject.startswith("storage:"):
+        if interval.is_about("storage"):
             yield interval.fields.get("kind", "")
 
 

@@ -120,7 +120,7 @@ def join_recoveries(merged: Finding, members: Sequence[Finding]) -> Finding:
 
 def _things_that_failed(failure: FactMatch, rule: str = "") -> Iterator[tuple[str, ...]]:
     """Yield each set of things whose working shows that a failure is over, or an empty one if nothing can show that."""
-    found = f"{failure.subject.partition(':')[0]}.{failure.what}" if failure.subject else failure.what
+    found = f"{failure.subject_kind}.{failure.what}" if failure.subject else failure.what
     fields = {**failure.fields, "node": failure.node}
     for entry in _FAILURES_BY_KIND.get(found, ()):
         if rule not in entry.get("rules", (rule,)) or not _has_fields(entry, fields):

@@ -16,6 +16,7 @@ from pveforensics.findings.logged_fields import find_logged_fields
 from pveforensics.findings.older_fields import OlderFields
 from pveforensics.findings.pve_versions import name_ha_restriction
 from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot
+from pveforensics.model.subjects import HasSubject
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.rulepack.vocabulary import KINDS_WITH_PROGRAM
 from pveforensics.timebase import DAY, SECOND, Instant, merge_spans
@@ -27,7 +28,7 @@ FEWEST_LINES = 60
 _TOUCHING_US = 2 * SECOND
 
 
-class FactMatch(Struct, frozen=True, gc=False):
+class FactMatch(Struct, HasSubject, frozen=True, gc=False):
     """Anything that a clause can match: an event, an interval, command output or a series of events.
 
     For a single point in time, `start` equals `end`.
@@ -67,9 +68,8 @@ class FactMatch(Struct, frozen=True, gc=False):
     def of_interval(cls, interval: Interval, older: Mapping[str, str] = NO_FIELDS) -> FactMatch:
         """Return an interval as a match. It gains the field `state`, and for a link also `to` and `link`."""
         fields = {**older, "state": interval.state, **interval.fields}
-        if interval.subject.startswith("link:"):
-            _, to, link = (*interval.subject.split("/"), "", "")[:3]
-            fields.update(to=to, link=link)
+        if interval.is_about("link"):
+            fields.update(to=interval.link.peer, link=interval.link.number)
         return cls(
             interval.node,
             interval.start,
@@ -209,9 +209,9 @@ class FactIndex:
         self.dependencies = facts.history.dependencies
         self.unevaluated = facts.history.scope.unevaluated
         intervals = facts.history.intervals
-        states = ((f"{each.subject.partition(':')[0]}.{each.state}", each.node, each) for each in intervals)
-        settings = (*facts.settings, *(each for each in intervals if each.subject.startswith("setting:")))
-        keys = ((each.subject.partition("/")[2], each.node, each) for each in settings)
+        states = ((each.qualified_state, each.node, each) for each in intervals)
+        settings = (*facts.settings, *(each for each in intervals if each.is_about("setting")))
+        keys = ((each.setting_key, each.node, each) for each in settings)
         by_id = {signature.id: signature for signature in signatures}
         self.events = FactsByNode(
             ((event.kind, event.node, event) for event in facts.events),
@@ -306,7 +306,7 @@ def _find_cut_settings(settings: Iterable[Interval]) -> dict[str, set[str]]:
     nodes: dict[str, set[str]] = defaultdict(set)
     for setting in settings:
         if "is_cut" in setting.fields:
-            key = setting.subject.partition("/")[2]
+            key = setting.setting_key
             nodes[key.partition(".")[0]].add(setting.node)
     return nodes
 

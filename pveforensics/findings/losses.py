@@ -49,7 +49,7 @@ def was_repaired_before(outages: Outages, node: str, ended: Instant | None, late
 
 def is_series_of_outages(finding: Finding) -> bool:
     """Return whether a finding is about what several ends of nodes have in common, and so spans their recoveries."""
-    return finding.class_ in NODE_ENDING_CLASSES and finding.intermittent
+    return finding.is_node_end and finding.intermittent
 
 
 def _at_start(outages: Outages, finding: Finding, aspect: Aspect, names: Iterable[str]) -> list[Outage]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from pveforensics.common.grouping import only_name
 from pveforensics.model import Finding, RuleMatch, StepMatch
 
 MatchedValue = str | bool | Sequence[str]
@@ -36,7 +37,7 @@ def read_part(matches: Sequence[StepMatch], part: str) -> MatchedValue:
 
 def _agreed(values: Iterable[str]) -> str:
     distinct = set(values)
-    return distinct.pop() if len(distinct) == 1 else ""
+    return only_name(distinct)
 
 
 def list_facts(match: RuleMatch) -> Iterator[tuple[str, MatchedValue]]:

@@ -240,7 +240,7 @@ def _is_later_ha_failure_of_other_guest(finding: Finding, group: _FindingGroup) 
 
 def _is_task_of_another_guest(finding: Finding, group: _FindingGroup) -> bool:
     """Return whether the group is about a task, and none of its members has the same guests as the finding."""
-    is_task = any(match.subject.startswith("task:") for match in group.drafts[0].bound.values())
+    is_task = any(match.is_about("task") for match in group.drafts[0].bound.values())
     return is_task and finding.guests not in group.guest_lists
 
 

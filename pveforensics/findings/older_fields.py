@@ -27,7 +27,7 @@ class OlderFields:
 
     def derive(self, interval: Interval) -> dict[str, str]:
         """Return the older fields of an interval, or nothing if its state has none."""
-        derivations = older_fields().get(f"{interval.subject.partition(':')[0]}.{interval.state}")
+        derivations = older_fields().get(interval.qualified_state)
         if not derivations:
             return {}
         values = defaultdict(str, interval.fields)
@@ -41,9 +41,7 @@ class OlderFields:
     def _damaged_file_systems(self) -> Mapping[str, list[Interval]]:
         intervals = self._facts.history.intervals
         return group_by_key(
-            (each.node, each)
-            for each in intervals
-            if each.subject.startswith("filesystem:") and each.state == "damaged"
+            (each.node, each) for each in intervals if each.is_about("filesystem") and each.state == "damaged"
         )
 
     @cached_property

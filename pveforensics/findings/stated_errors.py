@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import only_name
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.remedies import write_remedies
@@ -84,7 +85,7 @@ def _error_of(source: ErrorSource, draft: FindingDraft, values: Mapping[str, str
     if known is None:
         return StatedError(reason.text, said_by=reason.node)
     storages = _storage_ids(draft)
-    fields = {"storage": storages[0] if len(storages) == 1 else "", **known.fields}
+    fields = {"storage": only_name(storages), **known.fields}
     fields |= {"during": source.during, "guests": " ".join(draft.finding.guests)}
     fields["reporter"] = reason.node or "the node"
     fields.setdefault("unit", next(iter(draft.bound.values())).fields.get("unit", "").removesuffix(".service"))

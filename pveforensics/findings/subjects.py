@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Protocol
 
+from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Finding
@@ -114,7 +115,7 @@ def subjects_of_members(members: Sequence[Finding]) -> tuple[str, ...]:
 
 def subject_from_lists(finding: NamedObjects) -> str:
     """Return the subject of a finding in a JSON report that has none, as far as its lists show it."""
-    node = finding.nodes[0] if len(finding.nodes) == 1 else ""
+    node = only_name(finding.nodes)
     if len(finding.jobs) == 1:
         return f"job:{finding.jobs[0]}"
     if len(finding.storages) == 1:
@@ -128,7 +129,7 @@ def guests_in_state(primary: FactMatch) -> tuple[str, ...]:
     """Return the subjects of the guests that a configuration risk lists, such as those without a backup."""
     guests = re.findall(r"\b(?:vm|ct):\d+", primary.fields.get("guests", ""))
     # A long list is cut short, and then it no longer describes the whole finding.
-    is_complete = primary.subject.startswith("config:") and primary.fields.get("count") == str(len(guests))
+    is_complete = primary.is_about("config") and primary.fields.get("count") == str(len(guests))
     return tuple(f"guest:{guest}" for guest in guests) if is_complete else ()
 
 
@@ -174,8 +175,8 @@ def _things_in_title(rule: Rule, bound: Mapping[str, FactMatch]) -> Iterator[str
 
 def _things_in_lists(finding: Finding, primary: FactMatch) -> Iterator[str]:
     """Yield the only job, guest or storage of a finding. Where a node is at fault, these are only its victims."""
-    is_host_memory = primary.subject.startswith("memory:") and primary.fields.get("scope") != "group"
-    if is_host_memory or primary.subject.startswith("node:"):
+    is_host_memory = primary.is_about("memory") and primary.fields.get("scope") != "group"
+    if is_host_memory or primary.is_about("node"):
         return
     for kind, names in (("job", finding.jobs), ("guest", finding.guests), ("storage", finding.storages)):
         if len(names) == 1:

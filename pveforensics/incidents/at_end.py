@@ -12,7 +12,6 @@ from pveforensics.incidents.impact.guests_at_end import find_guests_at_end, find
 from pveforensics.incidents.recovery import has_gone_with_its_nodes
 from pveforensics.incidents.start_times import first_seen, mark_starts
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     POSSIBLE,
     AtEnd,
     Case,
@@ -186,5 +185,5 @@ def _last_failed_start(index: CaseIndex, guest: str) -> list[Finding]:
 def _last_end_of_node(index: CaseIndex, node: NodeAtEnd, failures: list[Finding]) -> list[Finding]:
     """Return the failure after which a node did not come back, if there is one."""
     last_return = max(index.returns_of(node.name).at, default=None)
-    ends = [each for each in failures if each.class_ in NODE_ENDING_CLASSES and node.name in each.nodes]
+    ends = [each for each in failures if each.is_node_end and node.name in each.nodes]
     return [each for each in ends if last_return is None or (each.start and each.start.us > last_return.us)][-1:]

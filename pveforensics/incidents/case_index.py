@@ -26,7 +26,6 @@ from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSerie
 from pveforensics.incidents.wall_clock import find_wall_clock
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     Case,
     Ending,
     Event,
@@ -128,7 +127,7 @@ class CaseIndex:
     @cached_property
     def lost_last_links(self) -> SpanIndex[Interval]:
         """The outages of corosync links that left two nodes without a connection, by their starts."""
-        outages = (interval for interval in self.case.history.intervals if interval.subject.startswith("link:"))
+        outages = (interval for interval in self.case.history.intervals if interval.is_about("link"))
         last_links = (outage for outage in outages if outage.fields.get("last_link") == "yes")
         return SpanIndex(last_links, lambda outage: span_of_times(outage.start))
 
@@ -385,7 +384,7 @@ class CaseIndex:
     def time_of_node_end(self, finding: Finding) -> Instant | None:
         """Return when a finding's node went down in its incident. A panic on a console often has no timestamp."""
         members = (member for incident in self._incidents.get(finding.id, ()) for member in self.findings_of(incident))
-        ends = (each for each in members if each.class_ in NODE_ENDING_CLASSES and each.nodes == finding.nodes)
+        ends = (each for each in members if each.is_node_end and each.nodes == finding.nodes)
         return min(filter(None, (each.start for each in ends)), default=None)
 
     @cached_property

@@ -44,7 +44,7 @@ def find_cluster_size(case: Case) -> ClusterSize:
 def _sizes_of_listings(case: Case) -> Iterator[int]:
     """Yield the members of each quorum status, and how many nodes each file lists by name and by id alone."""
     listed = (interval for interval in case.history.intervals if interval.state == "listed" and interval.evidence)
-    rows = [row for row in listed if row.subject.startswith("node:")]  # Guests are listed too.
+    rows = [row for row in listed if row.is_about("node")]  # Guests are listed too.
     yield from (int(count.fields["members"]) for count in case.history.intervals if count.state == "members_counted")
     by_file = group_by_key(((row.evidence[0].path, is_id_name(row.node)), row.node) for row in rows)
     yield from (len(set(nodes)) for nodes in by_file.values())

@@ -8,7 +8,7 @@ from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, is_problem
 from pveforensics.incidents.linking.links import reach
-from pveforensics.model import NODE_ENDING_CLASSES, Criticality, Finding, Incident
+from pveforensics.model import Criticality, Finding, Incident
 from pveforensics.timebase import DAY, MINUTE
 
 _SIDE_EFFECTS = frozenset(
@@ -77,7 +77,7 @@ class IncidentView:
 
     @cached_property
     def _node_ends(self) -> list[Finding]:
-        return [problem for problem in self.problems if problem.class_ in NODE_ENDING_CLASSES]
+        return [problem for problem in self.problems if problem.is_node_end]
 
     def look_up(self, ids: Iterable[str]) -> list[Finding]:
         """Return those findings with these ids that the view includes."""

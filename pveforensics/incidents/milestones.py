@@ -10,7 +10,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime import is_loss_inferred, network_loss_before
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import NODE_ENDING_CLASSES, ClosedBy, Course, Event, Evidence, Finding, Interval
+from pveforensics.model import ClosedBy, Course, Event, Evidence, Finding, Interval
 from pveforensics.timebase import MINUTE, Instant
 
 _FENCE_WINDOW_US = 5 * MINUTE
@@ -62,7 +62,7 @@ class Milestone(Struct, frozen=True):
 def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
     """Yield the milestones of the nodes that went down in an incident, and of its guests."""
     for finding in view.findings:
-        is_node_end = finding.class_ in NODE_ENDING_CLASSES and finding.course is Course.EVENT
+        is_node_end = finding.is_node_end and finding.course is Course.EVENT
         if finding.start is None or not (is_node_end or finding.class_ == "planned_shutdown"):
             continue
         for node in sorted(set(finding.nodes) & index.nodes.keys() - {UNKNOWN_NODE}):
@@ -131,7 +131,7 @@ class _NodeSteps:
         for outage in self.index.lost_last_links.touching(self.ended.us - MINUTE, self.ended.us):
             if outage.start is None or outage.start == self.ended:
                 continue
-            peer, other, _ = outage.subject.removeprefix("link:").split("/", 2)
+            peer, other, _ = outage.link
             is_unnamed = nodeid is None and other == f"node{outage.fields.get('to_id')}"
             is_still_down = outage.end is None or outage.end.us > self.ended.us
             if is_still_down and (other == self.node or is_unnamed):

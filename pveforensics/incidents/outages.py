@@ -8,7 +8,6 @@ from pveforensics.incidents.durations import bounded_duration, duration_between
 from pveforensics.incidents.failures import interrupts_web_interface, is_failure
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     Course,
     Criticality,
     Ending,
@@ -73,7 +72,7 @@ def is_loss(failure: Finding) -> bool:
 def _is_loss_for_guests(failure: Finding) -> bool:
     if failure.traits.harm in (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN):
         return True  # However brief, it can have damaged data.
-    if failure.class_ in NODE_ENDING_CLASSES:
+    if failure.is_node_end:
         # A node survives an oops or a lockup, unless another finding shows its end.
         return failure.class_ != "kernel_crash" or failure.rule == "kernel-panicked"
     if failure.class_ not in ("quorum_loss", "storage_failure") or failure.course is not Course.OUTAGE:
@@ -148,7 +147,7 @@ def _recovery_of(index: CaseIndex, failure: Finding) -> Instant | None:
     start = failure.start
     if start is None:
         return None
-    if failure.class_ in NODE_ENDING_CLASSES and is_loss(failure):
+    if failure.is_node_end and is_loss(failure):
         returns = [index.returns_of(node).after(start.us) for node in failure.nodes]
         return max(filter(None, returns), default=None) if all(returns) else None
     is_continuous = failure.course is not Course.EVENT and not failure.intermittent

@@ -20,7 +20,6 @@ from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutageLength, time_of_restoration
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     Finding,
     FindingRole,
     GuestOutage,
@@ -190,5 +189,5 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def repeat_key(self) -> tuple[object, ...]:
         """A key that is equal for incidents of the same kind on the same nodes and about the same thing."""
         head = self.view.head
-        ended = frozenset(end.nodes[:1] for end in self.view.group if end.class_ in NODE_ENDING_CLASSES)
+        ended = frozenset(end.nodes[:1] for end in self.view.group if end.is_node_end)
         return self.view.kind, ended, head.headline.subject, aspects_of(head)

@@ -4,7 +4,6 @@ from collections.abc import Mapping
 
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     AtEnd,
     Course,
     Ending,
@@ -20,7 +19,7 @@ _STATES_AFTER_RETURN = (NodeState.ONLINE, NodeState.SHUT_DOWN, NodeState.CLUSTER
 
 def has_gone_with_its_nodes(failure: Finding, nodes: Mapping[str, NodeAtEnd]) -> bool:
     """Return whether a failure ended with the removal of its nodes. Their guests may still need a repair."""
-    is_about_guests = bool(failure.guests) and failure.class_ not in NODE_ENDING_CLASSES
+    is_about_guests = bool(failure.guests) and not failure.is_node_end
     are_removed = bool(failure.nodes) and all(name in nodes and nodes[name].removed for name in failure.nodes)
     return are_removed and not is_about_guests
 
@@ -33,7 +32,7 @@ def is_over(finding: Finding, outages: Outages, at_end: AtEnd, dated_at: Instant
     if finding.recovered_by is not None or has_gone_with_its_nodes(finding, nodes):
         return True
     if finding.course is Course.EVENT:
-        if finding.class_ not in NODE_ENDING_CLASSES | {"planned_shutdown"}:
+        if not finding.is_node_end and finding.class_ != "planned_shutdown":
             return _have_guests_restarted(finding, outages)
     # Messages that merely stop show no recovery. A restart of the node ends an outage, but repairs no fault.
     elif finding.ending is not Ending.INTERRUPTED or finding.end is None or finding.course is Course.FAULT:

@@ -20,7 +20,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption, find_disruptions
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import NODE_ENDING_CLASSES, Finding, ImpactRow, Status
+from pveforensics.model import Finding, ImpactRow, Status
 from pveforensics.model.actions import (
     AUTOMATIC_ACTORS,
     START_AT_BOOT,
@@ -246,7 +246,7 @@ def _attempts_after(index: CaseIndex, failure: Finding) -> Iterator[Notification
     notifications = index.actions.notifications
     if failure.start is None:
         return
-    if failure.class_ in NODE_ENDING_CLASSES:
+    if failure.is_node_end:
         following = notifications.between(failure.start.us, failure.start.us + _FENCE_US)
         # The mail of a node that has just reported on a job is about that job.
         busy_nodes = {attempt.node for attempt in following if attempt.program in _JOB_RUNNERS}

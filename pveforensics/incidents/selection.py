@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestOutage, NodeEndQuery
+from pveforensics.model import Finding, GuestOutage, NodeEndQuery
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, parse_moment
 
 
@@ -72,7 +72,7 @@ def find_node_ends(findings: Collection[Finding], queries: Iterable[NodeEndQuery
 
 def _is_selected(finding: Finding, query: NodeEndQuery) -> bool:
     is_on_node = query.node.lower() in map(str.lower, finding.nodes)
-    return finding.class_ in NODE_ENDING_CLASSES and is_on_node and _time_of_end_us(finding) > query.after_us
+    return finding.is_node_end and is_on_node and _time_of_end_us(finding) > query.after_us
 
 
 def _time_of_end_us(finding: Finding) -> int:

@@ -205,6 +205,11 @@ class Interval(Struct, HasSubject, frozen=True, gc=False):
         return self.subject_name if self.is_about("guest") else ""
 
     @property
+    def qualified_state(self) -> str:
+        """The state as rules name it, such as `guest.down`."""
+        return f"{self.subject_kind}.{self.state}"
+
+    @property
     def link(self) -> LinkSubject:
         """The link of a `link` state."""
         node, _, rest = self.subject.removeprefix("link:").partition("/")

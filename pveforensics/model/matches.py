@@ -6,10 +6,11 @@ from msgspec import Struct
 
 from pveforensics.model.basics import NO_FIELDS
 from pveforensics.model.evidence import Evidence
+from pveforensics.model.subjects import HasSubject
 from pveforensics.timebase import Instant
 
 
-class StepMatch(Struct, frozen=True, gc=False):
+class StepMatch(Struct, HasSubject, frozen=True, gc=False):
     """The event, state or command output that one step of a rule matched. Only a state has a `subject`."""
 
     node: str = ""

@@ -73,7 +73,7 @@ class Marker(Rewriter):
             return self._replacer.replace(text, Context.NAME)
         if key in ("log", "derived_texts"):
             return self.quote(text)
-        if key == "state" and isinstance(owner, model.Interval) and owner.subject.startswith("setting:"):
+        if key == "state" and isinstance(owner, model.Interval) and owner.is_about("setting"):
             return self._field(owner.subject.rpartition("/")[2].rpartition(".")[2], text)
         marked = super().text(text, owner, key)
         section = _SECTION_NAME.fullmatch(marked) if key == "subject" else None

@@ -267,7 +267,7 @@ def collect_from_change(change: model.Change | schema.Change, collector: Collect
 
     Those of the old value may be nowhere else in the bundle.
     """
-    kind = KIND_OF_RESOURCE.get(change.subject.partition(":")[0], "host")
+    kind = KIND_OF_RESOURCE.get(change.subject_kind, "host")
     for line in (line for value in (change.old, change.new) for line in value.split(LINE_SEPARATOR)):
         key, value = line.partition(" ")[::2] if change.key == SECTION_KEY else (change.key.rpartition(".")[2], line)
         if key in ("name", "hostname") and change.guest:

@@ -33,7 +33,6 @@ from pveforensics.incidents.record import AssessedIncident, Standing
 from pveforensics.incidents.selection import find_requested
 from pveforensics.incidents.status import overall_status, rests_on_partial_export
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     AdvisedStep,
     Case,
     Criticality,
@@ -370,7 +369,7 @@ def arrange_steps(
     cited = _cited_failures(case, leading)
     if status is Status.RECOVERED:
         # An earlier outage of a node shares only the line of a boot with this one.
-        cited = [failure for failure in cited if failure.class_ not in NODE_ENDING_CLASSES]
+        cited = [failure for failure in cited if not failure.is_node_end]
     addressed = {finding.id for finding in (*leading, *cited)}
     faults = [finding.id for finding in (*lead.faults, *cited)] if lead else []
     others = order_actions(

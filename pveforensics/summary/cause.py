@@ -9,7 +9,7 @@ from pveforensics.incidents.failures import REQUIREMENT_RULE, confidence_word, f
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import CONFIRMED, NODE_ENDING_CLASSES, CauseBasis, Finding, IncidentCause, KeyFact
+from pveforensics.model import CONFIRMED, CauseBasis, Finding, IncidentCause, KeyFact
 from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.headline import quote_error
@@ -112,7 +112,7 @@ def _unexplained_failure(head: Finding) -> CauseWords:
     if head.headline.detail and not repeats_error(title, head.headline.detail):
         return CauseWords(statement, _quote(head))
     # The loss of a node is never its own cause, whereas a failing disk can be.
-    if head.class_ in NODE_ENDING_CLASSES and not head.headline.known:
+    if head.is_node_end and not head.headline.known:
         return CauseWords("Unknown.", f"{statement} {_underlying_cause(head)}")
     return CauseWords(statement, _underlying_cause(head))
 

@@ -25,7 +25,6 @@ from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     CONFIRMED,
     LIKELY,
-    NODE_ENDING_CLASSES,
     Course,
     Criticality,
     Ending,
@@ -129,9 +128,9 @@ def _when(logs: LogContext, group: Sequence[Finding], times: TimePhrases) -> Sen
     starts = sorted(filter(None, map(failure_time, group)))
     ends = sorted(filter(None, (each.end or (each.logged_end if is_failed_start(each) else None) for each in group)))
     if not starts:
-        is_node_end = group[0].class_ in NODE_ENDING_CLASSES
+        is_node_end = group[0].is_node_end
         return times.before(ends[0]) if ends and is_node_end else ()
-    if group[0].class_ in NODE_ENDING_CLASSES and group[0].course is Course.EVENT:
+    if group[0].is_node_end and group[0].course is Course.EVENT:
         return _when_node_ended(logs, group, starts, times)
     if starts[0].meaning is Meaning.TASK_START and not ends:
         return (Phrase(" in a task that began"), *times.at("at", starts[0]))  # Only its start is known.
@@ -404,7 +403,7 @@ def _sibling_daemons(view: IncidentView) -> Iterator[Phrase]:
 def _absent_nodes(incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the sentence on the nodes that went down and have not returned."""
     head = incident.view.head
-    if incident.absent_nodes and head.class_ in NODE_ENDING_CLASSES and head.course is Course.EVENT:
+    if incident.absent_nodes and head.is_node_end and head.course is Course.EVENT:
         verb = "has" if len(incident.absent_nodes) == 1 else "have"
         yield Phrase(f" {list_nodes(incident.absent_nodes)} {verb} not rejoined the cluster.", strong=True)
 
@@ -439,7 +438,7 @@ def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[Ph
 def _kept_down(incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the guests that are still down after the loss of a node, with the reason or with the lost writes."""
     down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down" and not row.presumed}
-    if not down or incident.view.head.class_ not in NODE_ENDING_CLASSES:
+    if not down or not incident.view.head.is_node_end:
         return
     # A second instance, and data that is old or can still be saved, matter more than a guest that needs a start.
     has_run_twice = any(row.restart == "doubled" for row in incident.impact)
@@ -522,7 +521,7 @@ def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequen
     named = {guest for finding in view.group for guest in finding.guests}
     # A sentence about nodes, a disk, or a thing that several guests share is taken to name no guest.
     is_shared_thing = about == "thing" and len(named) > 1
-    if about == "nodes" or is_shared_thing or view.head.subject.startswith("disk:"):
+    if about == "nodes" or is_shared_thing or view.head.is_about("disk"):
         return rows
     if view.head.impact.effect == "data_lost":  # The first sentence has the age of the data.
         return [row for row in rows if row.guest not in named or not row.data_age_s]

@@ -7,7 +7,6 @@ from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     Finding,
     ImpactLevel,
     IncidentSummary,
@@ -78,7 +77,7 @@ def _chart_label(incident: AssessedIncident) -> str:
         return "Ongoing failure" if is_ongoing and not incident.long_standing else ""
     label = _LABELS.get(incident.view.head.class_, "Guest outage" if incident.impact else "Service outage")
     if is_ongoing:
-        are_nodes_back = incident.view.head.class_ in NODE_ENDING_CLASSES and incident.length is not None
+        are_nodes_back = incident.view.head.is_node_end and incident.length is not None
         return f"{label}, partly recovered" if are_nodes_back else f"{label}, ongoing"
     length = incident.length
     return f"{label}, {length.text}" if length and length.seconds >= LONG_OUTAGE_S else label

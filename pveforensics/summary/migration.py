@@ -276,9 +276,9 @@ def _mark_stopped_observers(intervals: Sequence[Interval]) -> list[Interval]:
 
 def _running_guests(intervals: Sequence[Interval]) -> list[Interval]:
     """Return a `running` state for each guest whose last downtime ended with a start, as earlier releases had none."""
-    if any(each.state == "running" and each.subject.startswith("guest:") for each in intervals):
+    if any(each.state == "running" and each.is_about("guest") for each in intervals):
         return []
-    downs = {each.subject: each for each in intervals if each.state == "down" and each.subject.startswith("guest:")}
+    downs = {each.subject: each for each in intervals if each.state == "down" and each.is_about("guest")}
     return [
         Interval(subject, "running", down.end, None, {"node": down.fields.get("node_after", "")}, down.evidence[-1:])
         for subject, down in downs.items()

@@ -194,7 +194,7 @@ def _describe_change(logs: LogContext, equal: Sequence[_Dated]) -> str:
     at, change = equal[0]
     names = {other.node for _, other in equal} - {"", UNKNOWN_NODE}
     # The text of a command begins with its user.
-    is_command = change.kind == "config" and change.subject.startswith(("command:", "service:"))
+    is_command = change.kind == "config" and change.is_about("command", "service")
     who = f" by {change.actor}" if change.actor and not is_command else ""
     where = f" on {list_nodes(names, logs.count_nodes(at))}" if names else ""
     if change.is_time_exact:

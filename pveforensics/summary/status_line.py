@@ -16,7 +16,6 @@ from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same
 from pveforensics.incidents.repeats import find_recurrence
 from pveforensics.incidents.status import find_missing_nodes, rests_on_partial_export
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     AtEnd,
     Course,
     Criticality,
@@ -242,7 +241,7 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
         return _describe_unknown_retry(index, leading)
     if all(finding.class_ == "evidence_gap" for finding in leading):
         return ["It is unknown whether the restart was planned."]
-    if any(each.class_ in NODE_ENDING_CLASSES for each in leading):
+    if any(each.is_node_end for each in leading):
         return [_NO_FULL_RECOVERY]
     if any(recurs_until_end(index, finding) for finding in leading):
         return ["The failure was still occurring at the end of the logs."]
@@ -382,7 +381,7 @@ def _is_shown_by_states(finding: Finding, at_end: AtEnd) -> bool:
     labels = {_label(node) for node in at_end.nodes if node.name in finding.nodes}
     if finding.headline.node_state:
         return finding.headline.node_state in labels
-    is_about_nodes = finding.class_ in NODE_ENDING_CLASSES or finding.class_ == "network_failure"
+    is_about_nodes = finding.is_node_end or finding.class_ == "network_failure"
     return is_about_nodes and bool(labels) and labels <= {"down", "absent"}
 
 

@@ -33,7 +33,7 @@ def _unit_of(failure: Finding) -> str:
     """Return the unit whose failure a finding amounts to, such as `ceph-osd@1`, or an empty string."""
     if failure.rule not in _RULES_OF_FAILED_UNITS:
         return _UNIT_BEHIND_RULE.get(failure.rule, "")
-    return failure.subject.removeprefix("service:").rsplit("@", 1)[0]
+    return failure.subject_name
 
 
 def has_regained_quorum(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> bool:

@@ -15,7 +15,7 @@ from pveforensics.incidents.failures import failure_time, is_risk, nodes_of
 from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_same_failure
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.start_times import first_seen
-from pveforensics.model import NODE_ENDING_CLASSES, Course, Criticality, Ending, Evidence, Finding, StoryRow
+from pveforensics.model import Course, Criticality, Ending, Evidence, Finding, StoryRow
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.wording import (
     date_words,
@@ -346,7 +346,7 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     if index.fence_by_peers(first):
         return _loss_entry(index, at, group, priority)
     lines = index.lines_at(at, _lines_of(group))
-    is_node_end = first.class_ in NODE_ENDING_CLASSES and first.course is Course.EVENT
+    is_node_end = first.is_node_end and first.course is Course.EVENT
     if is_node_end and at.meaning is not Meaning.ITSELF:
         lines = _last_line_first(index, group, lines) or _peer_lines_at(index, first, at)
     is_state = at.meaning is Meaning.OUTPUT

@@ -16,7 +16,7 @@ def find_ceph_faults(context: StateContext) -> Iterator[Need]:
     """Yield at most one need for the daemons and one for space, because all nodes report the same Ceph cluster."""
     ongoing = [period for period in context.case.history.intervals if period.end is None]
     findings = tuple(context.open_findings("ceph-unhealthy"))
-    problems = [period for period in ongoing if period.state == "unhealthy" and period.subject.startswith("ceph:")]
+    problems = [period for period in ongoing if period.state == "unhealthy" and period.is_about("ceph")]
     failed = [period for period in ongoing if period.state == "down" and daemon_of_unit(period.fields.get("unit", ""))]
     yield from _down_daemons(context, findings, problems, failed)
     full = next((problem for problem in problems if problem.fields["how"] == "full"), None)

@@ -9,7 +9,7 @@ from msgspec import Struct
 
 from pveforensics.advice.placeholders import Fact, RepairFacts
 from pveforensics.advice.plan.checker import UnsavedData
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.diagnosis.guests.backup_freezes import allows_fuse
 from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.same_steps import ANY_NODE
@@ -93,7 +93,7 @@ class StateContext:
     def major_version(self, node: str = "") -> str:
         """Return the major version of Proxmox VE on a node, or else that of all nodes, or an empty string."""
         versions = set(self._versions.values())
-        return self._versions.get(node) or (versions.pop() if len(versions) == 1 else "")
+        return self._versions.get(node) or only_name(versions)
 
     def incident_of(self, finding: Finding) -> AssessedIncident | None:
         """Return the record of the incident that has a finding."""
@@ -127,7 +127,7 @@ class StateContext:
         if state is None:
             return False
         is_lost = state.absent and not self.index.has_current_log(node)
-        return is_lost or state.state in (NodeState.DOWN, NodeState.SHUT_DOWN)
+        return is_lost or state.state.is_off
 
     def node_of(self, guest: str) -> str:
         """Return the node that has a guest at the end of the logs, or an empty string."""

@@ -17,7 +17,6 @@ from pveforensics.setup.parts import AffinityRule, Disk, Guest, is_set, node_pri
 from pveforensics.timebase import MINUTE, Instant, upper_bound_words
 
 _WAITING_FOR_NODES = ("node-down", "no-quorum")
-_OFF = (NodeState.DOWN, NodeState.SHUT_DOWN)
 _CURRENT_S = 3600
 _GAINS = ("votes", "moved", "restored", "relaxed", "on_replica")
 
@@ -97,7 +96,7 @@ def _may_be_dead(context: StateContext, name: str) -> bool:
     """Return whether a missing node is off, or has left neither a log line nor command output since."""
     node = context.nodes[name]
     if node.state is not NodeState.UNKNOWN:
-        return node.state in _OFF
+        return node.state.is_off
     if context.index.has_current_log(name):
         return False
     left_at = _when_lost(context, name)
@@ -125,7 +124,7 @@ def _votes_to_expect(context: StateContext, survivors: Collection[str], lost: Co
     are_all_accounted_for = votes.keys() == {*survivors, *lost} and (cluster.expected_votes or total) <= total
     if cluster.qdevice or not are_all_accounted_for:
         return 0
-    merely_unreachable = sum(votes[node] for node in lost if context.nodes[node].state not in _OFF)
+    merely_unreachable = sum(votes[node] for node in lost if not context.nodes[node].state.is_off)
     remaining = sum(votes[node] for node in survivors)
     # A majority that has no quorum is split in itself.
     return 0 if 2 * max(merely_unreachable, remaining) > total else remaining

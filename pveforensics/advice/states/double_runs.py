@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.model import Finding, StepMatch
 
@@ -35,7 +35,7 @@ def _need(context: StateContext, guest: str, run: StepMatch, findings: Sequence[
             "hosts": hosts,
             "is_split": is_split,
             "kept": owner,
-            "surplus": surplus[0] if len(surplus) == 1 else "",
+            "surplus": only_name(surplus),
             "jobs": jobs,
             "job_copies": [{"job": job, "writer": writer} for writer in writers for job in jobs],
         },

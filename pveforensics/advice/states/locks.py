@@ -31,7 +31,7 @@ def find_stale_locks(context: StateContext) -> Iterator[Need]:
 
 def _locks_by_guest(context: StateContext, state: str) -> Mapping[str, Interval]:
     intervals = (interval for interval in context.case.history.intervals if interval.state == state)
-    return {lock.fields["guest"]: lock for lock in intervals if lock.subject.startswith("lock:")}
+    return {lock.fields["guest"]: lock for lock in intervals if lock.is_about("lock")}
 
 
 def _need(context: StateContext, guest: str, lock: Interval, findings: Sequence[Finding]) -> Need:

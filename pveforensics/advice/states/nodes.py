@@ -88,7 +88,7 @@ def _findings_of_loss(context: StateContext, node: NodeAtEnd, naming: Sequence[F
 def _may_have_ended_node(context: StateContext, finding: Finding) -> bool:
     if finding.rule == "boot-without-shutdown" and finding.end is not None:
         return False  # The finding ends with the next boot, even if only login or task records show it.
-    is_loss = finding.class_ in NODE_ENDING_CLASSES or finding.rule == "lost-on-the-network"
+    is_loss = finding.is_node_end or finding.rule == "lost-on-the-network"
     return is_loss and not context.index.has_recovered(finding)
 
 

@@ -17,9 +17,9 @@ from pveforensics.advice.states.transfer_errors import correction_facts
 from pveforensics.advice.states.transfers import jobs_of_closed_nodes
 from pveforensics.checks.diverged_replicas import DATA_ONLY_ON_TARGET
 from pveforensics.checks.replica_names import name_aside, replaceable_datasets
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.findings.matched_facts import matches_of
-from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestState, Interval, NodeState
+from pveforensics.model import Finding, GuestState, Interval, NodeState
 from pveforensics.rulepack.reasons import ssh_target
 
 _OWN_DATA_RULES = (
@@ -58,7 +58,7 @@ class ReplicaRoute(NamedTuple):
     @property
     def job(self) -> str:
         """The job, if exactly one is known."""
-        return self.jobs[0] if len(self.jobs) == 1 else ""
+        return only_name(self.jobs)
 
 
 def find_replica_needs(context: StateContext) -> Iterator[Need]:
@@ -201,7 +201,7 @@ class _ReplicaStates:
 
     @cached_property
     def _losses(self) -> dict[str, list[Finding]]:
-        losses = (finding for finding in self._context.case.findings if finding.class_ in NODE_ENDING_CLASSES)
+        losses = (finding for finding in self._context.case.findings if finding.is_node_end)
         unresolved = (finding for finding in losses if not self._context.index.has_recovered(finding))
         return group_by_key((node, finding) for finding in unresolved for node in finding.nodes[:1])
 
@@ -245,7 +245,7 @@ class _ReplicaStates:
         guest = self._configuration.guest_of(job.partition("-")[0])
         if configured and guest:
             return ReplicaRoute(guest.sid, (job,), guest.node, configured.target)
-        sid = finding.guests[0] if len(finding.guests) == 1 else ""
+        sid = only_name(finding.guests)
         if not job:
             return ReplicaRoute(sid, (), "", "")
         source = next((state.node for state in reversed(self._by_job.get(job, ()))), "")

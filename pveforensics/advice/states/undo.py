@@ -47,7 +47,7 @@ def find_undos(context: StateContext) -> Iterator[Need]:
         if change.subject == "boot:kernel":
             yield from _previous_kernel(context, candidate)
         elif candidate.role is not ChangeRole.CANDIDATE and not any(find_missing(context.view, change, change.old)):
-            find = _FINDERS.get(change.subject.partition(":")[0])
+            find = _FINDERS.get(change.subject_kind)
             yield from find(context, candidate) if find else ()
 
 

@@ -17,7 +17,7 @@ from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
 from pveforensics.setup.dated import setup_of
-from pveforensics.sources.task_types import CONSOLE_TASKS, MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
+from pveforensics.sources.task_types import CONSOLE_TASKS, MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS, is_task_success
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 DOWN = frozenset({"fence", "recovery", "error"})
@@ -219,7 +219,7 @@ def _order_of_task(kind: str) -> str:
 
 def outcome_of_task(kind: str, status: str) -> GuestChangeKind | None:
     """Return what a finished task did to its guest, or None if it changed nothing for certain."""
-    if not status.startswith(("OK", "WARNINGS")):
+    if not is_task_success(status):
         # After "migration problems" the guest may be on either node.
         return GuestChangeKind.MOVE_ABORTED if kind in MOVING_TASKS and status.startswith("migration aborted") else None
     if kind in STARTING_TASKS:

@@ -16,7 +16,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.sources.documents.dumps.tasks.task_files import upid_of_file
-from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS
+from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS, is_task_success
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 
@@ -54,7 +54,7 @@ def _unlocked_guest(task_end: Event) -> str:
     """Return the guest that the end of a task shows to have no lock, or an empty string."""
     fields = task_end.fields
     needs_no_lock = fields.get("type") in STARTING_TASKS | MOVING_TASKS
-    if not needs_no_lock or not fields.get("status", "").startswith(("OK", "WARNINGS")):
+    if not needs_no_lock or not is_task_success(fields.get("status", "")):
         return ""
     kind = "ct" if fields["type"].startswith("vz") else "vm"
     return f"{kind}:{fields.get('tid', '')}"
@@ -89,7 +89,7 @@ _UPID_GUEST = LazyPattern(r"UPID:[^:\s]+(?::[0-9A-F]{8,9}){3}:(?:qm|vz|ha)[a-z]*
 
 def _guest_of_worker(view: TimelineIndex, node: str, event: Event) -> str:
     """Return the VMID of the task that a line names, or whose process has just logged it."""
-    text = event.evidence[0].text if event.evidence else ""
+    text = event.text
     if named := _UPID_GUEST.search(text):
         return named[1]
     process = PROCESS.search(text)

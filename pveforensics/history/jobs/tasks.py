@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import functools
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_changes import name_guest, settle_guest_types
 from pveforensics.index.by_node import remembered
@@ -20,6 +19,7 @@ from pveforensics.model import Event, Evidence, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.rulepack.reasons import is_vague, unwrap_reason
 from pveforensics.sources.documents.dumps.tasks.failed_starts import START_DETAILS
+from pveforensics.sources.task_types import is_task_success
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 NO_FAILURE = (
@@ -93,7 +93,7 @@ class NodeTask(Struct):
     @property
     def has_succeeded(self) -> bool:
         """Whether the task ended without an error."""
-        return self.status.startswith(("OK", "WARNINGS"))
+        return is_task_success(self.status)
 
     def add(self, other: NodeTask) -> None:
         """Merge in what another source shows about the end of the same task."""
@@ -161,17 +161,12 @@ def task_of_mention(view: TimelineIndex, node: str, mention: TaskMention) -> Nod
         boot=started_s - uptime_ticks / 100 if uptime_ticks else None,
         end=mention.end,
         status=mention.status.strip(),
-        reason=fields.get("reason") or _reason_of_status(mention.status),
+        reason=fields.get("reason") or unwrap_reason(mention.status),
         evidence=mention.evidence,
         unfinished=fields.get("unfinished") == "yes",
         details={name: fields[name] for name in _DETAILS if fields.get(name)},
         lacks_result=mention.status.strip().endswith(NO_RESULT),
     )
-
-
-@functools.lru_cache(maxsize=256)  # Nearly all tasks end with the same few results.
-def _reason_of_status(status: str) -> str:
-    return unwrap_reason(status)
 
 
 def _mentions_of_tasks(view: TimelineIndex, node: str) -> Iterator[TaskMention]:
@@ -324,7 +319,7 @@ def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Even
         if "upid" in event.fields and event.fields["upid"] not in ended
     }
     for event in view.events_of(node, *_REFUSALS) if running else ():
-        found = PROCESS.search(event.evidence[0].text) if event.evidence else None
+        found = PROCESS.search(event.text)
         begun = running.get(int(found[1])) if found else None
         # Another process may reuse the PID later, so the error must follow within a day.
         if begun and (begun.at is None or event.at is None or 0 <= event.at.us - begun.at.us <= DAY):
@@ -369,4 +364,4 @@ def guest_beside(event: Event) -> str:
     line = event.evidence[0] if event.evidence else None
     around = "\n".join((*line.before, line.text, *line.after)) if line is not None and not line.written else ""
     found = {next(filter(None, each)) for each in _GUEST.findall(around)}
-    return found.pop() if len(found) == 1 else ""
+    return only_name(found)

@@ -52,7 +52,6 @@ LAST_PERIOD_EVENTS = (*_CRASHES, *_STALLED_BOOTS, *_MEMBERSHIPS, "totem_token_lo
 
 _OUT_OF_CLUSTER = ("unreachable", "inquorate", "missed", "fence_claimed", "quorate_apart")
 _NEED_AN_ONLINE_NODE = ("job:", "running:", "unlocked:", "backup:")
-_OFF = (NodeState.DOWN, NodeState.SHUT_DOWN)
 
 
 def add_last_periods(
@@ -77,7 +76,7 @@ def node_at_end(node: NodeInfo) -> NodeAtEnd:
 def last_logged_period(periods: Sequence[NodePeriod]) -> NodePeriod | None:
     """Return the last period in which a node wrote its own log."""
     own = (period for period in reversed(periods) if period.basis is PeriodBasis.OWN_LOG)
-    return next((period for period in own if period.state not in _OFF), None)
+    return next((period for period in own if not period.state.is_off), None)
 
 
 def _boot_order(boot: Boot) -> int:
@@ -198,7 +197,7 @@ class _LastEvidence:
 
     def _as_ended(self, last: NodePeriod) -> NodePeriod | None:
         """A node is off if its last boot is known to be over, and no output shows it as a member again."""
-        if last.end is not None or last.basis is not PeriodBasis.OWN_LOG or last.state not in _OFF:
+        if last.end is not None or last.basis is not PeriodBasis.OWN_LOG or not last.state.is_off:
             return None
         return None if self._is_shown_working("member", last.since, LOSS_NOTICED_US) else last
 

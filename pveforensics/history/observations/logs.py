@@ -38,7 +38,7 @@ _PROVIDED_BY_UNIT = {PROXY: Aspect.WEB, "pve-cluster": Aspect.PMXCFS}
 
 def observe_tasks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
     """Yield what each task shows of its guest, and the successes of the types of tasks that have also failed."""
-    failed = [task for task in intervals if task.state == "failed" and task.subject.startswith("task:")]
+    failed = [task for task in intervals if task.state == "failed" and task.is_about("task")]
     failed_types = {task.fields["type"] for task in failed if task.fields["how"] == "other"}
     for task in failed:
         yield from _of_failed_task(task)

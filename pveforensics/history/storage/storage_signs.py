@@ -496,11 +496,7 @@ def _bad_devices(dump: Snapshot, devices: Sequence[Mapping[str, str]]) -> list[M
     # The first letter is left out to match both `Permanent errors` and `permanent errors`.
     if failed or "ermanent errors" in dump.fields.get("errors", ""):
         return failed
-    return [row for row in devices if _counts_errors(row)]
-
-
-def _counts_errors(device: Mapping[str, str]) -> bool:
-    return any(device.get(column, "0") != "0" for column in ("read", "write", "cksum"))
+    return [row for row in devices if any(row.get(column, "0") != "0" for column in ("read", "write", "cksum"))]
 
 
 def _fault_of_pool(state: str, bad: Sequence[Mapping[str, str]]) -> str:

@@ -154,7 +154,7 @@ class ChangeIndex:
         """Return the time until which the failed thing can be taken to have worked with its settings."""
         change, start = candidate.change, candidate.failure.start
         is_cause = candidate.role is ChangeRole.CAUSE
-        if change.subject.startswith(("ha_rule:", "ha_group:")):
+        if change.is_about("ha_rule", "ha_group"):
             return 0  # Only a recovery tries such a change.
         if change.guest and (change.kind == "task" or is_cause):
             return failed_us - DAY  # Only the next backup or replication tries such a change.
@@ -170,7 +170,7 @@ class ChangeIndex:
     def _has_joined(self, fault: Finding, booted_us: int, failed_us: int) -> bool:
         """Return whether the nodes of a cluster fault worked together after a boot, which then did not cause it."""
         nodes = set(fault.nodes)
-        is_about_nodes = fault.subject.startswith(("node:", "cluster:", "link:"))
+        is_about_nodes = fault.is_about("node", "cluster", "link")
         if not is_about_nodes or fault.class_ not in PARTS["cluster"].classes:
             return False
         for period in self._partitions.between(booted_us, failed_us - MINUTE):
@@ -277,7 +277,7 @@ def _narrow_to_cause(candidates: list[CandidateChange]) -> list[CandidateChange]
 def _keys_of(change: Change) -> Iterator[object]:
     yield thing_of(change)
     yield from (part for part in PARTS.values() if change.subject.startswith((*part.settings, *part.software)))
-    if change.subject.startswith(("interface:", "nic:", "host:")):
+    if change.is_about("interface", "nic", "host"):
         yield _ANY_NETWORK_EDIT
 
 

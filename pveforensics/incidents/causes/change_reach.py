@@ -82,7 +82,7 @@ class Footing(Struct, frozen=True):
     def _only_set_right_value(self, change: Change) -> bool:
         """Return whether an interface got the value that something else should have, and never had the wrong one."""
         need = self.need
-        if need is None or need.defect != DefectKind.MISMATCH or not change.subject.startswith("interface:"):
+        if need is None or need.defect != DefectKind.MISMATCH or not change.is_about("interface"):
             return False
         before, after = terms_in(change.old), terms_in(change.new)
         return need.expected in after - before and need.actual not in before
@@ -96,7 +96,7 @@ class Footing(Struct, frozen=True):
             deciding_keys = next((keys for kind, keys in _KEYS_OF_DEFECTS.items() if kind == self.need.defect), ())
             if is_removal or change.key in deciding_keys:
                 return True
-        has_own_line = bool(change.guest) or change.subject.startswith("firewall:")
+        has_own_line = bool(change.guest) or change.is_about("firewall")
         return has_own_line and "=" not in change.new and not self.has_wear and self._cites(change)
 
     def is_software(self, change: Change) -> bool:
@@ -120,13 +120,13 @@ class Footing(Struct, frozen=True):
 
     def _lost_named_value(self, change: Change) -> bool:
         """Return whether an interface or hosts entry has lost a value that is needed. The model no longer has it."""
-        is_of_network = change.subject.startswith(("interface:", "nic:", "host:"))
+        is_of_network = change.is_about("interface", "nic", "host")
         return is_of_network and self.is_explained_by(change)
 
 
 def _only_sets_up_storage(change: Change) -> bool:
     """Return whether a change shows no more than that a storage was configured. One that hangs or fills up has worked."""
-    is_added = change.subject.startswith("storage:") and change.key == SECTION_KEY and not change.old
+    is_added = change.is_about("storage") and change.key == SECTION_KEY and not change.old
     return is_added or change.subject == "file:/etc/pve/storage.cfg"
 
 
@@ -211,7 +211,7 @@ def _names_in(fault: Finding, history: History, *, with_addresses: bool) -> froz
 
 def _missing_port(fault: Finding, history: History) -> RequirementRow | None:
     """Return the port that a bridge still lacks, if the fault is about that bridge."""
-    if fault.end or not fault.subject.startswith("card:"):
+    if fault.end or not fault.is_about("card"):
         return None
     name, _, node = fault.subject.removeprefix("card:").partition("@")
     for unmet in history.dependencies.unmet(Resource(ResourceKind.BRIDGE, name, node)):

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Case, Finding, Interval
 from pveforensics.model.wording import list_nodes
@@ -189,7 +189,7 @@ def _describe_survivors(minutes: Sequence[Interval], nodes: Collection[str]) -> 
 def _fill(template: str, minutes: Sequence[Interval]) -> str:
     """Return a template of fences.toml with the fenced nodes, and with the HA daemon if it is the same for all."""
     daemons = {each.fields["daemon"] for each in minutes}
-    daemon = daemons.pop() if len(daemons) == 1 else ""
+    daemon = only_name(daemons)
     nodes = list_nodes(list(dict.fromkeys(each.node for each in minutes)))
     return template.format(nodes=nodes, daemon=f"the HA {daemon}" if daemon else "an HA service")
 

@@ -15,7 +15,7 @@ from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.failed_objects import find_objects, first_of_last_burst, is_stated_by
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, nodes_of
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import LIKELY, NODE_ENDING_CLASSES, CauseBasis, Finding
+from pveforensics.model import LIKELY, CauseBasis, Finding
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Login, Verb
 from pveforensics.model.changes import REWRITTEN_FILES, ChangeRole
 from pveforensics.model.dependencies import ResourceKind
@@ -221,7 +221,7 @@ def _can_guest_task_bear_on(action: Action, onset: _Onset) -> bool:
     fault = onset.fault
     if action.has_succeeded is False:
         return False
-    if action.guest in fault.guests and fault.class_ not in NODE_ENDING_CLASSES:
+    if action.guest in fault.guests and not fault.is_node_end:
         is_completed = action.has_succeeded and action.last_us <= onset.at.us
         return action.verb is not Verb.START and not (is_completed and action.verb in _POWER_VERBS)
     if action.node not in onset.nodes or fault.class_ == "task_failure":
@@ -229,7 +229,7 @@ def _can_guest_task_bear_on(action: Action, onset: _Onset) -> bool:
     # Another guest matters only through its load, or through a device that it takes from the node at its start.
     is_just_before = onset.at.us - action.last_us <= MINUTE
     if action.verb is Verb.START:
-        return is_just_before and fault.class_ in NODE_ENDING_CLASSES
+        return is_just_before and fault.is_node_end
     is_in_progress = action.last_us >= onset.at.us or action.has_succeeded is None
     return is_in_progress and action.verb in _HEAVY_VERBS
 

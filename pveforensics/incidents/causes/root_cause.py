@@ -155,7 +155,7 @@ def _crash_during_planned_work(view: IncidentView, ancestors: Sequence[Finding])
     if not any(each.id == view.incident.root and each.class_ == "planned_shutdown" for each in ancestors):
         return None
     effects = {link.effect for link in view.incident.links}
-    crashes = (each for each in ancestors if each.class_ in NODE_ENDING_CLASSES and each.id not in effects)
+    crashes = (each for each in ancestors if each.is_node_end and each.id not in effects)
     return next((each for each in crashes if set(each.nodes).isdisjoint(view.head.nodes)), None)
 
 
@@ -206,7 +206,7 @@ def find_node_loss(view: IncidentView) -> list[Finding]:
     head = view.head
     if head.class_ not in HA_CLASSES or head.impact.effect != "down" or not head.guests:
         return []
-    losses = [cause for cause in find_ancestors(view) if cause.class_ in NODE_ENDING_CLASSES and cause.start]
+    losses = [cause for cause in find_ancestors(view) if cause.is_node_end and cause.start]
     worst = max(losses, key=weigh_finding, default=None)
     if worst is None or doubt_about(worst):
         return []
@@ -215,7 +215,7 @@ def find_node_loss(view: IncidentView) -> list[Finding]:
 
 def find_later_fault(view: IncidentView, outages: Sequence[GuestOutage]) -> Finding | None:
     """Return the first service failure after a node went down that has its own cause, and lasts or delayed a guest."""
-    if view.head.class_ not in NODE_ENDING_CLASSES:
+    if not view.head.is_node_end:
         return None
     delays = {key for outage in outages for key in outage.prolonged_by}
     for problem in sorted(view.problems, key=time_order):
@@ -260,9 +260,9 @@ def _restates(cause: Finding, head: Finding) -> bool:
 
 def _is_only_lost_contact(cause: Finding, head: Finding) -> bool:
     """Return whether a finding shows no more than that the node stopped responding, which explains nothing."""
-    if cause.class_ == "node_lost" and head.class_ in NODE_ENDING_CLASSES:
+    if cause.class_ == "node_lost" and head.is_node_end:
         return set(cause.nodes) <= set(head.nodes)
-    if cause.class_ != "network_failure" or head.class_ not in NODE_ENDING_CLASSES:
+    if cause.class_ != "network_failure" or not head.is_node_end:
         return False
     if head.causes and head.causes[0].cause != "network" and _describes(cause, head.causes[0]):
         return False  # The finding shows a specific fault, such as a wrong corosync key.

@@ -80,7 +80,7 @@ def _last_sign(finding: Finding, fault: Interval, start: Instant) -> Instant | N
 
 
 def _is_cluster_wide(fault: Interval) -> bool:
-    return fault.subject.startswith("ceph:")
+    return fault.is_about("ceph")
 
 
 def _was_running_on(record: GuestRecord, fault: Interval, start: Instant) -> bool:

@@ -34,7 +34,7 @@ class NodeOutage(Struct, frozen=True):
         """Return whether a finding is about this outage, or about what it did to the remaining nodes."""
         if finding.start is None or abs(finding.start.us - self.start.us) > _SAME_FAILURE_US:
             return False
-        if finding.class_ in NODE_ENDING_CLASSES:
+        if finding.is_node_end:
             return is_failure(finding) and self.node in finding.nodes
         return not self.is_confirmed and finding.class_ in _SHOW_LOSS_OF_PEERS and is_failure(finding)
 

@@ -101,7 +101,7 @@ def _read_downtime(index: CaseIndex, down: Interval) -> GuestOutage:
     """Return a downtime with what its own lines show."""
     age = down.fields.get("data_age_s", "")
     outage = GuestOutage(
-        guest=down.subject.removeprefix("guest:"),
+        guest=down.guest,
         name=down.fields.get("name", ""),
         down_from=down.start,
         down_to=down.end,
@@ -265,9 +265,9 @@ def _is_presumed(findings: Sequence[Finding], down: Interval) -> bool:
     is_end_logged = state in _OWN_ENDS
     if is_end_logged or not down.fields.get("lag_s"):
         return False
-    if any(finding.class_ in NODE_ENDING_CLASSES - {"node_lost"} for finding in findings):
+    if any(finding.is_node_end and finding.class_ != "node_lost" for finding in findings):
         return False
-    start = f"running:{down.subject.removeprefix('guest:')}"
+    start = f"running:{down.guest}"
     return state != "error" or not any(start in finding.needs_working for finding in findings)
 
 

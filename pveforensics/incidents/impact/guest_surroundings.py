@@ -121,7 +121,7 @@ def _can_impair(index: CaseIndex, finding: Finding, guest: str) -> bool:
         return not set(storages).isdisjoint(finding.storages)
     if finding.guests:
         return False
-    return finding.class_ in ("storage_failure", "resource_exhaustion") or finding.subject.startswith("card:")
+    return finding.class_ in ("storage_failure", "resource_exhaustion") or finding.is_about("card")
 
 
 def find_guest_findings(index: CaseIndex, guest: str) -> tuple[str, ...]:

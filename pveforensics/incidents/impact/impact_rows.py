@@ -111,7 +111,7 @@ def _is_operation(failure: Finding) -> bool:
 
 def _was_off_during(index: CaseIndex, guest: str, failure: Finding) -> bool:
     """Return whether a failure of a storage can only have stalled a guest, which was not running at that time."""
-    is_below_disk = failure.class_ == "storage_failure" or failure.subject.startswith("disk:")
+    is_below_disk = failure.class_ == "storage_failure" or failure.is_about("disk")
     is_stall = is_below_disk and failure.impact.effect not in ("down", "data_lost")
     last = failure.end or index.end
     if not is_stall or failure.traits.harm is FailureHarm.COPIES_ONLY or failure.start is None or last is None:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.linking.links import is_active_between, time_of_findings
-from pveforensics.model import NODE_ENDING_CLASSES, Finding
+from pveforensics.model import Finding
 from pveforensics.timebase import MINUTE
 
 _MARGIN_US = MINUTE  # An informational finding can belong to an incident that is at most this far from it.
@@ -38,7 +38,7 @@ def _bears_on(notice: Finding, failure: Finding) -> bool:
         return True
     if notice.guests or notice.storages:
         return not {*notice.guests, *notice.storages}.isdisjoint((*failure.guests, *failure.storages))
-    return failure.class_ == notice.class_ or failure.class_ in NODE_ENDING_CLASSES
+    return failure.class_ == notice.class_ or failure.is_node_end
 
 
 def _withheld_vote(shutdown: Finding, failure: Finding) -> bool:

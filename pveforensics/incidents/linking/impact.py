@@ -29,7 +29,7 @@ def backups_by_guest(backups: Iterable[GoodBackup]) -> Mapping[str, Sequence[Goo
 
 def lasting_losses(history: History) -> list[tuple[Instant, list[str]]]:
     """Return the time and the configured guests of each loss of a node that has not returned."""
-    absences = (gone for gone in history.intervals if gone.state == "unreachable" and gone.subject.startswith("node:"))
+    absences = (gone for gone in history.intervals if gone.state == "unreachable" and gone.is_about("node"))
     lasting = (gone for gone in absences if gone.end is None and gone.fields.get("manner") == "vanished")
     guests_of = group_by_key((node, guest) for guest, node in history.guest_nodes.items())
     return [(gone.start, guests_of.get(gone.node, [])) for gone in lasting if gone.start is not None]

@@ -11,7 +11,7 @@ from pveforensics.findings.failed_capabilities import has_logged_recovery
 from pveforensics.findings.losses import end_of_losses_us
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.failures import is_failure
-from pveforensics.model import Course, Ending, Finding, Interval, Link, NodePeriod, NodeState
+from pveforensics.model import Course, Ending, Finding, Interval, Link, NodePeriod
 from pveforensics.model.outages import (
     Aspect,
     Capability,
@@ -34,7 +34,7 @@ class CausePeriods:
 
     def __init__(self, intervals: Sequence[Interval] = (), outages: Outages | None = None) -> None:
         self.outages = outages or Outages()
-        runs = (state for state in intervals if state.state == "running" and state.subject.startswith("node:"))
+        runs = (state for state in intervals if state.state == "running" and state.is_about("node"))
         self._boots_us = group_by_key(sorted((run.node, run.start.us) for run in runs if run.start))
         downtimes = group_by_key((state.subject, state) for state in intervals if state.state == "down")
         self._downtimes = {subject: index_intervals(own) for subject, own in downtimes.items()}
@@ -144,7 +144,7 @@ class ResumedProblems:
 
 
 def _index_times_off(periods: Sequence[NodePeriod]) -> SpanIndex[NodePeriod]:
-    times_off = (period for period in periods if period.state in (NodeState.DOWN, NodeState.SHUT_DOWN))
+    times_off = (period for period in periods if period.state.is_off)
     return SpanIndex(times_off, lambda period: span_of_times(period.start, period.end))
 
 

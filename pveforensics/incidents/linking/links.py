@@ -18,7 +18,6 @@ from pveforensics.history.guests.guest_changes import DOWN
 from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     POSSIBLE,
     Course,
     Criticality,
@@ -75,7 +74,7 @@ class _Downtimes:
 
     def __init__(self, downtimes: Sequence[Interval]) -> None:
         self._all = index_intervals(downtimes)
-        by_guest = group_by_key((down.subject.removeprefix("guest:"), down) for down in downtimes)
+        by_guest = group_by_key((down.guest, down) for down in downtimes)
         self._by_guest = {guest: index_intervals(own) for guest, own in by_guest.items()}
         self._settled_by_loss: dict[str, float] = {}
 
@@ -94,7 +93,7 @@ def without_disproved(links: Iterable[Link], findings: Sequence[Finding], histor
     """Return the links except those that fit in time although the logs show that the cause had no such effect."""
     by_id = {finding.id: finding for finding in findings}
     states = history.intervals
-    of_guests = (state for state in states if state.state == "down" and state.subject.startswith("guest:"))
+    of_guests = (state for state in states if state.state == "down" and state.is_about("guest"))
     downtimes = _Downtimes(list(of_guests))
     ties = index_intervals(filter(_is_tie, states))
     outvoted = index_intervals(state for state in states if _is_outvoted(state, history))
@@ -198,7 +197,7 @@ def _blocks(leads: CausalPath, storage: Finding, hang: Finding) -> bool:
 
 def _spared_guests(loss: Finding, effect: Finding, downtimes: _Downtimes) -> bool:
     """Return whether the guests of an HA failure went down on other nodes, after HA had dealt with the loss of a node."""
-    if loss.class_ not in NODE_ENDING_CLASSES or effect.class_ not in HA_CLASSES or effect.start is None:
+    if not loss.is_node_end or effect.class_ not in HA_CLASSES or effect.start is None:
         return False
     by_guest = [downtimes.of_guest(guest, effect) for guest in effect.guests]
     if not by_guest or not all(by_guest):

@@ -15,7 +15,7 @@ class RequirementLinks:
     """Finds the findings about the broken resource, the storage above it and the user of each unmet requirement."""
 
     def __init__(self, findings: Sequence[Finding], intervals: Sequence[Interval]) -> None:
-        self._needs = [state for state in intervals if state.state == "unmet" and state.subject.startswith("need:")]
+        self._needs = [state for state in intervals if state.state == "unmet" and state.is_about("need")]
         self._unstarted = {state.fields["guest"]: state for state in intervals if state.state == "unstarted"}
         failures = list(filter(is_failure, findings))
         self._by_vmid = group_by_key((_vmid(guest), failure) for failure in failures for guest in failure.guests)

@@ -7,7 +7,6 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.metrics.samples import RATES, MetricSample, MetricSubject, Quantity
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     BackupPeriod,
     Boot,
     Case,
@@ -114,7 +113,7 @@ class _LeadUpMaker:
         text, evidence = describe_courses(courses, at, failure, self._grown_guest(summary, node, courses))
         start = max(period.start, min(course.drawn[0].sample.start for course in courses))
         # Even normal values help if a node went down for no known reason, because they speak against an overload.
-        is_unexplained_loss = head.class_ in NODE_ENDING_CLASSES and summary.cause.basis is CauseBasis.UNKNOWN
+        is_unexplained_loss = head.is_node_end and summary.cause.basis is CauseBasis.UNKNOWN
         return LeadUp(
             incident=summary.incident,
             text=" ".join((text, *_describe_other_nodes(candidates[1:]))),
@@ -131,7 +130,7 @@ class _LeadUpMaker:
     def _draft_nodes(self, summary: IncidentSummary, head: Finding, at: Instant) -> Iterator[_NodeDraft]:
         """Yield the charts of the node that failed and of those that went down with it, if they have samples."""
         nodes = [head.nodes[0]]
-        if head.class_ in NODE_ENDING_CLASSES:
+        if head.is_node_end:
             members = (self._findings[member] for member in self._members.get(summary.incident, ()))
             alike = (finding for finding in members if finding.rule == head.rule)
             together = (loss for loss in alike if loss.start and abs(loss.start.seconds_since(at)) <= _MINUTE_S)

@@ -12,7 +12,7 @@ from pveforensics.incidents.impact.exposed_guests import find_node_outages
 from pveforensics.incidents.impact.guest_outages import has_ended_boot
 from pveforensics.incidents.impact.guest_surroundings import has_failed_to_start
 from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS
-from pveforensics.model import NODE_ENDING_CLASSES, Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
+from pveforensics.model import Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.clauses import Tense, as_sentence, title_of, write_clause
 from pveforensics.summary.headline import state_failure
@@ -281,7 +281,7 @@ class GuestHeadline:
         """Return the node that the guest was on, if a finding is about the end of that node."""
         node = self._record.node_at(finding.start) if self._record.stays else self._node
         is_shutdown = finding.class_ == "planned_shutdown" and has_ended_boot(self._index, node)
-        return node if node in finding.nodes and (is_shutdown or finding.class_ in NODE_ENDING_CLASSES) else ""
+        return node if node in finding.nodes and (is_shutdown or finding.is_node_end) else ""
 
     def _lack_of_logs(self) -> Sentence:
         """Return the doubt that a missing, partial or short log of the guest's node raises, or nothing."""

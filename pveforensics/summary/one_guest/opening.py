@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import only_name
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure, is_problem
@@ -54,7 +55,7 @@ class GuestOpener:
         """Return the node that the guest failed to leave. The target names the guest too, but never took it over."""
         failed = (each.fields for each in self._index.case.history.intervals if each.state == "failed")
         sources = {each.get("from_node", "") for each in failed if each.get("guest") == self._guest} - {""}
-        return sources.pop() if len(sources) == 1 else ""
+        return only_name(sources)
 
     def _only_node_that_names_guest(self) -> str:
         """Return the one node whose messages name the guest. The HA manager names the guests of every node."""

@@ -225,8 +225,7 @@ def find_guest(case: Case, given: str) -> str:
 def _known_guests(case: Case) -> dict[str, str]:
     """Return the name of every guest that the bundle shows, by ID. The name is empty if it is unknown."""
     history = case.history
-    subjects = (each.subject for each in history.intervals if each.subject.startswith("guest:"))
-    guests = {subject.removeprefix("guest:").partition("@")[0] for subject in subjects}
+    guests = {interval.guest for interval in history.intervals if interval.guest}
     guests.update(history.guest_nodes, history.guest_names, *(finding.guests for finding in case.findings))
     guests = set(filter(_GUEST.fullmatch, guests))
     only_logged = set().union(*map(numbers_in_event, case.events)) - set(map(number_of, guests))

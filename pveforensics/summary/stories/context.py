@@ -5,6 +5,7 @@ from typing import TypeAlias
 
 from msgspec import Struct
 
+from pveforensics.common.grouping import only_name
 from pveforensics.findings.matched_facts import agreed_fields, matches_of, read_part
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
@@ -128,4 +129,4 @@ def first_event(events: Iterable[Event], field: str = "") -> StoryFact | None:
 def only_node(context: StoryContext) -> str:
     """Return the node of the story, or an empty string if it has several, which one node's figures do not describe."""
     nodes = {node for finding in context.group for node in finding.nodes}
-    return nodes.pop() if len(nodes) == 1 else ""
+    return only_name(nodes)

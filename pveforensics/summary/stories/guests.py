@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import bounded_duration, joint_duration
 from pveforensics.incidents.failures import failure_time
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import NODE_ENDING_CLASSES, Evidence, Finding, ImpactRow, NarrativeRole, join_names
+from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, join_names
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, sort_names
 from pveforensics.summary.impact import describe_impact, group_by_outcome
 from pveforensics.summary.stories.general import stated_reason
@@ -126,7 +126,7 @@ class GuestPart:
         if "latest" not in bounds and all(map(self._was_recovered_by_ha, rows)):
             return f"HA restarted {self._with_destinations(rows)}", "restarted"
         was = "was" if len(rows) == 1 else "were"
-        was_node_lost = self._incident.view.head.class_ in NODE_ENDING_CLASSES
+        was_node_lost = self._incident.view.head.is_node_end
         are_manual = was_node_lost and all(row.guest in self._settings.manual for row in rows)
         remark = f", which {was} not set to start at boot," if are_manual else ""
         verb = "running again" if "latest" in bounds else "restarted"

@@ -19,7 +19,6 @@ from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
-    NODE_ENDING_CLASSES,
     Criticality,
     Finding,
     ImpactRow,
@@ -91,7 +90,7 @@ def _began_earlier(logs: LogContext, view: IncidentView, group: _Group) -> bool:
     failed = min(filter(None, (first_seen(logs, finding) for finding in view.group)), default=None)
     if at is None or failed is None:
         return False
-    is_only_last_sign = at.meaning.is_latest and view.head.class_ in NODE_ENDING_CLASSES
+    is_only_last_sign = at.meaning.is_latest and view.head.is_node_end
     return failed.us - at.us > (0 if is_only_last_sign else MINUTE)
 
 
@@ -112,7 +111,7 @@ def _adds_nothing(view: IncidentView, consequence: Finding, of_same_jobs: _Group
     head = view.head
     if _has_later_report(consequence, of_same_jobs):
         return True
-    if head.class_ in NODE_ENDING_CLASSES and consequence.class_ in _SIGNS_OF_LOST_NODE:
+    if head.is_node_end and consequence.class_ in _SIGNS_OF_LOST_NODE:
         is_on_survivors = set(consequence.nodes).isdisjoint(node for lost in view.group for node in lost.nodes)
         return not (consequence.class_ == "quorum_loss" and is_on_survivors)
     if head.class_ == "kernel_crash" and consequence.class_ == "unclean_boot" and consequence.nodes == head.nodes:
