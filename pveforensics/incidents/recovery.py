@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.model import (
+    NODE_ENDING_CLASSES,
     AtEnd,
     Course,
     Ending,
@@ -32,7 +33,7 @@ def is_over(finding: Finding, outages: Outages, at_end: AtEnd, dated_at: Instant
     if finding.recovered_by is not None or has_gone_with_its_nodes(finding, nodes):
         return True
     if finding.course is Course.EVENT:
-        if not finding.is_node_end and finding.class_ != "planned_shutdown":
+        if finding.class_ not in NODE_ENDING_CLASSES | {"planned_shutdown"}:
             return _have_guests_restarted(finding, outages)
     # Messages that merely stop show no recovery. A restart of the node ends an outage, but repairs no fault.
     elif finding.ending is not Ending.INTERRUPTED or finding.end is None or finding.course is Course.FAULT:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
-from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.index.by_node import remembered
 from pveforensics.index.finished_tasks import FinishedTask, finished_tasks
@@ -71,12 +71,16 @@ def find_unstarted(view: TimelineIndex, changes: Sequence[GuestChange], homes: M
         if since is None or since.start is None or guest in seen_elsewhere:
             continue
         requests = requests_between(view, guest, since.start.us, FOREVER_US)
-        until = next((request.at for request in requests if request.type in STARTING_TASKS), None)
+        until = _first_start(requests)
         first = first_changes.get(guest)
         if first is not None and (first.what is not GuestChangeKind.STARTED or until is None):
             continue
         if until is not None or guest not in running:
             yield Interval(f"guest:{guest}", "not_started", since.start, until, {"node": node}, since.evidence[:1])
+
+
+def _first_start(requests: Sequence[GuestRequest]) -> Instant | None:
+    return next((request.at for request in requests if request.type in STARTING_TASKS), None)
 
 
 def _is_collected_whole(view: TimelineIndex, node: str, start: Instant, end: Instant) -> bool:

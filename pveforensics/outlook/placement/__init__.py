@@ -256,8 +256,13 @@ def move_stranded_guests_back(view: TimelineIndex, configuration: Configuration)
             former_by_job |= former_jobs
         else:
             guests[sid] = replace(guest, came_from=recovery.was, landing=moved_back.landing)
-    jobs = None if configuration.jobs is None else tuple(former_by_job.get(job, job) for job in configuration.jobs)
-    return replace(configuration, guests=guests, jobs=jobs)
+    return replace(configuration, guests=guests, jobs=_replace_jobs(configuration.jobs, former_by_job))
+
+
+def _replace_jobs(
+    jobs: tuple[ReplicationJob, ...] | None, replacements: Mapping[ReplicationJob, ReplicationJob]
+) -> tuple[ReplicationJob, ...] | None:
+    return None if jobs is None else tuple(replacements.get(job, job) for job in jobs)
 
 
 def _last_start_failures(view: TimelineIndex) -> dict[str, int]:
