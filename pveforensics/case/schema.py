@@ -214,7 +214,7 @@ class Placement(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
 
 
-class Change(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+class Change(msgspec.Struct, HasSubject, frozen=True, kw_only=True, gc=False):
     at: Time = None
     node: str = ""
     what: str = ""
