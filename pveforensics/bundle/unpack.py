@@ -64,16 +64,25 @@ _STAMPED_LINE = re.compile(rb"^.{0,40}\d\d:\d\d:\d\d\S* (?:\S+ ){1,2}(?:kernel|[
 
 def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> Iterator[BundleMember]:
     """Yield the stream as one member, or its members if it is an archive. The ledger records what is not read."""
-    first, stored = count_and_hash(reader)
     expanded_before = ledger.budget.expanded
     head = reader.peek(HEAD)
     if _is_plain(head):  # This spares thousands of small files the handling of layers.
+        first, stored = count_and_hash(reader)
         path = ledger.unique(origin.path)
         yield from _yield_then_close(BundleMember(replace(origin, path=path), first, (first, stored)))
         if first.faults:
             ledger.faults(path, first.faults)
-        return
+    else:
+        yield from _unpack_layers(ledger, origin, reader, expanded_before)
+
+
+def _unpack_layers(
+    ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader, expanded_before: int
+) -> Iterator[BundleMember]:
+    """Yield the members of compressed data or an archive. `expanded_before` is the use of the budget at its start."""
+    first, stored = count_and_hash(reader)
     layers = [first]
+    head = reader.peek(HEAD)
     if _defer_parts(ledger, origin, stored, head):
         return
     with contextlib.ExitStack() as opened:

@@ -4,7 +4,7 @@ A rule that has neither `check` nor `component` keeps the plain outcome of its s
 """
 
 import functools
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -133,7 +133,7 @@ def withhold_contradicted_passes(
     withheld = {rule.id for rule in rules if rule.id in contradicted and _has_check_or_component(rule)}
     searched = _searched_by_rule((check for check in checks if check.rule in withheld), nodes)
     return tuple(
-        replace(check, outcome=Outcome.NOT_APPLICABLE, reason=_LOGGED_WITHOUT_FINDING, searched=searched[check.rule])
+        replace(check, outcome=Outcome.NOT_APPLICABLE, reason=_LOGGED_WITHOUT_FINDING, searched=searched(check.rule))
         if check.outcome is Outcome.CLEAR and check.rule in withheld
         else check
         for check in checks
@@ -209,9 +209,8 @@ def qualify_checks(
     ranked = sorted(worst.values(), key=lambda finding: -finding.criticality.rank)
     denied = _find_checks_of_stated_errors(findings, by_id)
     checks = list(checks)
-    by_rule = group_by_key((check.rule, check) for check in checks)
-    searched = functools.cache(lambda rule_id: _searched_nodes(by_rule[rule_id], facts.nodes))
-    related = functools.cache(lambda class_: [finding for finding in ranked if _shares_subject(class_, finding)])
+    searched = _searched_by_rule(checks, facts.nodes)
+    related = functools.cache(functools.partial(_findings_of_class, ranked))
     rows = []
     for check in checks:
         rule = by_id[check.rule]
@@ -244,9 +243,10 @@ def _why_inapplicable(rule: Rule, check: Check, components: Collection[str], fac
     return ""
 
 
-def _searched_by_rule(checks: Iterable[Check], nodes: Sequence[str]) -> dict[str, tuple[str, ...]]:
+def _searched_by_rule(checks: Iterable[Check], nodes: Sequence[str]) -> Callable[[str], tuple[str, ...]]:
+    """Return a function that gives the searched nodes for the ID of a rule. Most rules never need them."""
     by_rule = group_by_key((check.rule, check) for check in checks)
-    return {rule_id: _searched_nodes(own, nodes) for rule_id, own in by_rule.items()}
+    return functools.cache(lambda rule_id: _searched_nodes(by_rule[rule_id], nodes))
 
 
 def _find_checks_of_stated_errors(findings: Sequence[Finding], rules: Mapping[str, Rule]) -> dict[str, Finding]:
@@ -314,9 +314,10 @@ def _find_contradicting_finding(rule: Rule, findings: Sequence[Finding], rules: 
     return next(iter(opposites), None)
 
 
-def _shares_subject(class_: str, finding: Finding) -> bool:
-    """Return whether a finding has this class. All classes about the end of a boot count as one."""
-    return finding.class_ == class_ or BOOT_END_CLASSES.issuperset((class_, finding.class_))
+def _findings_of_class(findings: Sequence[Finding], class_: str) -> list[Finding]:
+    """Return the findings that have this class. All classes about the end of a boot count as one."""
+    classes = BOOT_END_CLASSES if class_ in BOOT_END_CLASSES else {class_}
+    return [finding for finding in findings if finding.class_ in classes]
 
 
 def _find_answer(rule: Rule, node: str, findings: Sequence[Finding], rules: Mapping[str, Rule]) -> Finding | None:
