@@ -32,11 +32,11 @@ def select_session_lines(log: RoutineLog, positions: Numbers, parsed_logins: Col
 
     `parsed_logins` has the PIDs of the logins that are not routine, such as those with a password.
     """
-    lines = [(position, *found.groups()) for position, found in log.search(_PID_AND_ORIGIN, positions)]
-    automated = _automated_origins(Counter(client or sudo_user for _, _, client, _, sudo_user in lines))
+    lines = [(position, found.groups()) for position, found in log.search(_PID_AND_ORIGIN, positions)]
+    automated = _automated_origins(Counter(client or sudo_user for _, (_, client, _, sudo_user) in lines))
     is_personal = dict.fromkeys(parsed_logins, True)
     unpaired = []
-    for position, pid, client, console, sudo_user in lines:
+    for position, (pid, client, console, sudo_user) in lines:
         if sudo_user:
             if b"TTY=" in sudo_user or sudo_user not in automated:
                 yield position
