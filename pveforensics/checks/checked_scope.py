@@ -56,8 +56,8 @@ def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScop
 def _failed_checks(
     view: TimelineIndex, by_node: Mapping[CheckedArea, Mapping[str, bool | None]]
 ) -> Iterator[FailedCheck]:
-    """Yield the vital areas that do not work. Healthy nodes have stopped guests, spare bridges and patched files."""
-    for area in (CheckedArea.SERVICES, CheckedArea.STORAGES, CheckedArea.GATEWAY):
+    """Yield the vital areas that do not work. Guests, services and bridges can be unused on purpose."""
+    for area in (CheckedArea.STORAGES, CheckedArea.GATEWAY):
         nodes = [node for node, works in by_node[area].items() if works is False]
         if area is CheckedArea.GATEWAY:
             nodes = [node for node in nodes if not is_isolated(view, node)]

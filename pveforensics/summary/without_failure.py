@@ -55,7 +55,6 @@ _NO_FAILURE = Phrase("No failure was found", strong=True)
 _NOTHING_FAILED = Phrase("Nothing failed in these logs")
 _NO_OTHER_FAILURE = Phrase("Apart from accepted findings, no failure was found", strong=True)
 _FAILED_CHECKS = {
-    CheckedArea.SERVICES: "Not all Proxmox VE services were running on {}",
     CheckedArea.STORAGES: "Not all enabled storages were active on {}",
     CheckedArea.GATEWAY: "The default gateway of {} did not respond",
 }
