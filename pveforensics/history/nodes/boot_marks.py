@@ -279,13 +279,8 @@ def _is_of_known_boot(record: BootStart, starts: _KnownStarts, rows: SpanIndex[_
 def _find_marks(view: TimelineIndex, node: str, signs: list[Instant]) -> Iterator[_BootMark]:
     """Yield the boot markers of a node from its logs and its boot records."""
     for event in view.events_of(node, *STRONG, *WEAK, *FINISHING, "rsyslog_started"):
-        stop_kind = _STOPPED_BY.get(event.kind)
-        if (
-            stop_kind
-            and event.at is not None
-            and view.times_of(node, stop_kind).any_between(event.at.us - 10 * SECOND, event.at.us)
-        ):
-            continue  # Only the daemon was restarted, not the node.
+        if _is_restart_of_logger(view, node, event):
+            continue
         for evidence in event.evidence or (Evidence("", 0, node, ""),):
             # A separator without a timestamp of its own is dated by the lines around it.
             logged_at = line_time_on_common_clock(event, evidence) or (
@@ -298,6 +293,16 @@ def _find_marks(view: TimelineIndex, node: str, signs: list[Instant]) -> Iterato
         yield from (
             _BootMark(_ROW_PREFIX + line.path, row.at, "boot_record", row.boot_id, line) for line in row.evidence
         )
+
+
+def _is_restart_of_logger(view: TimelineIndex, node: str, start: Event) -> bool:
+    """Return whether a logger started right after its stop, unless that stop was the end of a shutdown."""
+    stop_kind = _STOPPED_BY.get(start.kind)
+    if stop_kind is None or start.at is None:
+        return False
+    just_before = (start.at.us - 10 * SECOND, start.at.us)
+    has_shut_down = view.times_of(node, "clean_shutdown_exec").any_between(*just_before)
+    return view.times_of(node, stop_kind).any_between(*just_before) and not has_shut_down
 
 
 def _records_of_boots(view: TimelineIndex, node: str, signs: list[Instant]) -> Iterator[BootRecord]:

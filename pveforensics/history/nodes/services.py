@@ -388,6 +388,7 @@ ALONE = frozenset({"pmxcfs_internal_error", "pmxcfs_version_error", "pmxcfs_data
 """One of these messages proves a blockage. The other signs also occur once with every membership change."""
 
 REFUSED = "pmxcfs_ipc_failed"
+_WRITE_FAILED = "lrm_status_write_failed"
 _HA_ERRORS = ("crm_state_read_failed", "lrm_state_read_failed", "ha_unexpected_error")
 """These are signs only if their reason is one of `_NO_PMXCFS`."""
 _NO_PMXCFS = ("Connection refused", "Transport endpoint is not connected")
@@ -417,11 +418,13 @@ def blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
     # The HA services work in rounds of 5 to 10 s, and those of the simulator in rounds of 20 s.
     episodes = NodeEpisodes(view, node, 2 * MINUTE, is_grave=is_grave)
     subject = f"service:pve-cluster@{node}"
-    for at, event in events_of_kinds(view, node, *SIGNS, *_HA_ERRORS, REFUSED, *HEALED):
+    for at, event in events_of_kinds(view, node, *SIGNS, *_HA_ERRORS, REFUSED, _WRITE_FAILED, *HEALED):
         if event.kind in HEALED:
             # pmxcfs synchronizes its status data separately, which does not show that /etc/pve works again.
             if at is not None and event.fields.get("domain") != "status":
                 episodes.end((subject, "blocked", "stuck"), at, ClosedBy.SYNCED)
+        elif event.kind == _WRITE_FAILED:
+            _prolong_database_error(episodes, (subject, "blocked", "stuck"), at, event)
         elif how := _how_it_fails(view, node, at, event):
             episode = episodes.add(
                 at, event, subject, "blocked", {"unit": "pve-cluster", "how": how, "sign": event.kind}, how
@@ -435,6 +438,15 @@ def blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
     _lapse_brief_refusals(episodes)
     _end_blockage_when_crm_acts(episodes, (subject, "blocked", "stuck"))
     return [_without_false_recovery(interval) for interval in episodes.close()]
+
+
+def _prolong_database_error(episodes: NodeEpisodes, key: tuple[str, ...], at: Instant | None, write: Event) -> None:
+    """Add a failed write to the open database error. pmxcfs logs that error once, and then refuses every write."""
+    episodes.close_if_over(key, at)
+    episode = episodes.going_on.get(key)
+    is_io_error = write.fields.get("error", "").endswith("Input/output error")
+    if episode and is_io_error and episode.fields["sign"] == "pmxcfs_db_error":
+        episode.add(at, write)
 
 
 def _end_blockage_when_crm_acts(episodes: NodeEpisodes, key: tuple[str, ...]) -> None:

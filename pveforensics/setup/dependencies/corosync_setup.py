@@ -7,7 +7,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.corosync_runs import corosync_runs
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Interval, Member
+from pveforensics.model import Event, Interval, Member
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.dependencies.corosync_members import (
     first_effect,
@@ -135,10 +135,8 @@ def _rejected_conf(view: TimelineIndex, node: str) -> NodeDefect | None:
         return None
     logged = view.events_between(node, failed.us - _EXIT_US, failed.us + _EXIT_US, "corosync_config_error")
     errors = [event for _, event in logged if event.fields.get("error")]
-    if not errors or any("authkey" in line.text for event in errors for line in event.evidence):
+    if not errors or any(_has_other_cause(view, error) for error in errors):
         return None
-    if errors[0].fields["error"].startswith("No valid name") and find_rename(view, node):
-        return None  # The file is right, and the host name is wrong.
     peer = _model_for(view, node, _LOCAL_CONF)
     is_local = peer is not None and _is_conf_different(view, node, peer.name)
     return NodeDefect(
@@ -149,6 +147,13 @@ def _rejected_conf(view: TimelineIndex, node: str) -> NodeDefect | None:
         facts={"file": _LOCAL_CONF, **peer_facts(view, peer if is_local else quorate_member(view))},
         since=_first_use(view, node, _LOCAL_CONF),
     )
+
+
+def _has_other_cause(view: TimelineIndex, error: Event) -> bool:
+    """Return whether an error is due to the key or to a changed host name, so that corosync.conf may be right."""
+    if error.fields["error"].startswith("No valid name"):
+        return find_rename(view, error.node) is not None
+    return any("authkey" in line.text for line in error.evidence)
 
 
 def _is_conf_different(view: TimelineIndex, node: str, peer: str) -> bool:

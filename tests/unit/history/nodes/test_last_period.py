@@ -72,3 +72,30 @@ def test_a_qdevice_is_no_node_that_could_lack_pmxcfs(tmp_path):
     oak = log("09:30:00 pmxcfs[7]: [dcdb] notice: members: 1/7, 2/7")
     case = analyzed(tmp_path, pvecm("oak", "10:29:00", 1, 2, 0), oak=oak)
     assert (states(case), case.summary.status) == ({"elm": "online", "oak": "online"}, "no_failure")
+
+
+def test_a_boot_within_seconds_is_no_restart_of_journald(tmp_path):
+    lines = (
+        *SHUTDOWN[:2],
+        "10:25:11 systemd[1]: Shutting down.",
+        SHUTDOWN[2],
+        "10:25:15 systemd-journald[9]: Journal started",
+        "10:25:40 systemd[1]: Startup finished in 2.1s (kernel) + 25.8s (userspace) = 27.9s.",
+    )
+
+    case = analyzed(tmp_path, {}, oak=log(*lines))
+
+    assert [boot.node for boot in case.history.boots] == ["oak", "oak"]
+
+
+@pytest.mark.parametrize(("error", "signs"), [("Input/output error", "6"), ("Permission denied", "2")])
+def test_failing_writes_show_that_a_database_error_persists(tmp_path, error, signs):
+    full = "10:25:00 pmxcfs[3]: [database] crit: commit transaction failed: database or disk is full#010"
+    rollback = "10:25:00 pmxcfs[3]: [database] crit: rollback transaction failed: cannot rollback#010"
+    write = f"pve-ha-lrm[4]: unable to write lrm status file - unable to open file '/etc/pve/x' - {error}"
+    writes = (f"10:{time} {write}" for time in ("25:05", "25:30", "26:00", "26:30"))
+
+    case = analyzed(tmp_path, {}, oak=log(full, rollback, *writes))
+
+    [blocked] = (interval for interval in case.history.intervals if interval.state == "blocked")
+    assert blocked.fields["count"] == signs
