@@ -247,3 +247,16 @@ def test_a_failed_restart_stays_an_outage_after_start_at_boot_is_turned_off():
     cluster.task("gamma", FAULT + 400, "qmstart", LOCAL)
 
     assert "guest-start-failed" in {finding.rule for finding in cluster.analyze().findings}
+
+
+def test_a_guest_that_is_moved_manually_soon_after_its_start_at_boot_keeps_its_downtime():
+    cluster = ChangingCluster()
+    cluster.add_guest(LOCAL, "beta", "nas", FAULT + 90, more="onboot: 1\n")
+    cluster.task("gamma", FAULT - 60, "startall", "")
+    upid = f"UPID:gamma:0000010B:0000076B:{cluster.epoch(FAULT - 59):08X}:qmstart:{LOCAL}:root@pam:"
+    cluster.say("gamma", FAULT - 59, "pve-guests", f"<root@pam> starting task {upid}")
+    cluster.fence_gamma()
+    cluster.task("beta", FAULT + 100, "qmstart", LOCAL)
+
+    (row,) = cluster.analyze().impact
+    assert (row.guest, row.effect) == ("vm:102", "down")

@@ -90,7 +90,7 @@ def _backdate_late_cleanups(changes: Sequence[GuestChange]) -> Iterator[GuestCha
 def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Iterator[GuestChange]:
     """Yield the starts by the task `startall`, which logs no result for a guest unless its start fails."""
     starts = sort_times_by_name(
-        (change.guest, change.at) for change in logged if change.what is GuestChangeKind.STARTED
+        (f"{change.guest}@{change.node}", change.at) for change in logged if change.what is GuestChangeKind.STARTED
     )
     for request in guest_requests(view):
         if request.type not in STARTING_TASKS or request.program != "pve-guests":
@@ -99,7 +99,8 @@ def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Itera
         next_boot = _next_boot(view, request.node, request.at)
         if next_boot is not None:
             until_us = min(until_us, next_boot.us)
-        is_logged = request.guest in starts and starts[request.guest].any_between(request.at.us, until_us)
+        on_same_node = starts.get(f"{request.guest}@{request.node}")
+        is_logged = on_same_node is not None and on_same_node.any_between(request.at.us, until_us)
         if not is_logged and _has_started(view, request):
             yield GuestChange(
                 _time_of_start(request),
