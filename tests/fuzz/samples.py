@@ -244,6 +244,7 @@ def notes() -> Iterator[bytes]:
     yield f"## On alpha\n\nIt failed on 2026-03-14 at 02:13 CET.\n\n```text\n{LOG}```\n\n- `{line}` (twice)\n".encode()
     yield b"This is `qm status 100` on alpha:\n[code]\nstatus: stopped\n[/code]\n  ~~~\n  qm config 100\n  cores: 2\n  ~~~\n"
     yield f"We saw `{line}` first.\n1. **Task:** `TASK ERROR: VM is locked (backup)`\n".encode()
+    yield b"root@alpha:~# pct list\n200 running web\nroot@alpha:~# pct enter 200\nroot@web:~# df -h\n/dev/sda1 8G 8G 0 100% /\n"
 
 
 def repairs() -> Iterator[bytes]:
