@@ -2,6 +2,7 @@
 
 import functools
 import gc
+import inspect
 import os
 import tempfile
 
@@ -52,7 +53,9 @@ def pytest_collection():
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item):
     """Share work during a test. Unlike a fixture, this hook also covers the fixtures of wider scopes."""
-    if item.nodeid.startswith(_WITHOUT_SHARED_WORK):
+    # Patched code must neither be skipped for a shared result nor produce one.
+    may_patch = "monkeypatch" in inspect.signature(item.function).parameters
+    if may_patch or item.nodeid.startswith(_WITHOUT_SHARED_WORK):
         return (yield)
     with sharing_work():
         return (yield)
