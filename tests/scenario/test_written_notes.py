@@ -162,3 +162,8 @@ def test_a_root_prompt_in_a_guest_is_no_node(tmp_path, on_node):
 def test_a_host_that_is_not_shown_to_be_a_guest_is_a_node(tmp_path):
     result = case_of_paste(tmp_path, f"root@alpha:~# qm config 517\n{GUEST}{FULL_ROOT}", "notes.md")
     assert {node.name for node in result.nodes} == {"alpha", "wiki1"}
+
+
+def test_a_banner_with_thousands_of_spaces_does_not_stall_the_analysis(tmp_path):
+    result = case_of_paste(tmp_path, f"###{' ' * 4000}!\n{FAILED_START}", "notes.txt")
+    assert "CT 517" in result.summary.headline

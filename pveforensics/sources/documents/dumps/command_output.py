@@ -27,10 +27,10 @@ _REMOTE_COMMAND = LazyPattern(
 )
 """Lines of Ansible, `ssh` and pssh that name the node on which a command ran."""
 _HEADING = LazyPattern(
-    rf"\s*[=*#+-]{{2,}}>? *(?:[Nn]ode|[Hh]ost)?:? *(?P<heading>{_HOST}) *<?[=*#+-]{{2,}}\s*$", re.ASCII
+    rf"\s*[=*#+-]{{2,}}>? *+(?:[Nn]ode|[Hh]ost)?:? *+(?P<heading>{_HOST}) *<?[=*#+-]{{2,}}\s*$", re.ASCII
 )
 _BANNER = LazyPattern(
-    r"\s*[#=*-]{2,}+ *(?:\[(?P<host>[A-Za-z0-9][\w.-]*)\])? *(?P<command>[^#=*]{3,120}?) *[#=*-]{2,}+\s*$"
+    r"\s*[#=*-]{2,}+ *+(?:\[(?P<host>[A-Za-z0-9][\w.-]*)\])? *+(?P<command>[^#=*]{3,120}?) *+[#=*-]{2,}+\s*$"
 )
 _COMMAND = LazyPattern(
     r"\b(?P<tool>pvecm (?:status|nodes)|corosync-quorumtool|corosync-cfgtool|ha-manager status|journalctl|last\b|timedatectl|date\b|pvesr (?:list|status)|pvesm (?:list|status)"
