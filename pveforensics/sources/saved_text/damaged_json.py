@@ -12,7 +12,6 @@ _FAULT = LazyPattern(r'("[^"\\]*(?:\\.[^"\\]*)*(?:"|\\?\Z))|,(?=\s*[}\]])|(?<=[\
 """This matches a string, a trailing comma, or a line break within a number or a word."""
 _FEW = 2
 _OBJECT = LazyPattern(r'\{\s*"|\[\s*[\d"]')
-_decode = json.JSONDecoder(strict=False).raw_decode
 _DEEPEST = 5
 """At most this many objects and lists are expected to enclose the records."""
 _MOST_READ = 4
@@ -22,6 +21,15 @@ _NEXT = LazyPattern(rf"{_DOCUMENT.pattern}|^\[[\d.]+, ?\"", re.MULTILINE)
 """This matches the beginning of another document, or an event of a terminal recording."""
 _decode_strictly = json.JSONDecoder().raw_decode
 _MOST_TITLES = 5
+_MOST_DIGITS = 100
+
+
+def _parse_integer(digits: str) -> int | str:
+    """Keep an absurdly long number as text, because Python refuses to convert it."""
+    return int(digits) if len(digits) <= _MOST_DIGITS else digits
+
+
+_decode = json.JSONDecoder(strict=False, parse_int=_parse_integer).raw_decode
 
 
 def find_change(lines: list[str]) -> LineChange | None:
