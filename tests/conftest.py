@@ -27,6 +27,8 @@ gc.set_threshold(250_000)
 _WITHOUT_SHARED_WORK = (
     "tests/fuzz/",
     "tests/scenario/test_growth.py",
+    "tests/scenario/test_many_nodes.py",
+    "tests/scenario/test_routine_lines.py",
     "tests/unit/bundle/",
     "tests/unit/report/test_prebuild.py",
     "tests/unit/rulepack/test_cache.py",
