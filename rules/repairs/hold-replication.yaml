@@ -36,10 +36,16 @@ steps:
   - role: check
     when: was_recovered
     unless: source_is_down
-    text: Check that no run has reached {target} since the recovery, or is still trying to.
+    text: Check that no run has reached {target} since the recovery.
     on: "{source}"
     command: pvesr status --guest {vmid}
-    expect: "`LastSync` is `-` or earlier than the recovery, and the state is not `SYNCING`."
-    otherwise: >-
-      Disabling a job does not stop its current run, so do not reconnect {target} until that has failed.
-      A later `LastSync` means that the newer data is lost, unless you had renamed the disks.
+    expect: "`LastSync` is `-` or earlier than the recovery."
+    otherwise: A later `LastSync` means that the newer data is lost, unless you had renamed the disks.
+  - role: check
+    when: [was_recovered, target_is_down]
+    unless: source_is_down
+    text: Check that no run is still trying to connect.
+    on: "{source}"
+    command: pvesr status --guest {vmid}
+    expect: The state is not `SYNCING`.
+    otherwise: Disabling a job does not stop its current run, so do not reconnect {target} until that run has failed.
