@@ -1,6 +1,7 @@
 """Assembles the narrative of an incident: a passage for each failure that matters, and the shared parts."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
 
 from msgspec.structs import replace
 
@@ -66,9 +67,13 @@ class Storyteller:
         if self._view is None:
             return StartSettings()
         setup = Setup(self._view)
-        managed = {resource.sid for resource in configuration_of_view(self._view).resources or ()}
         manual = {row.guest for row in incident.impact if _needed_manual_start(setup, row)}
-        return StartSettings(managed, manual)
+        return StartSettings(self._managed_guests, manual)
+
+    @cached_property
+    def _managed_guests(self) -> set[str]:
+        resources = None if self._view is None else configuration_of_view(self._view).resources
+        return {resource.sid for resource in resources or ()}
 
 
 def _needed_manual_start(setup: Setup, row: ImpactRow) -> bool:
