@@ -149,12 +149,13 @@ def find_machine_ids(view: TimelineIndex) -> dict[str, str]:
 
     By these IDs, a cluster is recognized in another bundle.
     """
-    return {node: _machine_id(view, node) for node in view.nodes}
+    sources = group_by_key((source.node, source) for source in view.timeline.sources)
+    return {node: _machine_id(view, node, sources[node]) for node in view.nodes}
 
 
-def _machine_id(view: TimelineIndex, node: str) -> str:
+def _machine_id(view: TimelineIndex, node: str, sources: list[SourceInfo]) -> str:
     stated = {dump.fields["machine_id"] for dump in view.snapshots_of(node, "machine_id")} - {""}
-    candidates = stated or _ids_of_newest_journal([each for each in view.timeline.sources if each.node == node])
+    candidates = stated or _ids_of_newest_journal(sources)
     return only_name(candidates)
 
 
