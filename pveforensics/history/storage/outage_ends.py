@@ -80,5 +80,5 @@ class ScheduledRuns(Struct):
             return False
         if view.events_between(node, episode.last.us, until.us, "backup.guest_end"):
             return False
-        # A timeout can come and go. If it had lasted, a complete log would have the errors of pvestatd in between.
+        # A timeout can be sporadic. If it had lasted, a complete log would have the errors of pvestatd in between.
         return bool(episode.fields["refused"]) or not view.covered(node, episode.last, until)
