@@ -26,6 +26,15 @@ def select_facts(template: ConditionalText, facts: RepairFacts) -> Iterator[Repa
     return (candidate for candidate in candidates if _applies(template, candidate))
 
 
+def with_given_facts(given: Mapping[str, str], facts: RepairFacts) -> RepairFacts:
+    """Return the facts with those that an `include` gives to its fragment. One that cannot be filled is unknown."""
+
+    def write(placeholder: re.Match[str], _before: str) -> str | None:
+        return " ".join(names_in(facts, placeholder["name"])) or None
+
+    return {**facts, **{name: fill_placeholders(text, write) or "" for name, text in given.items()}}
+
+
 def _items(fact: Fact) -> Sequence[str | RepairFacts]:
     if not fact or isinstance(fact, bool):
         return ()

@@ -5,7 +5,14 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.advice.placeholders import RepairFacts, fill_shell, fill_text, names_in, select_facts
+from pveforensics.advice.placeholders import (
+    RepairFacts,
+    fill_shell,
+    fill_text,
+    names_in,
+    select_facts,
+    with_given_facts,
+)
 from pveforensics.advice.plan.effects import PlannedStep, guards_of, with_command_effects
 from pveforensics.advice.plan.risks import risks_of_step
 from pveforensics.advice.prohibitions import Prohibitions
@@ -69,7 +76,8 @@ class StepWriter:
         for template in procedure.steps:
             selected = _select(template, self._continuing(uses))
             if template.include:
-                self._write_procedure(self._procedures[template.include], selected)
+                informed = [_Use(use.need, with_given_facts(template.given, use.facts)) for use in selected]
+                self._write_procedure(self._procedures[template.include], informed)
             elif selected:
                 self._write_step(template, selected)
         self.afterward |= dict.fromkeys(_write_texts(procedure.afterward, self._continuing(uses)))

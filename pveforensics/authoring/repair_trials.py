@@ -26,7 +26,9 @@ def describe_risks(procedure: Procedure, procedures: Sequence[Procedure]) -> str
 
 def describe_trial(trial: RepairTrial) -> str:
     """Return how much of a repair was tested, and on which version."""
-    return f"{_EXTENTS[trial.extent].format(version=trial.version)} {trial.limits}".rstrip()
+    extent = _EXTENTS[trial.extent].format(version=trial.version)
+    stop = f"It stopped at a check when {trial.stopped_when}." if trial.stopped_when else ""
+    return " ".join(filter(None, (extent, trial.limits, stop)))
 
 
 def trial_problems(procedure: Procedure, procedures: Sequence[Procedure]) -> Iterator[str]:

@@ -92,7 +92,7 @@ _TEXTS = fields.parse_one_or_more(fields.parse_text)
 _CONDITIONS = fields.parse_one_or_more(fields.accept_name("a fact, or fact=value|value", f"{FACT_NAME}(=.*)?"))
 CONDITIONS: Table = {"when": _CONDITIONS, "unless": _CONDITIONS}
 _SELECTION: Table = {**CONDITIONS, "each": fields.parse_text, "pve": fields.parse_scalar}
-_INCLUDE: Table = {**_SELECTION, "include": fields.parse_identifier}
+_INCLUDE: Table = {**_SELECTION, "include": fields.parse_identifier, "given": fields.parse_named_texts}
 _TEXT: Table = {**_SELECTION, "text": Required(fields.parse_text)}
 _STEP: Table = {
     **_TEXT,
@@ -106,7 +106,7 @@ _STEP: Table = {
 }
 _TRIAL: Table = {
     "extent": Required(fields.parse_one_of(tuple(TrialExtent))),
-    **dict.fromkeys(("version", "limits"), fields.parse_text),
+    **dict.fromkeys(("version", "limits", "stopped_when"), fields.parse_text),
 }
 _EXPECT: Table = {"repair": fields.parse_flag, **dict.fromkeys(("commands", "never", "says"), _TEXTS)}
 EXAMPLE_BUNDLE: Table = {

@@ -48,11 +48,14 @@ class TrialExtent(enum.StrEnum):
 
 
 class RepairTrial(Struct, frozen=True):
-    """The record of how a repair was tested. `limits` says what the test left out, or why there was none."""
+    """The record of how a repair was tested."""
 
     extent: TrialExtent = TrialExtent.NONE
     version: str = ""
     limits: str = ""
+    """What the test left out, or why there was none."""
+    stopped_when: str = ""
+    """What had changed since the collection in a run that stopped at a check, before its first risky step."""
 
 
 class Conditional(Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -86,6 +89,8 @@ class StepTemplate(ConditionalText, frozen=True, kw_only=True):
     allow: Mapping[str, str] = NO_FIELDS
     last: bool = False
     include: str = ""
+    given: Mapping[str, str] = NO_FIELDS
+    """The facts that the included procedure reads, as texts with the facts of this one."""
     line: int = 0
 
 

@@ -64,9 +64,22 @@ def test_rules_show_begins_with_the_record():
     assert "\n# Risks: data loss.\n# Lab test: " in show_entry("thin-pool-without-space")
 
 
+def test_the_record_says_when_a_check_stopped_the_repair():
+    trial = replace(TESTED, limits="It covered a VM.", stopped_when="the backup was running")
+    assert describe_trial(trial).endswith("9.1. It covered a VM. It stopped at a check when the backup was running.")
+
+
+def extent_of(trial):
+    return describe_trial(RepairTrial(trial.extent, trial.version))
+
+
+def name_in_manual(repair):
+    return f"`{repair.id}`" + (r"\*" if repair.tested.stopped_when else "")
+
+
 def test_the_manual_lists_every_risky_repair(pack):
     risky = (repair for repair in pack.procedures if repair.goal and describe_risks(repair, pack.procedures))
-    by_trial = group_by_key((describe_trial(replace(repair.tested, limits="")), f"`{repair.id}`") for repair in risky)
+    by_trial = group_by_key((extent_of(repair.tested), name_in_manual(repair)) for repair in risky)
     rows = sorted(f"| {trial} | {', '.join(sorted(names))} |\n" for trial, names in by_trial.items())
     introduction, _ = MANUAL.read_text().split(HEADER)
     expected = introduction + HEADER + "".join(rows)
