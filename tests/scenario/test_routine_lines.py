@@ -388,3 +388,31 @@ def test_logins_from_changing_addresses_and_stray_logouts_do_not_all_become_even
     of_root = sorted(event.kind for event in events if event.fields.get("user") == "root")
     assert of_root == ["session.closed", "session.closed", "session.opened", "ssh_password_login"]
     assert sum(event.count for event in events if event.fields.get("user") == "build") == 200
+
+
+def test_of_thousands_of_mails_the_one_that_follows_a_failure_is_kept(tmp_path, pack):
+    simulation = Simulation(DAY)
+    sent = "1A2B3C: to=<admin@example.net>, relay=mail[192.0.2.25]:25, delay=1, dsn=2.0.0, status=sent (250 Ok)"
+    for second in (*range(HOUR, 10 * HOUR, 20), 12 * HOUR + 100, 12 * HOUR + 110):
+        simulation.say("alpha", second, "postfix/smtp[70]", sent)
+    simulation.task("alpha", 12 * HOUR - 3, "vzdump", 100, status="job errors")
+    simulation.save(tmp_path)
+
+    events = analyze([str(tmp_path)], pack).events
+
+    seconds = [event.at.us / SECOND - BEGIN.timestamp() for event in events if event.kind == "mail.sent"]
+    assert seconds == [12 * HOUR + 100]
+
+
+def test_of_thousands_of_guest_ports_those_near_a_network_event_are_kept(tmp_path, pack):
+    simulation = Simulation(DAY)
+    for second in range(HOUR, 20 * HOUR, 50):
+        simulation.say("alpha", second, "kernel", "vmbr0: port 2(tap100i0) entered forwarding state")
+    simulation.task("alpha", 5 * HOUR, "vzdump", 100, status="job errors")
+    simulation.say("alpha", 12 * HOUR + 5, "kernel", "e1000e 0000:00:1f.6 eno1: NIC Link is Down")
+    simulation.save(tmp_path)
+
+    events = analyze([str(tmp_path)], pack).events
+
+    seconds = [event.at.us / SECOND - BEGIN.timestamp() for event in events if event.kind == "bridge_port_state"]
+    assert seconds == [12 * HOUR - 50, 12 * HOUR, 12 * HOUR + 50]

@@ -5,6 +5,8 @@ A file with at most 1,000 routine lines has all of them restored. Of other files
 - Activity that started within one minute of another record in the same file. For a recurring message, only its first
   and last lines count as such records.
 - Activity that started in the ten minutes before a quorum loss, fencing or boot on any node.
+- The first mail after such a record, and all mails around a quorum loss, fencing or boot.
+- The bridge ports of guests within one minute of a network event, and after a bridge was taken down.
 - Corosync retransmits in the two minutes before a cluster stack event, and all lines of a burst.
 - All lines about a guest that had a lock conflict, has a lock in its configuration, or had its process terminated.
 - Task results that show where a guest was running at a boot or at the end of the logs, and the subsequent start.

@@ -38,7 +38,7 @@ class RoutineLog:
     @cached_property
     def at(self) -> Numbers:
         """The time of each line in microseconds."""
-        return self.moments.of_all(self.columns.line, self.columns.moment, self._stamp)
+        return self.moments.of_all(self.columns.line, self.columns.moment, self._stamps)
 
     @cached_property
     def order(self) -> Numbers:
@@ -86,11 +86,8 @@ class RoutineLog:
         starts = self.columns.start[places]
         return zip(starts.tolist(), (starts + self.columns.length[places]).tolist(), strict=True)
 
-    def _stamp(self, position: int) -> WrittenStamp | None:
-        """Parse the line at a position and return its timestamp, or None if it has none."""
-        (line,) = self.lines(np.array([position]))
-        read = self._reader.read(line.decode("utf-8", "replace"))
-        if read is None:
-            return None
-        _, parsed = read
-        return parsed.stamp
+    def _stamps(self, places: Numbers) -> Iterator[WrittenStamp | None]:
+        """Parse the lines at these positions and yield their timestamps, or None for a line without one."""
+        for line in self.lines(places):
+            read = self._reader.read(line.decode("utf-8", "replace"))
+            yield read[1].stamp if read else None

@@ -52,9 +52,11 @@ _LINE, _MOMENT, _LAST, _START, _LENGTH, _SIGNATURE, _WRITER, _BOOT, _TIMES, _LEV
 
 
 def unpack_columns(lines: RoutineLines) -> RoutineColumns:
-    """Decompress the columns, which are stored as differences between consecutive rows."""
+    """Decompress the columns, which are stored as differences between consecutive rows, with `last` as a duration."""
     steps = np.frombuffer(unpack(lines.columns, 8 * len(_COLUMNS) * lines.count), np.int64).reshape(len(_COLUMNS), -1)
-    return RoutineColumns(*steps.cumsum(axis=1, out=steps))
+    columns = steps.cumsum(axis=1, out=steps)
+    columns[_LAST] += columns[_MOMENT]
+    return RoutineColumns(*columns)
 
 
 def unpack(packed: bytes, size: int) -> mmap.mmap:
@@ -174,9 +176,9 @@ class RoutineCollector:
         if not len(self):
             return None
         rows = np.frombuffer(self._rows, np.int64).reshape(-1, len(_COLUMNS))
-        rows = _fold_storms(
-            rows[np.argsort(rows[:, _LINE], kind="stable")], counted_signatures(index), (_BOOT, _WRITER, _SIGNATURE)
-        )
+        rows[:] = rows[np.argsort(rows[:, _LINE], kind="stable")]
+        rows = _fold_storms(rows, counted_signatures(index), (_BOOT, _WRITER, _SIGNATURE))
+        rows[:, _LAST] -= rows[:, _MOMENT]  # This is zero for most rows, so it takes no space.
         packer = isal_zlib.compressobj(1)
         steps = (np.diff(column, prepend=0) for column in rows.T)  # Small differences compress well.
         columns = b"".join([*(packer.compress(each.tobytes()) for each in steps), packer.flush()])
@@ -194,7 +196,7 @@ def counted_signatures(index: SignatureIndex) -> Mask:
 
 
 def _fold_storms(rows: Numbers, storms: Mask, alike: Sequence[int]) -> Numbers:
-    """Merge the log lines of a rapidly repeated message (a storm) into one row per minute. Return all rows in order.
+    """Merge the log lines of a rapidly repeated message (a storm) into one row per minute. The rows keep their order.
 
     `storms` marks the message types to merge, and only rows that are equal in the `alike` columns are merged. The first
     row of a minute receives the total count and the last timestamp. Under systemd, corosync 2 logs each line twice,
@@ -215,8 +217,10 @@ def _fold_storms(rows: Numbers, storms: Mask, alike: Sequence[int]) -> Numbers:
     begins = np.flatnonzero(np.append(True, (np.diff(key[order]) != 0) | (np.diff(minutes) != 0)))
     times = rows[positions, _TIMES]
     copies = times * rows[positions, _LEVELED]
-    folded = rows[positions[begins]]
-    folded[:, _TIMES] = np.maximum(np.add.reduceat(times - copies, begins), np.add.reduceat(copies, begins))
-    folded[:, _LAST] = np.maximum.reduceat(rows[positions, _LAST], begins)
-    rows = np.concatenate((rows[~storm], folded))
-    return rows[np.argsort(rows[:, _LINE], kind="stable")]
+    remains = ~storm
+    remains[positions[begins]] = True
+    folded: Numbers = rows[remains]
+    merged = np.cumsum(remains)[positions[begins]] - 1
+    folded[merged, _TIMES] = np.maximum(np.add.reduceat(times - copies, begins), np.add.reduceat(copies, begins))
+    folded[merged, _LAST] = np.maximum.reduceat(rows[positions, _LAST], begins)
+    return folded

@@ -1,7 +1,7 @@
 """Converts the timestamps of a file to times that are comparable across files, without a clock lookup for each line."""
 
 from bisect import bisect_right
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import NamedTuple, Protocol
 
 import numpy as np
@@ -63,18 +63,20 @@ class FileTimes:
             return TimeSpan(min(self.moment_of(before.last_line, before.last), at), at)
         return TimeSpan(at - HOLE_US, at)  # A longer gap would have ended the run.
 
-    def of_all(self, lines: Numbers, moments: Numbers, stamp_at: Callable[[int], WrittenStamp | None]) -> Numbers:
+    def of_all(
+        self, lines: Numbers, moments: Numbers, stamps_at: Callable[[Numbers], Iterable[WrittenStamp | None]]
+    ) -> Numbers:
         """Convert the written times (`moments`) of many `lines` to UTC microseconds.
 
         A clock lookup for each line would be slow. The lines are therefore grouped by run (a stretch of the log without
-        a gap) and by hour, and the offset of a group's first line is applied to the whole group. `stamp_at` returns the
-        timestamp of the line at a position.
+        a gap) and by hour, and the offset of a group's first line is applied to the whole group. `stamps_at` returns the
+        timestamps of the lines at some positions.
         """
         runs = np.searchsorted(self._first_lines, lines, "right")
         _, first_of_groups, group_of_line = np.unique(
             runs * _RUN + moments // HOUR, return_index=True, return_inverse=True
         )
-        stamps = [(int(lines[index]), stamp_at(index)) for index in first_of_groups.tolist()]
+        stamps = zip(lines[first_of_groups].tolist(), stamps_at(first_of_groups), strict=True)
         shifts = [
             self.moment_of(line, stamp) - comparable_time(stamp)[1] if stamp is not None else 0
             for line, stamp in stamps

@@ -11,7 +11,7 @@ from pveforensics.sources.logs.routine.gathered import Mask, Numbers, storms_of
 from pveforensics.sources.logs.routine.line_times import FileTimes, TimeSpan
 from pveforensics.sources.readings import MatchedLine
 from pveforensics.sources.task_types import CONSOLE_TASKS
-from pveforensics.timebase import DAY, MINUTE
+from pveforensics.timebase import DAY, MINUTE, SECOND
 
 NEAR_US = MINUTE
 """An action that started within this time of an event may be related to it."""
@@ -21,6 +21,9 @@ BEFORE_US = 10 * MINUTE
 
 REPEATED_US = 2 * MINUTE
 """Messages that corosync repeats within this time before a cluster event may be signs of the same problem."""
+
+MAILED_US = 5 * MINUTE
+"""A mail that was sent within this time after an event may report it. HA reports a node once it is fenced."""
 
 LOCKED_US = DAY
 """The time that is examined before a lock error with an unknown guest. A task may hold a lock for this long."""
@@ -51,6 +54,8 @@ STACK = frozenset({"corosync", "pmxcfs", "pve-ha-lrm", "pve-ha-crm", "watchdog-m
 NETWORK = ("nic_", "net.", "bond_", "network_")
 """`STACK` are the programs of the cluster stack. `NETWORK` are the prefixes of the kernel's network events."""
 
+_GUEST_PORT, _MAIL = "bridge_port_state", "mail.sent"
+
 DENSE, DENSE_LONG = 5, 20
 """The number of lines in one minute, and in ten minutes, that make a storm, such as corosync's Retransmit List."""
 
@@ -68,11 +73,14 @@ class NewsOfLog:
 
         `news` are the events of this log, and `boots` are the downtimes of all nodes. Every event gets a period for
         actions that may have caused it, which is longer for a major event such as a quorum loss. A cluster or network
-        event also gets one for repeated corosync messages. A lock error without a VMID gets the whole day before it.
+        event also gets one for repeated corosync messages, and a network event one for the bridge ports of guests.
+        A lock error without a VMID gets the whole day before it.
         """
         self.moments: list[int] = []
         self._action_periods: list[TimeSpan] = []
         self._cluster_periods: list[TimeSpan] = []
+        self._port_periods: list[TimeSpan] = []
+        self._mail_periods: list[TimeSpan] = []
         self._lock_periods: list[TimeSpan] = []
         for record in news:
             if record.stamp is None:
@@ -81,30 +89,50 @@ class NewsOfLog:
             self.moments.append(at)
             lead_us = BEFORE_US if record.kind in HEAVY else NEAR_US
             self._action_periods.append(_stretch_around(times, record, at, lead_us))
+            if record.kind in HEAVY:
+                self._mail_periods.append(TimeSpan(at - BEFORE_US, at + MAILED_US))
             if record.program in STACK or record.kind.startswith(NETWORK):
                 self._cluster_periods.append(_stretch_around(times, record, at, REPEATED_US))
+            if record.kind.startswith((*NETWORK, "bridge_")):
+                self._port_periods.append(_stretch_around(times, record, at, NEAR_US))
             if record.kind == "lock.guest_locked" and not record.fields.get("vmid"):
                 self._lock_periods.append(TimeSpan(at - LOCKED_US, at))
         # Each end of a downtime gets its own period, because the node may have been down for weeks.
-        self._action_periods += [TimeSpan(at - BEFORE_US, at + NEAR_US) for boot in boots for at in boot]
+        edges = [at for boot in boots for at in boot]
+        self._action_periods += [TimeSpan(at - BEFORE_US, at + NEAR_US) for at in edges]
+        self._mail_periods += [TimeSpan(at - BEFORE_US, at + MAILED_US) for at in edges]
 
     def near_lines(self, log: RoutineLog, index: SignatureIndex) -> set[int]:
         """Return the positions of the routine log lines that are close enough to an event to matter.
 
         These are actions, such as task starts, close to an event or a boot. Opening a console does not count as one.
-        Also included are rapidly repeated messages (storms) close to a cluster event, and all lines in the day before a
-        lock error with an unknown guest.
+        Also included are rapidly repeated messages (storms) close to a cluster event, the ports of guests close to a
+        network event, the mails that may report an event, and all lines in the day before a lock error without a VMID.
         """
         signatures = log.columns.signature
-        is_action = np.array(
-            [not signature.storm and signature.kind not in APART for signature in index.signatures], np.bool_
-        )
+        kinds = np.array([signature.kind for signature in index.signatures])
+        is_storm = storms_of(index)
+        is_action = ~is_storm & ~np.isin(kinds, [*APART, _GUEST_PORT, _MAIL])
         actions = np.flatnonzero(is_action[signatures] & _are_within(log, self._action_periods))
         consoles = {position for position, _ in log.search(_CONSOLE, actions)}
-        others = (storms_of(index)[signatures] & _are_within(log, self._cluster_periods)) | _are_within(
-            log, self._lock_periods
-        )
+        others = _are_within(log, self._lock_periods)
+        others |= is_storm[signatures] & _are_within(log, self._cluster_periods)
+        others |= (kinds == _GUEST_PORT)[signatures] & _are_within(log, self._port_periods)
+        is_mail = (kinds == _MAIL)[signatures]
+        others |= is_mail & _are_within(log, self._mail_periods)
+        others[self._first_after_events(log, is_mail)] = True
         return {*actions.tolist()} - consoles | {*np.flatnonzero(others).tolist()}
+
+    def _first_after_events(self, log: RoutineLog, is_mail: Mask) -> Numbers:
+        """Return the position of the first mail after each event, if it follows soon enough to report the event."""
+        mails = log.order[is_mail[log.order]]
+        moments = np.array(self.moments, np.int64)
+        # The mail can be logged just before the line that it reports.
+        following = np.searchsorted(log.at[mails], moments - SECOND)
+        has_mail = following < len(mails)
+        firsts = mails[following[has_mail]]
+        timely: Numbers = firsts[log.at[firsts] <= moments[has_mail] + MAILED_US]
+        return timely
 
     def are_near(self, log: RoutineLog) -> Mask:
         """Return a mask of the lines that are close to any event or in the last minutes of the log."""

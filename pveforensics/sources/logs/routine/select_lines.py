@@ -3,14 +3,16 @@
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 import numpy as np
 from msgspec.structs import replace
 
+from pveforensics.common.free_memory import return_free_memory
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
-from pveforensics.sources.logs.routine.gathered import Numbers
+from pveforensics.sources.logs.routine.gathered import Numbers, RoutineColumns
 from pveforensics.sources.logs.routine.guest_changes import LIVED, UPID, GuestChanges
 from pveforensics.sources.logs.routine.guest_updates import GuestUpdates, find_updates
 from pveforensics.sources.logs.routine.habits import HABIT, count_by_hour, find_news
@@ -45,6 +47,11 @@ _GUEST_PATTERNS = (
 """The VMID of a line. A backup job for several guests has no VMID and may concern any guest."""
 
 
+class _SelectedLines(NamedTuple):
+    texts: list[bytes]
+    columns: RoutineColumns
+
+
 def select_routine_lines(
     scans: Sequence[ScannedLog],
     index: SignatureIndex,
@@ -67,9 +74,11 @@ def select_routine_lines(
         if scan.routine is not None
     }
     news = [NewsOfLog(find_news(scan.records, index), moments[scan.path], boots) for scan in scans]
+    return_free_memory()  # Receiving the results of the workers has left large gaps.
     places, thinned_logs = _select_across_logs(logs, index, ends, news)
     logins = _pids_of_logins(scans)
-    completed = list(scans)
+    return_free_memory()
+    selected = {}
     for number, log in logs.items():
         chosen = _select_within_log(log, index, news[number], guests, logins)
         # With a gap between the updates of a guest, an outdated value would pass for the previous one.
@@ -77,11 +86,16 @@ def select_routine_lines(
         chosen |= places[number]
         chosen.update(_ports_after_teardowns(scans[number], log, index))
         counted = count_by_hour(log, index, np.array(sorted(chosen), np.int64), news[number].are_near(log))
-        records = sorted((*scans[number].records, *_records(log, counted, index)), key=lambda record: record.line)
+        selected[number] = _copy_lines(log, counted)
+        log.unload()
+    # Records are much larger than their lines, so they are made only once no log is unpacked any more.
+    completed = list(scans)
+    for number in logs:
+        restored = _records(selected.pop(number), index)
+        records = sorted((*scans[number].records, *restored), key=lambda record: record.line)
         completed[number] = replace(
             scans[number], records=tuple(records), routine=None, has_thinned_backups=number in thinned_logs
         )
-        log.unload()
     return tuple(completed)
 
 
@@ -202,11 +216,15 @@ def _rare_lines(log: RoutineLog, index: SignatureIndex) -> Iterator[int]:
     return (position for position, unit in found if often[unit] <= HABIT)
 
 
-def _records(log: RoutineLog, places: Numbers, index: SignatureIndex) -> Iterator[MatchedLine]:
+def _copy_lines(log: RoutineLog, places: Numbers) -> _SelectedLines:
+    return _SelectedLines([*log.lines(places)], RoutineColumns(*(column[places] for column in log.columns)))
+
+
+def _records(lines: _SelectedLines, index: SignatureIndex) -> Iterator[MatchedLine]:
     """Yield a record for each of these lines that its signature matches, parsed like any other line."""
-    reader, stored = LineReader(), log.columns
+    reader, stored = LineReader(), lines.columns
     columns = (stored.line, stored.last - stored.moment, stored.signature, stored.boot, stored.times)
-    rows = zip(log.lines(places), *(column[places].tolist() for column in columns), strict=True)
+    rows = zip(lines.texts, *(column.tolist() for column in columns), strict=True)
     for written, number, duration_us, signature_number, boot, count in rows:
         text = written.decode("utf-8", "replace")
         signature = index.signatures[signature_number]

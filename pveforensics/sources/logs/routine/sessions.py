@@ -1,7 +1,7 @@
 """Selects the logins and sudo commands of large logs, in which other nodes and monitoring agents cause thousands."""
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator
 
 from pveforensics.common.grouping import group_by_key
@@ -13,6 +13,8 @@ from pveforensics.sources.logs.routine.habits import HABIT
 _KINDS = frozenset({"session.opened", "session.closed", "sudo.command"})
 _MOST_PERSONAL = 1_000
 """A user with more logins in one file is automated, even if each address is rare."""
+_PERSON = b""
+"""The origin of the lines that are a person's in any case."""
 _PID_AND_ORIGIN = re.compile(
     rb"[\[:](?:(?<=:)|(?<=\[)(\d+)\]:) (?:Accepted \S+ for (\S+ from \S+)|pam_unix(\(login)?| *(\S+ : (?:TTY=[pt])?))"
 )
@@ -32,32 +34,35 @@ def select_session_lines(log: RoutineLog, positions: Numbers, parsed_logins: Col
 
     `parsed_logins` has the PIDs of the logins that are not routine, such as those with a password.
     """
-    lines = [(position, found.groups()) for position, found in log.search(_PID_AND_ORIGIN, positions)]
-    automated = _automated_origins(Counter(client or sudo_user for _, (_, client, _, sudo_user) in lines))
-    is_personal = dict.fromkeys(parsed_logins, True)
+    origin_of_pid = dict.fromkeys(parsed_logins, _PERSON)
+    lines_by_origin: dict[bytes, list[int]] = defaultdict(list)
+    counts: Counter[bytes] = Counter()
     unpaired = []
-    for position, (pid, client, console, sudo_user) in lines:
-        if sudo_user:
-            if b"TTY=" in sudo_user or sudo_user not in automated:
-                yield position
-        elif client:
-            is_personal[pid] = client not in automated
-            if is_personal[pid]:
-                yield position
-        elif pid in is_personal:
-            if is_personal.pop(pid):
-                yield position
+    for position, found in log.search(_PID_AND_ORIGIN, positions):
+        pid, client, console, sudo_user = found.groups()
+        if client:
+            origin = origin_of_pid[pid] = client
+            counts[client] += 1
+        elif sudo_user:
+            origin = _PERSON if b"TTY=" in sudo_user else sudo_user
+            counts[sudo_user] += 1
+        elif pid in origin_of_pid:
+            origin = origin_of_pid.pop(pid)
         elif console or pid in parsed_logins:
-            yield position
+            origin = _PERSON
         else:
             unpaired.append(position)
+            continue
+        lines_by_origin[origin].append(position)
+    for origin in lines_by_origin.keys() - _automated_origins(counts):
+        yield from lines_by_origin[origin]
     # The first logouts can end the logins of the previous file.
     yield from unpaired[:HABIT]
 
 
 def _automated_origins(counts: Counter[bytes]) -> set[bytes]:
     """Return the frequent origins, and all of a user who keeps logging in from new addresses, as a build server does."""
-    rare = (origin for origin, count in counts.items() if origin and count <= HABIT)
+    rare = (origin for origin, count in counts.items() if count <= HABIT)
     automated = {origin for origin, count in counts.items() if count > HABIT}
     for origins in group_by_key((origin.partition(b" ")[0], origin) for origin in rare).values():
         if sum(counts[origin] for origin in origins) > _MOST_PERSONAL:
