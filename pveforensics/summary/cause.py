@@ -13,7 +13,7 @@ from pveforensics.model import CONFIRMED, CauseBasis, Finding, IncidentCause, Ke
 from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.headline import quote_error
-from pveforensics.summary.recent_changes import name_candidate_cause, name_revealed_cause
+from pveforensics.summary.recent_changes import name_candidate_cause, name_cause_briefly, name_revealed_cause
 
 _UNDETERMINED_REASON = "The underlying reason was not determined."
 _QUOTED_WORDS = 30
@@ -62,7 +62,8 @@ def word_cause(logs: LogContext, incident: AssessedIncident) -> CauseWords:
         wording = wording._replace(detail=" ".join(wording.detail.replace(_UNDETERMINED_REASON, "").split()))
     missing_vote = describe_earlier_fault(incident.fence.lost_votes)
     mechanism = describe_mechanism(incident.fence.last_minutes, logs.nodes)
-    return wording._replace(detail=" ".join(filter(None, (wording.detail, candidate, missing_vote, mechanism))))
+    detail = " ".join(filter(None, (wording.detail, candidate, missing_vote, mechanism)))
+    return CauseWords(wording.answer, detail, wording.brief or name_cause_briefly(incident))
 
 
 def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:

@@ -157,6 +157,16 @@ def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
     return f"The {'likely ' if _rests_on_order(incident) else ''}cause is that {clause}."
 
 
+def name_cause_briefly(incident: AssessedIncident) -> str:
+    """Return the change that caused the first fault, or else what the repair changed, as a short sentence."""
+    for candidate in incident.changes:
+        if candidate.failure.id == incident.cause.finding.id and candidate.role is ChangeRole.CAUSE:
+            hedge = " (likely)" if _rests_on_order(incident) else ""
+            return as_sentence(candidate.change.what + hedge)
+    edit = incident.revealing_edit
+    return f"The fault was in {name_object(edit.fix)} (likely)." if edit else ""
+
+
 def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterator[Sentence]:
     """Yield a second sentence for the headline, with and without its time, if one edit caused the incident."""
     causes = [candidate for candidate in incident.changes if _is_main_cause(incident, candidate)]

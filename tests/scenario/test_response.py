@@ -61,6 +61,22 @@ def test_an_edit_with_which_the_guest_started_is_not_blamed():
     assert not any(change.role == "cause" for change in log.analyze().history.changes)
 
 
+def test_a_change_that_the_repair_reveals_is_also_the_brief_cause():
+    log = RepairLog()
+    key = "/etc/pve/local/pveproxy-ssl.key"
+    log.sudo(680, f"cp wildcard.key {key}")
+    log.restart(690, "pveproxy")
+    error = (
+        "failed to load local private key (key_file or key) at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line 2153."
+    )
+    for second in range(700, 900, 5):
+        log.say(second, f"pveproxy[{second}]: {key}: {error}")
+    log.sudo(900, f"cp plain.key {key}")
+    log.restart(901, "pveproxy")
+    log.say(930, "pvedaemon[800]: <root@pam> successful auth for user 'ada@pve'")
+    assert leading(log.analyze()).cause.brief == "/etc/pve/nodes/alpha/pveproxy-ssl.key was changed (likely)."
+
+
 def test_nobody_had_to_act_if_systemd_restarted_the_service():
     log = RepairLog()
     log.say(700, "systemd[1]: pvestatd.service: Main process exited, code=killed, status=11/SEGV")

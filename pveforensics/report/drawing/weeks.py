@@ -1,13 +1,13 @@
 """The chart of the whole period: a lane for each node, a labeled mark for each outage and a circle for each warning."""
 
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
-from pveforensics.model import ImpactLevel
+from pveforensics.model import NODE_ENDING_CLASSES, ImpactLevel
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas, text_width
@@ -24,9 +24,9 @@ _Extent = tuple[float, float]
 
 
 class PeriodMark(NamedTuple):
-    """One incident in a lane. A warning has no label."""
+    """An incident, or the loss of a node within one, with its ID. A warning has no label."""
 
-    incident: str
+    id: str
     start: int
     end: int
     label: str
@@ -36,10 +36,12 @@ def draw_weeks(report: ReportContent) -> tuple[Canvas, Canvas] | None:
     """Return the chart for a wide page and for a phone, or None if there is no overview and only a few incidents."""
     worst_first = sorted(report.summary.incidents, key=lambda incident: -_RANKS.get(incident.impact_level, 0))
     dated = [(incident, mark) for incident in worst_first if (mark := _mark_of(report, incident))]
-    marks = group_by_key((node, mark) for incident, mark in dated for node in incident.nodes or ["Cluster"])
+    placed = [(node, mark) for incident, mark in dated for node in incident.nodes or ["Cluster"]]
+    placed += (loss for incident, mark in dated if mark.label for loss in _other_lost_nodes(report, incident))
+    marks = group_by_key(placed)
     if not marks or (len(worst_first) < _LEAST_INCIDENTS and not report.summary.overview.rows):
         return None
-    times = [*(report.clock.span or ()), *(us for _, mark in dated for us in (mark.start, mark.end))]
+    times = [*(report.clock.span or ()), *(us for _, mark in placed for us in (mark.start, mark.end))]
     lanes = _share_lanes(marks, report.doc.nodes)
     wide, narrow = (Canvas(width, lanes, (min(times), max(times)), report.clock) for width in (WIDE, NARROW))
     for canvas in (wide, narrow):
@@ -56,6 +58,17 @@ def _mark_of(report: ReportContent, incident: schema.IncidentSummary) -> PeriodM
     is_lasting = incident.head in report.ongoing or has_guest_down
     end = report.end_of_logs if is_lasting else time_us(incident.end)
     return PeriodMark(incident.incident, start, max(start, end or start), incident.chart_label)
+
+
+def _other_lost_nodes(report: ReportContent, incident: schema.IncidentSummary) -> Iterator[tuple[str, PeriodMark]]:
+    """Yield a mark for each node that went down in an outage which is drawn in the lane of another node."""
+    for finding in report.look_up(report.incidents[incident.incident].findings):
+        start = time_us(finding.start)
+        if start is None or finding.class_ not in NODE_ENDING_CLASSES:
+            continue
+        end = report.end_of_logs if finding.id in report.ongoing else time_us(finding.end)
+        mark = PeriodMark(finding.id, start, max(start, end or start), "Down")
+        yield from ((node, mark) for node in finding.nodes if node not in incident.nodes)
 
 
 def _share_lanes(marks: Mapping[str, list[PeriodMark]], nodes: Sequence[schema.Node]) -> dict[str, list[PeriodMark]]:
@@ -88,10 +101,10 @@ def _draw(canvas: Canvas, lanes: Mapping[str, Sequence[PeriodMark]]) -> None:
             canvas.add("rect", "down", x=begin, y=y - 7, width=end - begin, height=14)
         without_space: set[tuple[str, _Extent]] = set()
         for mark, extent in outages.items():
-            if mark.incident in labeled or (mark.label, extent) in without_space:
+            if mark.id in labeled or (mark.label, extent) in without_space:
                 continue
             if _add_label(canvas, mark.label, extent, y, taken):
-                labeled.add(mark.incident)
+                labeled.add(mark.id)
             else:
                 without_space.add((mark.label, extent))
 

@@ -284,6 +284,14 @@ def test_a_lasting_side_effect_does_not_extend_the_mark_of_a_node_that_is_back(f
     assert end_of_mark([ReportContent(fenced).lead.head]) == (end_of_logs, end_of_logs)
 
 
+def test_the_chart_of_outages_marks_a_lost_node_that_the_incident_is_not_about(fenced):
+    report = ReportContent(fenced)
+    (node,) = report.lead.nodes
+    assert list(weeks._other_lost_nodes(report, report.lead)) == []
+    ((lane, mark),) = weeks._other_lost_nodes(report, replace(report.lead, nodes=["another"]))
+    assert (lane, mark.label) == (node, "Down")
+
+
 def test_what_left_the_first_screen_is_still_on_the_page(fenced):
     prediction = schema.NextFailure(text="If the moon fails, the tides stop.")
     text = page_text(with_summary(replace(fenced, next_failure=prediction), severity_reason="nobody noticed"))
