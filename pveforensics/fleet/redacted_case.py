@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from pveforensics.case.document import document_json
 from pveforensics.case.schema import Document
-from pveforensics.errors import UsageError
+from pveforensics.common.disk import naming_failures
 from pveforensics.fleet.storage import LocalStorage
 from pveforensics.model import Case, Options
 from pveforensics.pipeline import analyze, finish_case
@@ -48,7 +48,5 @@ def _check_and_save(redactor: Redactor, document: Document, map_path: str) -> No
 
 def save_map(name_map: NameMap, path: str) -> None:
     """Replace the file of the map. Raises UsageError if it cannot be written."""
-    try:
+    with naming_failures(f"the redaction map {path}"):
         LocalStorage().write(path, name_map.to_json())
-    except OSError as error:
-        raise UsageError(f"Cannot write the redaction map {path}: {error.strerror or error}") from error

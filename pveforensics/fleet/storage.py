@@ -13,6 +13,7 @@ from typing import Protocol
 
 from msgspec import Struct
 
+from pveforensics.common.disk import create_private, hidden_name
 from pveforensics.common.interrupts import cleaning_up
 
 
@@ -93,9 +94,9 @@ class LocalStorage:
         """Write the file under a hidden name, and then rename it."""
         target = Path(location)
         make_private_directory(target.parent)
-        temporary = target.with_name(f".{target.name[:40]}.{os.urandom(6).hex()}")
+        temporary = hidden_name(target)
         with cleaning_up(lambda: temporary.unlink(missing_ok=True)):
-            with open(temporary, "xb", opener=lambda name, flags: os.open(name, flags, 0o600)) as file:
+            with create_private(temporary) as file:
                 file.write(data)
                 file.flush()
                 os.fsync(file.fileno())  # After a power loss, a later run would trust an empty file.

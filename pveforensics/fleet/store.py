@@ -8,7 +8,6 @@ state/                   The ledger, the list of rendered reports, and the lock.
 import gzip
 import os
 import re
-import sys
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -18,6 +17,7 @@ import msgspec
 from pveforensics.bundle.limits import size_words
 from pveforensics.case.document import document_json, load_document, unpack_report
 from pveforensics.case.schema import SCHEMA, Document
+from pveforensics.common.disk import naming_failures, try_lock
 from pveforensics.errors import UsageError
 from pveforensics.fleet.locations import is_remote
 from pveforensics.fleet.rows import CaseRows, rows_of_document
@@ -77,12 +77,12 @@ class OutputStore:
 
     def write(self, name: str, data: bytes) -> None:
         """Create or replace a file."""
-        with _naming_failure(self.locate(name)):
+        with naming_failures(self.locate(name)):
             self._storage.write(self.locate(name), data)
 
     def delete(self, name: str) -> None:
         """Remove a file or directory if it exists."""
-        with _naming_failure(self.locate(name)):
+        with naming_failures(self.locate(name)):
             self._storage.delete(self.locate(name))
 
     def require_free_space(self) -> None:
@@ -174,26 +174,19 @@ def open_store(location: str) -> Iterator[OutputStore]:
     """Create the output directory if necessary, and keep other runs out of it. Remote storage offers no lock."""
     if is_remote(location):
         store = OutputStore(location)
-        with _naming_failure(location):
+        with naming_failures(location):
             _claim_remote_directory(store)
         yield store
         return
-    assert sys.platform != "win32"  # `fleet` refuses to start there.
-    import fcntl  # noqa: PLC0415 - Windows lacks it.
-
-    with _naming_failure(location):
+    with naming_failures(location):
         _prepare_directory(Path(location))
-        lock = os.open(Path(location, _LOCK), os.O_RDWR | os.O_CREAT, 0o600)
-    try:
-        try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)  # The kernel releases it however the process ends.
-        except BlockingIOError as error:
+        descriptor = os.open(Path(location, _LOCK), os.O_RDWR | os.O_CREAT, 0o600)
+    with os.fdopen(descriptor) as lock:
+        if not try_lock(lock):
             raise UsageError(
                 f"Another run is using {location}. Wait until it has finished, or choose another directory with -o."
-            ) from error
+            )
         yield OutputStore(location)
-    finally:
-        os.close(lock)
 
 
 def _prepare_directory(directory: Path) -> None:
@@ -222,11 +215,3 @@ def _refuse_foreign_files(directory: str, names: set[str]) -> None:
             f"{directory} contains {foreign[0]}, but is not the output of an earlier run. "
             "Choose another directory with -o."
         )
-
-
-@contextmanager
-def _naming_failure(location: str) -> Iterator[None]:
-    try:
-        yield
-    except OSError as error:
-        raise UsageError(f"Cannot write {location}: {error.strerror or error}") from error

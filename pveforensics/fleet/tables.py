@@ -9,11 +9,12 @@ import pyarrow as pa
 from msgspec.structs import asdict
 from pyarrow import parquet
 
+from pveforensics.common.disk import naming_failures
 from pveforensics.common.interrupts import cleaning_up, holding_stops
 from pveforensics.fleet.occurrences import ClusterCase, ClusterRecord
 from pveforensics.fleet.rows import FileRow
 from pveforensics.fleet.table_schemas import SCHEMA_VERSION, TABLE_SCHEMAS, TIME_COLUMNS
-from pveforensics.report.output_files import naming_failures, write_outputs
+from pveforensics.report.output_files import write_outputs
 from pveforensics.version import __version__
 
 TABLES_DIRECTORY = "lake"

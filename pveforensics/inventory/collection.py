@@ -18,6 +18,7 @@ from typing import BinaryIO, Literal, NamedTuple
 
 from msgspec import Struct
 
+from pveforensics.common.disk import create_private, hidden_name, naming_failures
 from pveforensics.common.interrupts import cleaning_up, holding_stops
 from pveforensics.errors import InputError, UsageError
 from pveforensics.inventory.received_archive import ArchiveReceiver, MissingNode, read_missing_nodes
@@ -132,21 +133,18 @@ def _command(request: CollectionRequest) -> list[str]:
 def _new_file(path: Path) -> Iterator[BinaryIO]:
     """Provide a hidden file that gets its name when the block succeeds. It never replaces another file."""
     _require_unused(path)
-    temporary = path.with_name(f".{path.name[:40]}.{os.urandom(6).hex()}")
-    try:
-        with cleaning_up(lambda: temporary.unlink(missing_ok=True)):
-            with open(temporary, "xb", opener=lambda name, flags: os.open(name, flags, 0o600)) as file:
-                yield file
-                file.flush()
-                os.fsync(file.fileno())
-            try:
-                os.link(temporary, path)
-            except OSError:
-                # Either the name has been taken in the meantime, or the file system has no hard links.
-                _require_unused(path)
-                temporary.rename(path)
-    except OSError as error:
-        raise UsageError(f"Cannot write {path}: {error.strerror or error}") from error
+    temporary = hidden_name(path)
+    with naming_failures(str(path)), cleaning_up(lambda: temporary.unlink(missing_ok=True)):
+        with create_private(temporary) as file:
+            yield file
+            file.flush()
+            os.fsync(file.fileno())
+        try:
+            os.link(temporary, path)
+        except OSError:
+            # Either the name has been taken in the meantime, or the file system has no hard links.
+            _require_unused(path)
+            temporary.rename(path)
 
 
 def _require_unused(path: Path) -> None:

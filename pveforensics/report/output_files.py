@@ -18,6 +18,7 @@ from pathlib import Path
 from typing import BinaryIO, NamedTuple, cast
 
 from pveforensics.bundle.names import is_archive_name
+from pveforensics.common.disk import create_private, hidden_name, naming_failures
 from pveforensics.common.interrupts import cleaning_up, holding_stops, note_published
 from pveforensics.errors import UsageError
 from pveforensics.sources.saved_text import postmortems
@@ -80,12 +81,10 @@ class OutputSet:
         if _is_pipe_or_device(path, follow=follow):
             return StagedOutput(path, cast("BinaryIO", tempfile.SpooledTemporaryFile(_HELD_IN_MEMORY)))
         target = _check_file(path, self._inputs, follow=follow)
-        # The name is shortened so that the additions cannot exceed the length limit of a file name.
-        temporary = target.with_name(f".{target.name[:40]}.{os.urandom(6).hex()}")
+        temporary = hidden_name(target)
         # The name is noted before the file exists, so that no interruption can come between the two and leave it behind.
         self._temporaries.append(temporary)
-        file = open(temporary, "x+b", opener=lambda name, flags: os.open(name, flags, 0o600))  # noqa: SIM115
-        return StagedOutput(path, file, temporary, target)
+        return StagedOutput(path, create_private(temporary), temporary, target)
 
     def rewind(self) -> list[StagedOutput]:
         """Return the outputs that were written so far, each ready to be read from its beginning."""
@@ -251,12 +250,3 @@ def _feed_stream(output: StagedOutput) -> None:
         return
     with naming_failures(output.path), Path(output.path).open("wb") as stream:
         shutil.copyfileobj(output.file, stream)
-
-
-@contextmanager
-def naming_failures(path: str) -> Iterator[None]:
-    """Turn an error of the operating system into one line that names the output."""
-    try:
-        yield
-    except OSError as error:
-        raise UsageError(f"Cannot write {path}: {error.strerror or error}") from error

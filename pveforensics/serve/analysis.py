@@ -6,6 +6,7 @@ from pathlib import Path
 
 from pveforensics.case.document import document_pieces, load_document, make_document
 from pveforensics.case.schema import Document
+from pveforensics.common.disk import sync_tree
 from pveforensics.common.masking import mask_secrets
 from pveforensics.errors import InputError, PveForensicsError
 from pveforensics.model import Options, Summary
@@ -21,7 +22,6 @@ from pveforensics.report.safe_text import shorten, show_whole_name
 from pveforensics.rulepack import load_pack
 from pveforensics.serve.advice import explain_error
 from pveforensics.serve.case_options import ACCEPT_FILE, split_zones
-from pveforensics.serve.disk import sync_tree
 from pveforensics.serve.messages import ChildOrder, failure
 from pveforensics.serve.record import (
     DOCUMENT,

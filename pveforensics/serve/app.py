@@ -9,10 +9,10 @@ from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
 from starlette.types import ASGIApp
 
+from pveforensics.common.disk import is_disk_full
 from pveforensics.serve.access import AccessGate
 from pveforensics.serve.answers import error_answer
 from pveforensics.serve.case_queue import CaseQueue
-from pveforensics.serve.disk import is_disk_full
 from pveforensics.serve.refusal import RefusedRequestError, disk_full
 from pveforensics.serve.routes import CaseRoutes
 from pveforensics.serve.settings import ServerSettings

@@ -10,9 +10,9 @@ from contextlib import suppress
 
 import msgspec
 
+from pveforensics.common.disk import is_disk_full
 from pveforensics.common.interrupts import ignore_stops
 from pveforensics.errors import is_out_of_memory
-from pveforensics.serve.disk import is_disk_full
 from pveforensics.serve.messages import ChildMessage, ChildOrder, failure, out_of_memory, out_of_space
 from pveforensics.serve.record import AnalysisResult
 

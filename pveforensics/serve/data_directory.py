@@ -3,16 +3,12 @@
 import re
 import secrets
 import shutil
-import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from pveforensics.common.disk import replace_file, try_lock
 from pveforensics.errors import UsageError
-from pveforensics.serve.disk import replace_file
-
-if sys.platform != "win32":
-    import fcntl
 
 
 @contextmanager
@@ -21,12 +17,10 @@ def claim_directory(data: Path) -> Iterator[None]:
     data.mkdir(mode=0o700, parents=True, exist_ok=True)
     _refuse_foreign_directory(data)
     with (data / "lock").open("ab") as lock:
-        try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
+        if not try_lock(lock):
             raise UsageError(
                 f"Another server is already using {data}. Stop it, or choose a different directory with --data."
-            ) from None
+            )
         data.chmod(0o700)
         for name in ("tmp", "trash"):
             shutil.rmtree(data / name, ignore_errors=True)

@@ -9,7 +9,8 @@ from typing import Annotated
 
 import msgspec
 
-from pveforensics.serve import disk, quota
+from pveforensics.common import disk
+from pveforensics.serve import quota
 from pveforensics.serve.case_options import read_options
 from pveforensics.serve.record import CaseOptions, CaseRecord, CaseState, UploadedFile
 from pveforensics.serve.refusal import RefusedRequestError

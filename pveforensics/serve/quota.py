@@ -3,7 +3,7 @@
 from http import HTTPStatus
 
 from pveforensics.bundle.limits import size_words
-from pveforensics.serve import disk
+from pveforensics.common import disk
 from pveforensics.serve.refusal import RefusedRequestError, disk_full
 from pveforensics.serve.settings import ServerSettings
 

@@ -11,7 +11,8 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from pveforensics.serve import disk, quota
+from pveforensics.common import disk
+from pveforensics.serve import quota
 from pveforensics.serve.record import AnalysisResult, CaseOptions, CaseRecord, CaseState
 from pveforensics.serve.refusal import RefusedRequestError
 from pveforensics.serve.settings import ServerSettings

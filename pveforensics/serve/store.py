@@ -13,8 +13,8 @@ from pathlib import Path
 
 import msgspec
 
+from pveforensics.common import disk
 from pveforensics.common.stored_formats import require_known_format
-from pveforensics.serve import disk
 from pveforensics.serve.record import SCHEMA, AnalysisResult, CaseOptions, CaseRecord, CaseState, UploadedFile, utc_now
 from pveforensics.serve.refusal import no_such_case
 from pveforensics.serve.settings import ServerSettings

@@ -11,8 +11,8 @@ from pathlib import Path
 import msgspec
 
 from pveforensics.bundle.limits import size_words
+from pveforensics.common import disk
 from pveforensics.model.wording import count_words
-from pveforensics.serve import disk
 from pveforensics.serve.messages import ChildMessage, ChildOrder, ChildTask, failure, out_of_space
 from pveforensics.serve.record import (
     DOCUMENT,

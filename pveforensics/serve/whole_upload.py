@@ -6,7 +6,8 @@ from contextlib import asynccontextmanager
 from http import HTTPStatus
 from pathlib import Path
 
-from pveforensics.serve import disk, quota
+from pveforensics.common import disk
+from pveforensics.serve import quota
 from pveforensics.serve.record import CaseOptions, CaseRecord, CaseState, UploadedFile
 from pveforensics.serve.refusal import RefusedRequestError
 from pveforensics.serve.settings import ServerSettings

@@ -1,11 +1,11 @@
 """What the boot unit remembers across reboots. The other nodes read it too, to agree on one sender."""
 
-import os
 from pathlib import Path
 from typing import Literal, NamedTuple
 
 import msgspec
 
+from pveforensics.common.disk import replace_file
 from pveforensics.unattended.journal import log_warning
 from pveforensics.unattended.mail_text import Mail, MailPart
 
@@ -97,19 +97,7 @@ def start_watching(directory: Path) -> None:
 
 def _write_durably(path: Path, data: bytes) -> None:
     """Replace a file so that it survives a reset. A full disk is only logged, because the mail may still work."""
-    temporary = path.with_name(f".{path.name}.new")
     try:
-        temporary.write_bytes(data)
-        _sync(temporary)
-        temporary.replace(path)
-        _sync(path.parent)
+        replace_file(path, data)
     except OSError as error:
         log_warning(f"Cannot write {path}: {error.strerror}.")
-
-
-def _sync(path: Path) -> None:
-    descriptor = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)

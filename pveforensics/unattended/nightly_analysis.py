@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.case.document import document_json, load_document, make_document
 from pveforensics.case.schema import Document
+from pveforensics.common.disk import replace_file
 from pveforensics.compare.baselines import read_configuration
 from pveforensics.compare.document import make_comparison
 from pveforensics.compare.reports import ComparedReport
@@ -102,13 +103,8 @@ def store_baseline(directory: Path, files: Sequence[BaselineFile], now_s: int) -
     for newest in _list_baselines(directory)[:1]:
         if extended := _extend(newest, files, now_s):
             path, content = newest, extended
-    temporary = directory / ".new"
-    with os.fdopen(os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
-        file.write(content)
-        file.flush()
-        os.fsync(file.fileno())
-    os.utime(temporary, (now_s, now_s))
-    temporary.replace(path)
+    replace_file(path, content)
+    os.utime(path, (now_s, now_s))
     _remove_old_baselines(directory, path, now_s)
 
 

@@ -1,7 +1,6 @@
 """What the nightly check remembers between runs. The previous report alone would forget whatever it could not see."""
 
 # This module avoids `from __future__ import annotations`, which would make msgspec parse every type again.
-import os
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -9,6 +8,7 @@ import msgspec
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.common.disk import replace_file
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.unattended.journal import log_warning
 from pveforensics.unattended.mail_text import Mail
@@ -96,12 +96,7 @@ def load_memory(directory: Path) -> CheckMemory:
 
 def save_memory(directory: Path, memory: CheckMemory) -> None:
     """Replace the stored state in one step. A full disk is only logged, because it must not prevent the mail."""
-    temporary = directory / f".{MEMORY_FILE}.new"
     try:
-        with temporary.open("wb") as file:
-            file.write(msgspec.json.encode(memory))
-            file.flush()
-            os.fsync(file.fileno())
-        temporary.replace(directory / MEMORY_FILE)
+        replace_file(directory / MEMORY_FILE, msgspec.json.encode(memory))
     except OSError as error:
         log_warning(f"Cannot write {directory / MEMORY_FILE}: {error.strerror}. The next run may repeat this mail.")

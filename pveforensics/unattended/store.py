@@ -5,18 +5,15 @@ Only files with the names below are ever removed, and only from directories that
 
 import re
 import shutil
-import sys
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+from pveforensics.common.disk import try_lock
 from pveforensics.errors import PveForensicsError
 from pveforensics.unattended.journal import log_info
 from pveforensics.unattended.settings import MIB, UnattendedSettings
-
-if sys.platform != "win32":  # The units run only on Linux, but tools import every module of a package.
-    import fcntl
 
 STATE_DIRECTORY = Path("/var/lib/pveforensics")
 BOOT_DIRECTORY = "boot"
@@ -91,12 +88,7 @@ class ResultStore:
 def lock_directory(directory: Path) -> Iterator[bool]:
     """Hold the lock of a unit's directory, and yield False if another run has it."""
     with (directory / "lock").open("w") as lock:
-        has_lock = True
-        try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            has_lock = False
-        yield has_lock
+        yield try_lock(lock)
 
 
 def remove_result(result: Path) -> None:

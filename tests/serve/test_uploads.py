@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import pytest
 from uploads import BROWSER, announce, eventually, send_piece, stored_files
 
-from pveforensics.serve import disk
+from pveforensics.common import disk
 
 
 @contextmanager
