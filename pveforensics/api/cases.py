@@ -38,7 +38,7 @@ def return_or_write(text: str, path: AnyPath | None, input_paths: tuple[str, ...
     """Return the text if there is no path. Otherwise write it, unless that would replace one of the inputs."""
     if path is None:
         return text
-    write_file(output_path(path), text.encode("utf-8", "backslashreplace"), input_paths)
+    write_file(output_path(path), text, input_paths)
     return None
 
 

@@ -5,8 +5,6 @@ import shutil
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Annotated, Protocol
 
-import typer
-
 from pveforensics.cli import arguments, outputs
 from pveforensics.errors import UsageError
 from pveforensics.report.output_files import STDOUT, OutputSet
@@ -19,10 +17,9 @@ _MOST_LISTED = 10
 
 WriteAccept = Annotated[
     str | None,
-    typer.Option(
+    arguments.output_option(
         "--write-accept",
-        metavar="FILE",
-        help="Write a first file for --accept, with an entry for each finding. An existing FILE is never overwritten.",
+        text="Write a first file for --accept, with an entry for each finding. An existing FILE is never overwritten.",
     ),
 ]
 

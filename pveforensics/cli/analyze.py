@@ -30,9 +30,8 @@ def analyze(
     downtime: arguments.Downtime = None,
     timeline: Annotated[
         str | None,
-        typer.Option(
-            metavar="FILE",
-            help="Write the events to FILE. The extension (.parquet, .csv or .jsonl) selects the format.",
+        arguments.output_option(
+            text="Write the events to FILE. The extension (.parquet, .csv or .jsonl) selects the format."
         ),
     ] = None,
     since: arguments.Since = None,
@@ -57,11 +56,9 @@ def analyze(
     quiet: arguments.Quiet = False,
     verbose: Annotated[
         bool,
-        typer.Option(
-            "-v",
-            "--verbose",
-            help="Print all sections of the summary. "
-            "Also print the checksum of the report, statistics, skipped files and notes to standard error.",
+        arguments.verbose_option(
+            "Print all sections of the summary. "
+            "Also print the checksum of the report, statistics, skipped files and notes to standard error."
         ),
     ] = False,
 ) -> None:
@@ -84,8 +81,7 @@ def analyze(
     from pveforensics.sources.workers import cores
 
     output, markdown = reports.sort_by_name(output, markdown)
-    output, json, timeline, write_accept = map(outputs.home_of, (output, json, timeline, write_accept))
-    texts = reports.text_paths(markdown=markdown, jira=jira, postmortem=postmortem, downtime=downtime)
+    texts = reports.TextPaths(markdown, jira, postmortem, downtime)
     _check_options(output, timeline)
     is_redacted = is_redaction_requested(redact_map, redact=redact)
     collection = collecting.plan_collection(bundles, ssh, output, now, local=local, is_redacted=is_redacted)
@@ -156,11 +152,8 @@ def analyze(
 def demo(
     output: Annotated[
         str | None,
-        typer.Option(
-            "-o",
-            "--output",
-            metavar="FILE",
-            help="Write the HTML report to FILE (default: demo-cluster-postmortem.html).",
+        arguments.output_option(
+            "-o", "--output", text="Write the HTML report to FILE (default: demo-cluster-postmortem.html)."
         ),
     ] = None,
     show: arguments.Open = False,

@@ -2,7 +2,7 @@
 
 import datetime
 import os
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 
@@ -58,6 +58,22 @@ def check_inputs(context: typer.Context, bundles: list[str] | None) -> list[str]
             name = f"bundle{number}" if is_redacted else path
             raise InputError(f"{name} does not exist.")
     return bundles
+
+
+def output_option(*names: str, text: str) -> Any:
+    """Declare an option that names an output. It expands a leading `~`, which the shell keeps after `--json=`."""
+    return typer.Option(*names, metavar="FILE", help=text, parser=os.path.expanduser)
+
+
+def verbose_option(text: str) -> Any:
+    """Declare `-v` with the help text of one command."""
+    return typer.Option("-v", "--verbose", help=text)
+
+
+def fail_on_option(subject: str) -> Any:
+    """Declare `--fail-on` for a command that rates this kind of subject, such as `a finding`."""
+    text = f"Exit with code 1 if {subject} has this severity or higher ({', '.join(LEVELS)})."
+    return typer.Option("--fail-on", metavar="LEVEL", help=text, callback=check_level)
 
 
 _BUNDLE_HELP = "An archive, a directory or a single file. Use '-' to read an archive or a log file from standard input."
@@ -138,65 +154,40 @@ Now = Annotated[
         callback=run_stamp,
     ),
 ]
-AllSections = Annotated[
-    bool, typer.Option("-v", "--verbose", help="Print all sections of the summary, also on a terminal.")
-]
+AllSections = Annotated[bool, verbose_option("Print all sections of the summary, also on a terminal.")]
 Quiet = Annotated[
     bool,
     typer.Option("-q", "--quiet", help="Print only errors and any output that is explicitly sent to standard output."),
 ]
 Report = Annotated[
     str | None,
-    typer.Option(
+    output_option(
         "-o",
         "--output",
-        metavar="FILE",
-        help="Write the HTML report to FILE (default: <input name>-postmortem.html). "
+        text="Write the HTML report to FILE (default: <input name>-postmortem.html). "
         "If FILE ends in .md, it receives the ticket summary instead.",
     ),
 ]
 Page = Annotated[
     str | None,
-    typer.Option(
-        "-o",
-        "--output",
-        metavar="FILE",
-        help="Write an HTML page to FILE. If FILE ends in .md, it receives Markdown instead.",
+    output_option(
+        "-o", "--output", text="Write an HTML page to FILE. If FILE ends in .md, it receives Markdown instead."
     ),
 ]
-Json = Annotated[
-    str | None,
-    typer.Option("--json", metavar="FILE", help="Write the result as JSON to FILE ('-' is standard output)."),
-]
+Json = Annotated[str | None, output_option("--json", text="Write the result as JSON to FILE ('-' is standard output).")]
 Ticket = Annotated[
-    str | None,
-    typer.Option(
-        "--markdown", metavar="FILE", help="Write a Markdown ticket summary of up to 4,000 characters to FILE."
-    ),
+    str | None, output_option("--markdown", text="Write a Markdown ticket summary of up to 4,000 characters to FILE.")
 ]
-FailOn = Annotated[
-    str | None,
-    typer.Option(
-        "--fail-on",
-        metavar="LEVEL",
-        help=f"Exit with code 1 if a finding has this severity or higher ({', '.join(LEVELS)}).",
-        callback=check_level,
-    ),
-]
-Downtime = Annotated[
-    str | None, typer.Option("--downtime", metavar="FILE", help="Write the downtime of each guest to FILE as CSV.")
-]
+FailOn = Annotated[str | None, fail_on_option("a finding")]
+Downtime = Annotated[str | None, output_option("--downtime", text="Write the downtime of each guest to FILE as CSV.")]
 Postmortem = Annotated[
     str | None,
-    typer.Option(
+    output_option(
         "--postmortem",
-        metavar="FILE",
-        help="Write a post-mortem of one outage in Markdown to FILE. Once you have edited it, it is never overwritten.",
+        text="Write a post-mortem of one outage in Markdown to FILE. Once you have edited it, it is never overwritten.",
     ),
 ]
-Jira = Annotated[
-    str | None, typer.Option("--jira", metavar="FILE", help="Write the ticket summary in Jira's wiki markup to FILE.")
-]
+Jira = Annotated[str | None, output_option("--jira", text="Write the ticket summary in Jira's wiki markup to FILE.")]
 NoLogs = Annotated[bool, typer.Option("--no-logs", help="Include only the cited log lines.")]
 Open = Annotated[bool, typer.Option("--open", help="Open the HTML page in a web browser.")]
 Guest = Annotated[

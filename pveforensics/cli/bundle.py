@@ -25,7 +25,7 @@ def inventory(
     now: arguments.Now = None,
     quiet: arguments.Quiet = False,
     verbose: Annotated[
-        bool, typer.Option("-v", "--verbose", help="List every file that was read or skipped on standard error.")
+        bool, arguments.verbose_option("List every file that was read or skipped on standard error.")
     ] = False,
 ) -> None:
     """Show what a bundle contains and what is missing.
@@ -41,7 +41,6 @@ def inventory(
     from pveforensics.rulepack import load_pack
     from pveforensics.sources.workers import cores
 
-    json = outputs.home_of(json)
     redaction = Redaction(bundles, redact_map, json, redact=redact, verbose=verbose)
     check_outputs([json, redaction.map_path], bundles)
     options = Options(since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or cores())

@@ -29,18 +29,9 @@ def compare(
     output: arguments.Page = None,
     json: arguments.Json = None,
     markdown: Annotated[
-        str | None, typer.Option("--markdown", metavar="FILE", help="Write the comparison as Markdown to FILE.")
+        str | None, arguments.output_option("--markdown", text="Write the comparison as Markdown to FILE.")
     ] = None,
-    fail_on: Annotated[
-        str | None,
-        typer.Option(
-            "--fail-on",
-            metavar="LEVEL",
-            help="Exit with code 1 if a new or worse finding has this severity or higher "
-            f"({', '.join(arguments.LEVELS)}).",
-            callback=arguments.check_level,
-        ),
-    ] = None,
+    fail_on: Annotated[str | None, arguments.fail_on_option("a new or worse finding")] = None,
     anyway: Annotated[
         bool, typer.Option("--anyway", help="Compare the inputs even if they are not identified as the same cluster.")
     ] = False,
@@ -58,7 +49,7 @@ def compare(
     now: arguments.Now = None,
     quiet: arguments.Quiet = False,
     verbose: Annotated[
-        bool, typer.Option("-v", "--verbose", help="Also show the details and the evidence of each finding.")
+        bool, arguments.verbose_option("Also show the details and the evidence of each finding.")
     ] = False,
 ) -> None:
     """Compare two bundles of one cluster: what is resolved, new or worse.
@@ -74,7 +65,6 @@ def compare(
     if inputs == ["-", "-"]:
         raise UsageError("Only one input can be read from standard input ('-').")
     output, markdown = reports.sort_by_name(output, markdown)
-    output, json, markdown = map(outputs.home_of, (output, json, markdown))
     reports.reject_json_name(output)
     is_redacted = is_redaction_requested(redact_map, redact=redact)
     page = reports.choose_page(output, new, "compare", show=show, is_redacted=is_redacted)
@@ -158,11 +148,11 @@ def _write_files(
     if page.path:
         from pveforensics.report.compare.html import compare_html
 
-        files.write(page.path, compare_html(comparison).encode("utf-8", "backslashreplace"), follow=not page.default)
+        files.write(page.path, compare_html(comparison), follow=not page.default)
     if markdown:
         from pveforensics.report.compare.markdown import compare_markdown
 
-        files.write(markdown, compare_markdown(comparison).encode("utf-8", "backslashreplace"))
+        files.write(markdown, compare_markdown(comparison))
 
 
 def _print_summary(

@@ -46,7 +46,6 @@ def explain(
     from pveforensics.case.document import document_json
     from pveforensics.sources.saved_text.typography import plain_characters
 
-    json = outputs.home_of(json)
     lines = _given_lines(line_parts or [])
     check_outputs([json], [])
     answers = LineExplainer(rules or ()).explain(filter(None, (plain_characters(line).strip() for line in lines)))

@@ -87,7 +87,7 @@ def fleet(
     now: arguments.Now = None,
     quiet: arguments.Quiet = False,
     verbose: Annotated[
-        bool, typer.Option("-v", "--verbose", help="List the files that were not analyzed in full on standard error.")
+        bool, arguments.verbose_option("List the files that were not analyzed in full on standard error.")
     ] = False,
 ) -> None:
     """Analyze many bundles and write an overview of all clusters.
@@ -115,7 +115,6 @@ def fleet(
     if is_redaction_requested(redact_map, redact=redact):
         options = _add_redaction(options, redact_map, request, scheduler)
         jobs = 1  # Each analysis extends the map that the next one reads.
-    json = outputs.home_of(json)
     inputs = [*(root.location for root in request.roots), *filter(None, [listing, accept, options.redact_map])]
     check_outputs([json], inputs)
     engine = LocalEngine(jobs or cores()) if scheduler is None else make_dask_engine(scheduler, warn_during_progress)
@@ -177,7 +176,7 @@ def _make_options(output: str, analysis: "Options", timeout: str) -> "RunOptions
     pack = load_pack(analysis.rules, examples=False)
     notices.warn_about_pack(pack)
     accepted = "\n".join(repr((entry.rule, entry.subjects, entry.acceptance)) for entry in load_entries(analysis, pack))
-    directory = normalize_location(outputs.home_of(output) or output)
+    directory = normalize_location(os.path.expanduser(output))  # noqa: PTH111 - Path would change a URL.
     return RunOptions(directory, analysis, pack.sha256, timeout_s, accepted=accepted)
 
 

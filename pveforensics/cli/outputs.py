@@ -11,11 +11,6 @@ EXIT_PARTIAL = 4
 """The run finished, but a file in the bundle was damaged, exceeded a limit or was unsafe."""
 
 
-def home_of(path: str | None) -> str | None:
-    """Expand a leading `~`, which the shell leaves unchanged after `--json=`."""
-    return os.path.expanduser(path) if path else path  # noqa: PTH111 - "" and "-" stay as they are
-
-
 def wants_colour() -> bool:
     """Return whether standard output is a terminal that should get color (see no-color.org)."""
     return sys.stdout.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"

@@ -32,6 +32,7 @@ RedactMap = Annotated[
         "--redact-map",
         metavar="FILE",
         is_eager=True,
+        parser=os.path.expanduser,
         help="Keep the pseudonyms in FILE and reuse those that it contains (default: <output name>.PRIVATE-map.json). "
         "Implies --redact. Do not share this file.",
     ),
@@ -81,7 +82,7 @@ class Redaction:
             return
         from pveforensics.redaction import name_map, redactor
 
-        self.map_path = outputs.home_of(map_path) or _default_map(output)
+        self.map_path = map_path or _default_map(output)
         if self.map_path == STDOUT:
             raise UsageError("The redaction map cannot be written to standard output. Specify a file name.")
         self.redactor = redactor.Redactor(name_map.read_map(self.map_path), shows_leaks=verbose)

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from pveforensics.cli import arguments, notices, outputs, reports
+from pveforensics.cli import arguments, notices, reports
 from pveforensics.cli.notes import Notes, add_notes
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import UsageError
@@ -45,8 +45,8 @@ def render(
     from pveforensics.case.document import keep_cited_lines, read_document
     from pveforensics.report.content import ReportContent
 
-    output, markdown = map(outputs.home_of, reports.sort_by_name(output, markdown))
-    texts = reports.text_paths(markdown=markdown, jira=jira, postmortem=postmortem, downtime=downtime)
+    output, markdown = reports.sort_by_name(output, markdown)
+    texts = reports.TextPaths(markdown, jira, postmortem, downtime)
     redaction = Redaction([case], redact_map, output, redact=redact)
     with redaction.learning_secrets():
         document = read_document(case, f"run: pveforensics analyze {shlex.quote(case)}")

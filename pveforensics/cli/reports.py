@@ -10,7 +10,7 @@ from pveforensics.bundle.names import stem
 from pveforensics.cli import notices, outputs
 from pveforensics.cli.redaction import DEFAULT_REPORT, Redaction
 from pveforensics.errors import InputError, UsageError
-from pveforensics.report.output_files import STDOUT, OutputSet
+from pveforensics.report.output_files import STDOUT, OutputSet, encode_text
 
 if TYPE_CHECKING:
     from pveforensics.report.content import ReportContent
@@ -23,11 +23,6 @@ class TextPaths(NamedTuple):
     jira: str | None
     postmortem: str | None
     downtime: str | None
-
-
-def text_paths(*, markdown: str | None, jira: str | None, postmortem: str | None, downtime: str | None) -> TextPaths:
-    """Return the paths of the text outputs with `~` expanded."""
-    return TextPaths(*map(outputs.home_of, (markdown, jira, postmortem, downtime)))
 
 
 def reject_json_report(bundles: Sequence[str]) -> None:
@@ -129,7 +124,7 @@ def write_reports(files: OutputSet, content: "ReportContent", report: str, texts
     from pveforensics.report.markdown import markdown_summary
     from pveforensics.report.postmortem import postmortem_markdown
 
-    html = report_html(content).encode("utf-8", "backslashreplace")
+    html = encode_text(report_html(content))
     files.write(report, html, follow=follow)
     writers = (
         (texts.markdown, markdown_summary),
@@ -139,7 +134,7 @@ def write_reports(files: OutputSet, content: "ReportContent", report: str, texts
     )
     for path, write_text in writers:
         if path:
-            files.write(path, write_text(content).encode("utf-8", "backslashreplace"))
+            files.write(path, write_text(content))
     return html
 
 

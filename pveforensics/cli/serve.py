@@ -27,7 +27,9 @@ def serve(
     data: Annotated[
         str | None,
         typer.Option(
-            metavar="DIR", help="Store the cases and the access key in DIR (default: in the user's data directory)."
+            metavar="DIR",
+            parser=os.path.expanduser,
+            help="Store the cases and the access key in DIR (default: in the user's data directory).",
         ),
     ] = None,
     max_size: Annotated[str, typer.Option(metavar="SIZE", help="Size limit for all files of one case.")] = "4G",
@@ -53,7 +55,7 @@ def serve(
 
     host, port = settings.parse_listen(listen)
     wanted = settings.ServerSettings(
-        data=Path(outputs.home_of(data) or platformdirs.user_data_path("pveforensics") / "serve").absolute(),
+        data=Path(data or platformdirs.user_data_path("pveforensics") / "serve").absolute(),
         host=host,
         port=port,
         url=settings.parse_url(url, host),

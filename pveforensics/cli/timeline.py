@@ -43,11 +43,10 @@ def timeline(
     ] = False,
     output: Annotated[
         str | None,
-        typer.Option(
+        arguments.output_option(
             "-o",
             "--output",
-            metavar="FILE",
-            help="Write the timeline to FILE. The extension selects the format: .parquet, .csv or .jsonl (for Timesketch).",
+            text="Write the timeline to FILE. The extension selects the format: .parquet, .csv or .jsonl (for Timesketch).",
         ),
     ] = None,
     json: arguments.Json = None,
@@ -91,9 +90,7 @@ def timeline(
     redact_map: RedactMap = None,
     jobs: arguments.Jobs = None,
     quiet: arguments.Quiet = False,
-    verbose: Annotated[
-        bool, typer.Option("-v", "--verbose", help="List skipped files and notes on standard error.")
-    ] = False,
+    verbose: Annotated[bool, arguments.verbose_option("List skipped files and notes on standard error.")] = False,
 ) -> None:
     """Merge the logs of all nodes into one timeline.
 
@@ -109,7 +106,7 @@ def timeline(
     engine = choose_engine()
     from pveforensics.timeline.selection import TimelineRequest
 
-    output, json = _check_formats(engine, output, json)
+    output = _check_table(engine, output, json)
     target = output or json
     redaction = Redaction(bundles, redact_map, target, redact=redact, verbose=verbose)
     check_outputs([output, json, redaction.map_path], bundles)
@@ -147,14 +144,14 @@ def timeline(
     raise typer.Exit(0 if stream.complete else outputs.EXIT_PARTIAL)
 
 
-def _check_formats(engine: "TimelineEngine", output: str | None, json: str | None) -> tuple[str | None, str | None]:
-    """Return the paths of the table and the JSON document. Raises UsageError for a format that cannot be written."""
+def _check_table(engine: "TimelineEngine", output: str | None, json: str | None) -> str | None:
+    """Return the path of the table, if there is one. Raises UsageError for a format that cannot be written."""
     if output == STDOUT and json:
         raise UsageError("-o - prints the timeline as text, which cannot be combined with --json.")
-    table = None if output == STDOUT else outputs.home_of(output)
+    table = None if output == STDOUT else output
     if table is not None:
         engine.writer_for(table)
-    return table, outputs.home_of(json)
+    return table
 
 
 def _spool_directory(target: str | None) -> str | None:

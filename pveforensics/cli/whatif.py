@@ -32,17 +32,9 @@ def whatif(
     output: arguments.Page = None,
     json: arguments.Json = None,
     markdown: Annotated[
-        str | None, typer.Option("--markdown", metavar="FILE", help="Write the result as Markdown to FILE.")
+        str | None, arguments.output_option("--markdown", text="Write the result as Markdown to FILE.")
     ] = None,
-    fail_on: Annotated[
-        str | None,
-        typer.Option(
-            "--fail-on",
-            metavar="LEVEL",
-            help=f"Exit with code 1 if a scenario has this severity or higher ({', '.join(arguments.LEVELS)}).",
-            callback=arguments.check_level,
-        ),
-    ] = None,
+    fail_on: Annotated[str | None, arguments.fail_on_option("a scenario")] = None,
     accept: arguments.Accept = None,
     redact: Redact = False,
     redact_map: RedactMap = None,
@@ -55,10 +47,8 @@ def whatif(
     quiet: arguments.Quiet = False,
     verbose: Annotated[
         bool,
-        typer.Option(
-            "-v",
-            "--verbose",
-            help="Also show the failures that are tolerated, and print skipped files and notes to standard error.",
+        arguments.verbose_option(
+            "Also show the failures that are tolerated, and print skipped files and notes to standard error."
         ),
     ] = False,
 ) -> None:
@@ -73,7 +63,6 @@ def whatif(
     from pveforensics.sources.workers import cores
 
     output, markdown = reports.sort_by_name(output, markdown)
-    output, json, markdown = map(outputs.home_of, (output, json, markdown))
     reports.reject_json_name(output)
     is_redacted = is_redaction_requested(redact_map, redact=redact)
     page = reports.choose_page(output, bundles[0], "whatif", show=show, is_redacted=is_redacted)
@@ -140,11 +129,11 @@ def _write_files(
     if page.path:
         from pveforensics.report.whatif.html import whatif_html
 
-        files.write(page.path, whatif_html(document).encode("utf-8", "backslashreplace"), follow=not page.default)
+        files.write(page.path, whatif_html(document), follow=not page.default)
     if markdown:
         from pveforensics.report.whatif.markdown import whatif_markdown
 
-        files.write(markdown, whatif_markdown(document).encode("utf-8", "backslashreplace"))
+        files.write(markdown, whatif_markdown(document))
 
 
 def _print_summary(document: "WhatIfDocument", page: str | None, redaction: Redaction, *, verbose: bool) -> None:

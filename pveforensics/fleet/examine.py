@@ -28,6 +28,7 @@ from pveforensics.model import Case, NotRead
 from pveforensics.model.wording import count_words
 from pveforensics.pipeline import analyze, finish_case
 from pveforensics.report.html import report_html
+from pveforensics.report.output_files import encode_text
 from pveforensics.report.safe_text import shorten, show_whole_name
 from pveforensics.rulepack import RulePack, load_pack
 from pveforensics.sources.read import NothingRecognizedError
@@ -138,7 +139,7 @@ def render_report(order: ReportOrder, options: RunOptions) -> str | None:
         page = report_html(store.read_document(order.document))
     except Exception as error:  # noqa: BLE001 - The overview is still useful without this report.
         return _as_reason(_explain_failure(error)[1])
-    store.write(order.report, page.encode("utf-8", "backslashreplace"))
+    store.write(order.report, encode_text(page))
     return None
 
 

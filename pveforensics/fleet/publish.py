@@ -21,6 +21,7 @@ from pveforensics.fleet.rows import CaseRows, FileRow
 from pveforensics.fleet.store import LAKE, OVERVIEW, REPORTS, STATE, SUMMARY, OutputStore
 from pveforensics.fleet.update import Workplace, describe_lost_task
 from pveforensics.report.fleet.html import overview_html
+from pveforensics.report.output_files import encode_text
 from pveforensics.version import __version__
 
 _RENDERED = f"{STATE}/reports.json"
@@ -39,7 +40,7 @@ def publish(workplace: Workplace, files: Sequence[FileRow]) -> tuple[FleetDocume
     clusters = [replace(each, report="") if each.report in failures else each for each in document.clusters]
     document = replace(document, clusters=clusters)
     workplace.store.write(SUMMARY, document_json(msgspec.to_builtins(document)))
-    workplace.store.write(OVERVIEW, overview_html(document).encode("utf-8", "backslashreplace"))
+    workplace.store.write(OVERVIEW, encode_text(overview_html(document)))
     return document, failures
 
 

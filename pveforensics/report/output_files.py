@@ -58,8 +58,10 @@ class OutputSet:
         self._staged: list[StagedOutput] = []
         self._temporaries: list[Path] = []
 
-    def write(self, path: str, data: bytes | Iterable[bytes | memoryview], *, follow: bool = True) -> None:
+    def write(self, path: str, data: str | bytes | Iterable[bytes | memoryview], *, follow: bool = True) -> None:
         """Add an output with this content. See `open` for `follow`."""
+        if isinstance(data, str):
+            data = encode_text(data)
         with self.open(path, follow=follow) as file:
             for piece in [data] if isinstance(data, bytes) else data:
                 file.write(piece)
@@ -136,7 +138,12 @@ def write_outputs(inputs: Sequence[str] = (), inspect: Inspection | None = None)
         outputs.publish()
 
 
-def write_file(path: str, data: bytes, inputs: Sequence[str] = ()) -> None:
+def encode_text(text: str) -> bytes:
+    """Return a text in UTF-8, with escapes for the bytes of the evidence that could not be decoded."""
+    return text.encode("utf-8", "backslashreplace")
+
+
+def write_file(path: str, data: str | bytes, inputs: Sequence[str] = ()) -> None:
     """Write a single output."""
     with write_outputs(inputs) as outputs:
         outputs.write(path, data)

@@ -39,7 +39,7 @@ def analyze_reboots(result: Path, reboots: tuple[NodeEndQuery, ...], accept_file
     notice = notice or describe_accept_warnings(list(accept_warnings.values()))
     content = ReportContent(document)
     with write_outputs() as outputs:
-        outputs.write(str(result / HTML_REPORT), report_html(content).encode("utf-8", "backslashreplace"))
+        outputs.write(str(result / HTML_REPORT), report_html(content))
         outputs.write(str(result / JSON_REPORT), document_pieces(document))
     ends = [finding.id for finding in find_node_ends(case.findings, reboots)]
     if not ends:
