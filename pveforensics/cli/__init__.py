@@ -20,11 +20,10 @@ from pveforensics.cli.bundle import collect, inventory
 from pveforensics.cli.compare import compare
 from pveforensics.cli.explain import explain
 from pveforensics.cli.fleet import fleet
-from pveforensics.cli.guide import COMPLETES, add_commands, answer_shell, completion, show_help
+from pveforensics.cli.guide import COMPLETES, add_commands, answer_shell, completion, schema, show_help
 from pveforensics.cli.redaction import redacting_errors
 from pveforensics.cli.render import render
 from pveforensics.cli.rules import rules_app
-from pveforensics.cli.schema import schema
 from pveforensics.cli.serve import serve
 from pveforensics.cli.timeline import timeline
 from pveforensics.cli.whatif import whatif

@@ -7,15 +7,12 @@ import typer
 
 from pveforensics.cli import accepting, arguments, collecting, notices, outputs, reports
 from pveforensics.cli.clock_options import add_clock_options
-from pveforensics.cli.notes import Notes, checked_notes
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
 from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs, check_postmortem_output
 
 if TYPE_CHECKING:
     from pveforensics.model import Case, Event
     from pveforensics.rulepack import RulePack
-
-EXIT_FOUND = 1
 
 
 def analyze(
@@ -37,7 +34,7 @@ def analyze(
     since: arguments.Since = None,
     until: arguments.Until = None,
     at: arguments.At = None,
-    notes: Notes = None,
+    notes: arguments.Notes = None,
     timezone: arguments.Timezones = None,
     clock_offset: arguments.ClockOffsets = None,
     year: arguments.Year = None,
@@ -98,7 +95,7 @@ def analyze(
         since,
         until,
         at=at,
-        notes=checked_notes(notes),
+        notes=arguments.checked_notes(notes),
         year=year,
         rules=tuple(rules or ()),
         now=now,
@@ -113,15 +110,8 @@ def analyze(
     notices.warn_about_pack(pack)
     if collection:
         collecting.run_collection(collection, options, quiet=quiet)
-    with redaction.reading(quiet=quiet) as progress:
-        case = run(
-            bundles,
-            pack,
-            options,
-            progress=progress.show_path,
-            redactor=redaction.redactor,
-            show_bytes=progress.show_bytes,
-        )
+    with redaction.reading(quiet=quiet) as hooks:
+        case = run(bundles, pack, options, **hooks)
     case, document = finish_case(case, redaction.redactor)
     case = case if timeline or verbose else drop_events(case)
     return_free_memory()
@@ -188,26 +178,19 @@ def _check_options(output: str | None, timeline: str | None) -> None:
 
 def _exit_code(case: "Case", fail_on: str | None, *, quiet: bool) -> int:
     if accepting.report_reached_level(case.counted_findings, fail_on, quiet=quiet):
-        return EXIT_FOUND
+        return outputs.EXIT_FOUND
     return 0 if case.complete else outputs.EXIT_PARTIAL
 
 
 def _print_details(case: "Case", pack: "RulePack", html: bytes, report: str) -> None:
     import hashlib
 
-    from pveforensics.report.inventory import describe_skipped
     from pveforensics.sources.logs.scan import matcher_name
 
     counts = (
         f"{len(case.sources)} sources, {sum(source.lines for source in case.sources)} lines, {len(case.events)} events"
     )
-    outputs.print_notices(
-        [
-            # The format is that of sha256sum, so that a recipient can verify the report, which cannot contain its own
-            # hash.
-            f"{hashlib.sha256(html).hexdigest()}  {report}",
-            f"{counts}, {len(pack.signatures)} signatures, {len(pack.rules)} rules (search engine: {matcher_name()})",
-            *describe_skipped(case.not_read, case.sources),
-            *(f"note: {note}" for note in case.notes),
-        ]
-    )
+    rules = f"{len(pack.signatures)} signatures, {len(pack.rules)} rules (search engine: {matcher_name()})"
+    # The format is that of sha256sum, so that a recipient can verify the report, which cannot contain its own hash.
+    outputs.print_notices([f"{hashlib.sha256(html).hexdigest()}  {report}", f"{counts}, {rules}"])
+    outputs.print_skipped(case.not_read, case.sources, case.notes)

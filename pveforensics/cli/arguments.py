@@ -2,6 +2,7 @@
 
 import datetime
 import os
+from collections.abc import Sequence
 from typing import Annotated, Any
 
 import typer
@@ -43,6 +44,14 @@ def check_level(level: str | None) -> str | None:
     if level.lower() not in LEVELS:
         raise UsageError(f"--fail-on {level}: The severity is not valid. Use one of {', '.join(LEVELS)}.")
     return level.lower()
+
+
+def checked_notes(notes: Sequence[str] | None) -> tuple[str, ...]:
+    """Return the notes. Raises UsageError for an invalid one, so that it does not have to wait for a collection."""
+    from pveforensics.clocks.dating.typed_notes import check_notes
+
+    check_notes(notes or ())
+    return tuple(notes or ())
 
 
 def reaches_level(severity: str, fail_on: str | None) -> bool:
@@ -217,4 +226,14 @@ Baseline = Annotated[
 RuleFolders = Annotated[
     list[str] | None,
     typer.Option("--rules", metavar="DIR", help="Load an additional rule pack. This option can be repeated."),
+]
+
+
+Notes = Annotated[
+    list[str] | None,
+    typer.Option(
+        "--note",
+        metavar="TEXT",
+        help="Add what no log shows, such as '01:05 Replaced the cable'. The time is optional. Can be repeated.",
+    ),
 ]

@@ -37,7 +37,7 @@ def inventory(
     from pveforensics.inventory.stock import inventory_document
     from pveforensics.model import Options
     from pveforensics.pipeline import make_inventory_of as run
-    from pveforensics.report.inventory import describe_skipped, inventory_text
+    from pveforensics.report.inventory import inventory_text
     from pveforensics.rulepack import load_pack
     from pveforensics.sources.workers import cores
 
@@ -46,15 +46,8 @@ def inventory(
     options = Options(since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or cores())
     options = add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
-    with redaction.reading(quiet=quiet) as progress:
-        found = run(
-            bundles,
-            pack,
-            options,
-            progress=progress.show_path,
-            redactor=redaction.redactor,
-            show_bytes=progress.show_bytes,
-        )
+    with redaction.reading(quiet=quiet) as hooks:
+        found = run(bundles, pack, options, **hooks)
     text = redaction.checked(inventory_text(found, colour=outputs.wants_colour()))
     with redaction.writing() as files:
         if json:
@@ -67,7 +60,7 @@ def inventory(
         outputs.print_notices(
             f"read: {source.path}: {source.kind} from {source.node}, {source.lines} lines" for source in found.sources
         )
-        outputs.print_notices(describe_skipped(found.not_read, found.sources))
+        outputs.print_skipped(found.not_read, found.sources)
     raise typer.Exit(0 if found.complete else outputs.EXIT_PARTIAL)
 
 

@@ -183,14 +183,13 @@ def announce_archive(plan: PlannedCollection | None, *, is_stdout_taken: bool) -
     """Name the archive, if one was collected, after the other files of the run."""
     if plan is None:
         return
-    from pveforensics.report.safe_text import show_whole_name
 
     outputs.print_notices([_ARCHIVE_CAUTION])
     label = "archive (not redacted, do not share)" if plan.is_redacted else "archive"
     if is_stdout_taken:
         outputs.print_notices([f"{label}: {plan.archive}"])
     else:
-        outputs.print_text(f"{label}: {show_whole_name(plan.archive)}")
+        outputs.print_file_name(label, plan.archive)
 
 
 def _collection_start(options: "Options") -> int | None:

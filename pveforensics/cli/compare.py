@@ -1,12 +1,12 @@
 """The `compare` command."""
 
+import shutil
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from pveforensics.cli import accepting, arguments, notices, outputs, reports
-from pveforensics.cli.analyze import EXIT_FOUND
 from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.progress import show_progress
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
@@ -84,7 +84,7 @@ def compare(
         redaction.announce_map()
     page.open_if_requested()
     if accepting.report_reached_level(regressions(comparison.rows), fail_on, quiet=quiet):
-        raise typer.Exit(EXIT_FOUND)
+        raise typer.Exit(outputs.EXIT_FOUND)
     raise typer.Exit(0 if comparison.old.complete and comparison.new.complete else outputs.EXIT_PARTIAL)
 
 
@@ -158,10 +158,7 @@ def _write_files(
 def _print_summary(
     comparison: "Comparison", page: str | None, redaction: Redaction, *, is_stdout_taken: bool, verbose: bool
 ) -> None:
-    import shutil
-
     from pveforensics.report.compare.terminal import compare_terminal
-    from pveforensics.report.safe_text import show_whole_name
 
     if is_stdout_taken:
         if comparison.swapped:
@@ -171,4 +168,4 @@ def _print_summary(
     summary = compare_terminal(comparison, width, verbose=verbose, colour=outputs.wants_colour())
     outputs.print_text(redaction.checked(summary))
     if page:
-        outputs.print_text(f"report: {show_whole_name(page)}")
+        outputs.print_file_name("report", page)

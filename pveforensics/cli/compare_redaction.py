@@ -49,15 +49,8 @@ def _read_redacted(
             document = load_or_analyze(path, pack, options)
         has_map_of_run = not ComparedReport(document, name).is_redacted
         return ComparedReport(redactor.redact_document(document), name, has_map_of_run=has_map_of_run)
-    with redaction.reading(quiet=quiet) as progress:
-        case = analyze(
-            [path],
-            pack,
-            replace(options, logs=False),
-            progress=progress.show_path,
-            redactor=redactor,
-            show_bytes=progress.show_bytes,
-        )
+    with redaction.reading(quiet=quiet) as hooks:
+        case = analyze([path], pack, replace(options, logs=False), **hooks)
     return ComparedReport(finish_case(case, redactor)[1], name, has_map_of_run=True)
 
 

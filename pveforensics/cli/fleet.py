@@ -1,6 +1,7 @@
 """The `fleet` command."""
 
 import os
+import shutil
 import sys
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -9,7 +10,6 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from pveforensics.cli import accepting, arguments, notices, outputs, reports
-from pveforensics.cli.analyze import EXIT_FOUND
 from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
 from pveforensics.common.interrupts import cleaning_up
@@ -244,15 +244,12 @@ def _print_details(result: "RunResult") -> None:
 def _print_summary(result: "RunResult", output: str, *, is_stdout_taken: bool) -> None:
     if is_stdout_taken:
         return
-    import shutil
-
     from pveforensics.fleet.store import OVERVIEW
     from pveforensics.report.fleet.terminal import fleet_terminal
-    from pveforensics.report.safe_text import show_whole_name
 
     width = shutil.get_terminal_size().columns
     outputs.print_text(fleet_terminal(result.document, width, colour=outputs.wants_colour()))
-    outputs.print_text(f"\nOverview: {show_whole_name(output.rstrip('/'))}/{OVERVIEW}")
+    outputs.print_file_name("\nOverview", f"{output.rstrip('/')}/{OVERVIEW}")
 
 
 def _list_notices(result: "RunResult", request: "RunRequest", options: "RunOptions") -> Iterator[str]:
@@ -294,7 +291,7 @@ def _list_unused_nodes(result: "RunResult", options: "RunOptions") -> Iterator[s
 def _exit_code(result: "RunResult", request: "RunRequest", fail_on: str | None, *, quiet: bool) -> int:
     """Return the exit code. Raises InputError if no file was a bundle."""
     if accepting.report_reached_cases(result.worst_findings, fail_on, quiet=quiet):
-        return EXIT_FOUND
+        return outputs.EXIT_FOUND
     if not (result.with_report or result.retryable or request.forget):
         raise InputError("None of the files could be analyzed. Use -v to list the reasons.")
     return 0 if result.is_complete else outputs.EXIT_PARTIAL

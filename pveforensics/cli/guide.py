@@ -1,11 +1,13 @@
-"""The `help` and `completion` commands, and the registration of all commands."""
+"""The commands that describe the program (`help`, `completion` and `schema`), and the registration of all commands."""
 
+import json
 import os
 from collections.abc import Callable
 from typing import Annotated
 
 import typer
 
+from pveforensics.cli import outputs
 from pveforensics.errors import UsageError
 
 COMPLETES = "_PVEFORENSICS_COMPLETE"
@@ -60,3 +62,13 @@ def answer_shell() -> None:
         from typer.completion import completion_init  # type: ignore[attr-defined]
 
         completion_init()
+
+
+def schema() -> None:
+    """Print the JSON Schema of the JSON report.
+
+    It follows draft 2020-12. The reports of all releases are valid under it.
+    """
+    from pveforensics.case.json_schema import make_json_schema
+
+    outputs.print_text(json.dumps(make_json_schema(), indent=2))

@@ -4,9 +4,14 @@ import codecs
 import os
 import sys
 from collections.abc import Iterable
+from typing import TYPE_CHECKING
 
 import typer
 
+if TYPE_CHECKING:
+    from pveforensics.model import NotRead, SourceInfo
+
+EXIT_FOUND = 1
 EXIT_PARTIAL = 4
 """The run finished, but a file in the bundle was damaged, exceeded a limit or was unsafe."""
 
@@ -19,6 +24,13 @@ def wants_colour() -> bool:
 def print_text(text: str) -> None:
     """Print a text and a newline to standard output."""
     print_lines([f"{text}\n".encode("utf-8", "backslashreplace")])
+
+
+def print_file_name(label: str, path: str) -> None:
+    """Name a file of the run on standard output, with control characters neutralized."""
+    from pveforensics.report.safe_text import show_whole_name
+
+    print_text(f"{label}: {show_whole_name(path)}")
 
 
 def print_lines(lines: Iterable[bytes | memoryview]) -> bool:
@@ -54,6 +66,13 @@ def print_notices(lines: Iterable[str]) -> None:
     except OSError:
         # Otherwise, flushing the buffered text would fail again at exit.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stderr.fileno())
+
+
+def print_skipped(entries: Iterable["NotRead"], sources: Iterable["SourceInfo"], notes: Iterable[str] = ()) -> None:
+    """Print what -v adds to standard error: the files that were not read in full, and the notes."""
+    from pveforensics.report.inventory import describe_skipped
+
+    print_notices([*describe_skipped(entries, sources), *(f"note: {note}" for note in notes)])
 
 
 def drop_stdout() -> None:

@@ -2,19 +2,20 @@
 
 import os
 import warnings
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, TypedDict
 
 import typer
 
 from pveforensics.cli import notices, outputs
-from pveforensics.cli.progress import ProgressCallbacks, show_progress
+from pveforensics.cli.progress import show_progress
 from pveforensics.errors import InputError, LeakError, UsageError
 from pveforensics.report.output_files import STDOUT, OutputSet, StagedOutput, write_outputs
 
 if TYPE_CHECKING:
+    from pveforensics.bundle.progress import ShowBytes
     from pveforensics.redaction.redactor import Redactor
 
 DEFAULT_REPORT = "redacted-postmortem.html"
@@ -63,6 +64,14 @@ def redacting_errors() -> Iterator[None]:
         raise
     finally:
         _RUNNING.clear()
+
+
+class ReadingHooks(TypedDict):
+    """The arguments with which each function that reads bundles shows its progress and learns the names."""
+
+    progress: Callable[[str], None]
+    show_bytes: "ShowBytes | None"
+    redactor: "Redactor | None"
 
 
 class Redaction:
@@ -118,14 +127,14 @@ class Redaction:
         return self.redactor.redact_message(message, self._inputs)
 
     @contextmanager
-    def reading(self, *, quiet: bool) -> Iterator[ProgressCallbacks]:
-        """Provide the functions that show the progress. With --redact, they show no file names."""
+    def reading(self, *, quiet: bool) -> Iterator[ReadingHooks]:
+        """Provide the hooks for reading the bundles. With --redact, the progress shows no file names."""
         with (
             self._holding_warnings(),
             show_progress(quiet=quiet, shows_paths=not self.redactor) as progress,
             self.learning_secrets(),
         ):
-            yield progress
+            yield ReadingHooks(progress=progress.show_path, show_bytes=progress.show_bytes, redactor=self.redactor)
 
     @contextmanager
     def _holding_warnings(self) -> Iterator[None]:

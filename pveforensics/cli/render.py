@@ -1,12 +1,12 @@
 """The `render` command."""
 
 import shlex
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from pveforensics.cli import arguments, notices, reports
-from pveforensics.cli.notes import Notes, add_notes
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import UsageError
 from pveforensics.report.output_files import STDOUT, check_outputs, check_postmortem_output
@@ -30,7 +30,7 @@ def render(
     postmortem: arguments.Postmortem = None,
     downtime: arguments.Downtime = None,
     at: arguments.At = None,
-    notes: Notes = None,
+    notes: arguments.Notes = None,
     no_logs: arguments.NoLogs = False,
     redact: Redact = False,
     redact_map: RedactMap = None,
@@ -54,7 +54,7 @@ def render(
         document = _lead_with(document, at)
     if notes:
         with redaction.learning_secrets():
-            document = add_notes(document, notes)
+            document = _add_notes(document, notes)
     if no_logs:
         document = keep_cited_lines(document)
     is_redacted = document.redaction is not None or redaction.redactor is not None
@@ -89,3 +89,19 @@ def _lead_with(document: "Document", time: str) -> "Document":
     span = clock_of(document).span
     at = parse_incident_time(time, end_of_logs, document.summary.clock, Instant(span[0]) if span else None).iso()
     return lead_with_time(document, at)
+
+
+def _add_notes(document: "Document", notes: Sequence[str]) -> "Document":
+    """Return a stored report with these notes in addition to its own. Raises UsageError."""
+    from pveforensics.case.document import add_annotations
+    from pveforensics.case.restore import restore_case, restore_summary
+    from pveforensics.summary.annotations import make_annotations
+    from pveforensics.summary.migration import complete_document
+
+    if document.redaction is not None:
+        raise UsageError(
+            "--note cannot be added to a redacted report, because the names in it could not be replaced. "
+            "Use the original report or the bundle with --redact."
+        )
+    document = complete_document(document)
+    return add_annotations(document, make_annotations(restore_summary(restore_case(document), document), notes))

@@ -1,6 +1,7 @@
 """Names, writes and shows the reports of `analyze` and `render`."""
 
 import shlex
+import shutil
 import sys
 from collections.abc import Sequence
 from pathlib import Path
@@ -57,8 +58,6 @@ def print_summary(
     if is_stdout_taken:
         redaction.announce_map()
         return
-    import shutil
-
     from pveforensics.report.safe_text import show_whole_name
     from pveforensics.report.terminal import terminal_answer, terminal_summary
 
@@ -77,12 +76,11 @@ def print_summary(
 
 def print_file_names(report: str | None, redaction: Redaction) -> None:
     """Print the names of the report and the redaction map, as far as they were written."""
-    from pveforensics.report.safe_text import show_whole_name
 
     if report:
-        outputs.print_text(f"report: {show_whole_name(report)}")
+        outputs.print_file_name("report", report)
     if redaction.map_path:
-        outputs.print_text(f"map (do not share): {show_whole_name(redaction.map_path)}")
+        outputs.print_file_name("map (do not share)", redaction.map_path)
 
 
 def open_in_browser(page: str) -> None:

@@ -117,18 +117,9 @@ def timeline(
     pack = load_pack(options.rules, examples=False)
     _warn_about_unknown_kinds(request.kinds, pack)
     with ExitStack() as stack:
-        with redaction.reading(quiet=quiet) as progress:
+        with redaction.reading(quiet=quiet) as hooks:
             stream = stack.enter_context(
-                engine.open_timeline(
-                    bundles,
-                    pack,
-                    request,
-                    options,
-                    folder=_spool_directory(target),
-                    progress=progress.show_path,
-                    redactor=redaction.redactor,
-                    show_bytes=progress.show_bytes,
-                )
+                engine.open_timeline(bundles, pack, request, options, folder=_spool_directory(target), **hooks)
             )
         with redaction.writing(output, json) as files:
             _write_files(files, engine, stream, output, json)
@@ -138,9 +129,7 @@ def timeline(
         redaction.announce_map()
         notices.warn_about_missing_year(stream.clocks)
     if verbose:
-        from pveforensics.report.inventory import describe_skipped
-
-        outputs.print_notices(describe_skipped(stream.intake.not_read, stream.sources))
+        outputs.print_skipped(stream.intake.not_read, stream.sources)
     raise typer.Exit(0 if stream.complete else outputs.EXIT_PARTIAL)
 
 

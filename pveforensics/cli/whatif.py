@@ -1,12 +1,12 @@
 """The `whatif` command."""
 
+import shutil
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from pveforensics.cli import arguments, outputs, reports
-from pveforensics.cli.analyze import EXIT_FOUND
 from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
 from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs
@@ -73,16 +73,8 @@ def whatif(
     options = Options(year=year, now=now, jobs=jobs or cores(), accept=accept)
     options = add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack((), examples=False)
-    with redaction.reading(quiet=quiet) as progress:
-        document = predict_failures(
-            bundles,
-            pack,
-            fail or (),
-            options,
-            progress=progress.show_path,
-            redactor=redaction.redactor,
-            show_bytes=progress.show_bytes,
-        )
+    with redaction.reading(quiet=quiet) as hooks:
+        document = predict_failures(bundles, pack, fail or (), options, **hooks)
     with redaction.writing() as files:
         _write_files(files, document, page=page, json=json, markdown=markdown)
     if not quiet and STDOUT not in (output, json, markdown):
@@ -91,7 +83,7 @@ def whatif(
         redaction.announce_map()
     page.open_if_requested()
     if verbose:
-        _print_details(document)
+        outputs.print_skipped(document.not_read, (), document.notes)
     if fail_on:
         _check_level(document, fail_on, quiet=quiet)
     raise typer.Exit(0 if document.complete else outputs.EXIT_PARTIAL)
@@ -99,8 +91,6 @@ def whatif(
 
 def _check_level(document: "WhatIfDocument", level: str, *, quiet: bool) -> None:
     """Exit with code 1, and name the reason, if a scenario that counts has this severity or a higher one."""
-    import shutil
-
     from pveforensics.report.whatif.terminal import describe_reached_level
 
     counted = (scenario for scenario in document.scenarios if scenario.counts)
@@ -109,7 +99,7 @@ def _check_level(document: "WhatIfDocument", level: str, *, quiet: bool) -> None
         return
     if not quiet:
         outputs.print_notices(describe_reached_level(reached, level, max(40, shutil.get_terminal_size().columns)))
-    raise typer.Exit(EXIT_FOUND)
+    raise typer.Exit(outputs.EXIT_FOUND)
 
 
 def _nodes_in(failures: Sequence[str]) -> list[str]:
@@ -137,17 +127,9 @@ def _write_files(
 
 
 def _print_summary(document: "WhatIfDocument", page: str | None, redaction: Redaction, *, verbose: bool) -> None:
-    import shutil
-
     from pveforensics.report.whatif.terminal import whatif_terminal
 
     width = shutil.get_terminal_size().columns
     text = whatif_terminal(document, width, verbose=verbose, colour=outputs.wants_colour())
     outputs.print_text(redaction.checked(text))
     reports.print_file_names(page, redaction)
-
-
-def _print_details(document: "WhatIfDocument") -> None:
-    from pveforensics.report.inventory import describe_skipped
-
-    outputs.print_notices([*describe_skipped(document.not_read, ()), *(f"note: {note}" for note in document.notes)])
