@@ -63,10 +63,10 @@ def write_accept_file(files: OutputSet, path: str | None, case: "Case") -> str:
 
 def print_wrapped(text: str, label: str = "") -> None:
     """Print a notice to standard error in the width of the terminal. An empty text prints nothing."""
-    from pveforensics.report.safe_text import wrap_lines
+    from pveforensics.report.safe_text import wrap_behind
 
     width = max(40, shutil.get_terminal_size().columns)
-    outputs.print_notices(wrap_lines(text, width, label, " " * len(label)))
+    outputs.print_notices(wrap_behind(label, text, width))
 
 
 def report_reached_level(findings: Iterable[Rated], fail_on: str | None, *, quiet: bool) -> bool:

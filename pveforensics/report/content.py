@@ -15,7 +15,7 @@ from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
 from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phrase, Purpose, Status, join_names
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
-from pveforensics.report.annotations import describe_note
+from pveforensics.report.annotations import describe_note, with_notes
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.guest_groups import GuestGroup, group_guests
 from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATUSES, label_of
@@ -268,6 +268,11 @@ class ReportContent:
     def notes(self) -> list[str]:
         """Return the notes of the administrator. All are shown, whichever incident leads."""
         return [describe_note(note) for note in self.doc.annotations]
+
+    @property
+    def key_rows(self) -> list[schema.StoryRow]:
+        """Return the short timeline of the leading incident, with the dated notes."""
+        return with_notes((row for row in self.timelines[self.lead_id] if row.key), self.doc.annotations)
 
     @property
     def prevention_done(self) -> str:

@@ -1,11 +1,12 @@
 """What the markup languages of the text outputs have in common. Text from the evidence is always shown literally."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.prose import split_prose
+from pveforensics.report.repairs import DisplayedRepair, DisplayedStep, RepairSelection
 from pveforensics.report.safe_text import as_one_line
 
 ZERO_WIDTH_SPACE = "\u200b"
@@ -59,9 +60,70 @@ class TextMarkup(ABC):
         pieces = split_prose(as_one_line(text), clock, near)
         return "".join(self.code(as_one_line(each.text)) if each.is_code else self.escape(each.text) for each in pieces)
 
-    def cell(self, text: str, clock: ReportClock, near: int | None = None) -> str:
+
+class MarkupWriter:
+    """The base of a class that writes the blocks of a ticket or a document. No repair is ever cut."""
+
+    def __init__(self, markup: TextMarkup, clock: ReportClock) -> None:
+        self.markup = markup
+        self.clock = clock
+
+    def _prose(self, text: str, near: int | None = None) -> str:
+        return self.markup.prose(text, self.clock, near)
+
+    def _cell(self, text: str, near: int | None = None, clock: ReportClock | None = None) -> str:
         """Return a sentence for a table. It has no code, because a `|` ends a cell even inside a code span."""
-        return self.prose(text.replace("`", ""), clock, near)
+        return self.markup.prose(text.replace("`", ""), clock or self.clock, near)
+
+    def _bullets(self, items: Iterable[str]) -> str:
+        return "\n".join(f"{self.markup.bullet} {item}" for item in items)
+
+    def _caution(self, text: str, near: int | None = None) -> str:
+        return f"{self.markup.bold('Caution:')} {self._prose(text, near)}"
+
+    def _plan(self, selection: RepairSelection) -> Iterator[str]:
+        """Yield the numbered list of the repairs."""
+        for first_number, repair in selection.plan:
+            yield self.markup.bold(self._prose(repair.title))
+            yield from self._repair_body(repair._replace(afterward=""), first_number)
+
+    def _after_plan(self, selection: RepairSelection) -> Iterator[str]:
+        """Yield what follows that list: its alternatives and the goals of other repairs."""
+        if selection.afterward:
+            yield self._prose(selection.afterward)
+        for repair in selection.alternatives:
+            yield self.markup.bold(self._prose(repair.title))
+            yield from self._repair_body(repair)
+        if selection.by_goal:
+            yield selection.introduce_goals("in the full report")
+            yield self._bullets(map(self._prose, selection.goals))
+        yield from map(self._caution, selection.other_cautions)
+
+    def _repair_body(self, repair: DisplayedRepair, first_number: int = 1) -> Iterator[str]:
+        """Yield all blocks of a repair except its goal."""
+        yield from map(self._caution, repair.cautions)
+        if repair.table:
+            header, *rows = ([self._cell(cell) for cell in row] for row in repair.table)
+            yield self.markup.table(header, rows)
+        numbered = enumerate(repair.steps, first_number)
+        yield "\n".join(self.markup.numbered(number, self._repair_step(step)) for number, step in numbered)
+        if repair.afterward:
+            yield self._prose(repair.afterward)
+
+    def _repair_step(self, step: DisplayedStep) -> list[str]:
+        lines = [self._prose(step.text)]
+        for part in step.parts:
+            where = f"On {self.markup.escape(as_one_line(part.node))}: " if part.node else ""
+            if part.command:
+                lines.append(where + self.markup.verbatim(part.command))
+            if part.outcomes:
+                lines.append(self._prose(part.outcomes))
+        return lines
+
+    def _command_items(self, node: str, command: str) -> list[str]:
+        """Return each line of a command as an item of a nested list."""
+        where = self._prose(f"On {node}:") + " " if node else ""
+        return [f" - {where}{self.markup.verbatim(as_one_line(line))}" for line in command.splitlines()]
 
 
 def break_links(line: str) -> str:

@@ -178,7 +178,7 @@ def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedActi
 
 def _display_action(action: AdvisedAction) -> DisplayedStep:
     part = StepPart(action.node, show_command(action.command), action.expected)
-    return DisplayedStep(f"{action.text} {action.caution}".strip(), [part])
+    return DisplayedStep(action.text_with_caution, [part])
 
 
 def _display_steps(steps: Iterable[schema.RepairStep]) -> list[DisplayedStep]:

@@ -47,6 +47,11 @@ def wrap_lines(text: str, width: int, first: str = "", rest: str = "") -> list[s
     return textwrap.wrap(as_one_line(text), width, initial_indent=first, subsequent_indent=rest, break_on_hyphens=False)
 
 
+def wrap_behind(label: str, text: str, width: int) -> list[str]:
+    """Wrap the escaped text so that all of its lines are indented behind a label."""
+    return wrap_lines(text, width, label, " " * len(label))
+
+
 def _escape(found: re.Match[str]) -> str:
     """Return a hidden character as the shortest Python escape sequence of its code."""
     code = ord(found[0])

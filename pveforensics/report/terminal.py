@@ -6,7 +6,6 @@ from typing import NamedTuple
 
 from pveforensics.model import Purpose, Status, join_names
 from pveforensics.model.wording import count_words
-from pveforensics.report.annotations import with_notes
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence, worst_first
@@ -14,21 +13,27 @@ from pveforensics.report.labels import LEADS, LONG_STANDING, OTHER_PROBLEMS, TOP
 from pveforensics.report.overview import describe_later_warning, overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.repair_text import PlainRepairs, whole_command
 from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.response import FIRST_SCREEN_STEPS, response_section, step_text
-from pveforensics.report.safe_text import VERBATIM, as_one_line, shorten, wrap_lines
+from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_lines
+from pveforensics.report.text_screen import (
+    BOLD,
+    BULLET,
+    RED,
+    WIDEST_PROSE,
+    WIDTH,
+    TextScreen,
+    verbatim_line,
+    whole_command,
+)
 from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 
-WIDTH = 80
 ANSWER_LINES = 39  # The path of the report follows.
 _MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
 _MOST_OUTAGES, _MOST_RULES = 5, 8
 _MOST_NAMED_GUESTS = 24
 _MOST_PROBLEMS = 5
 _FEWEST_STEPS = 4
-_LONGEST_LINE = 220
-BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
 
 
 class _AnswerExtent(NamedTuple):
@@ -54,7 +59,6 @@ _BRIEF_EXTENTS = (
     _AnswerExtent(has_fallbacks=False, has_notes=False),
     _AnswerExtent(has_fallbacks=False, has_notes=False, has_story=False),
 )
-_WIDEST = 100
 _ESSENTIAL_TOPICS = frozenset({"latest_evidence", "requested_time"})
 _BACKGROUND_TOPICS = frozenset({"risk", "recurrence"})
 
@@ -97,14 +101,14 @@ def terminal_answer(
     plan = report.first_repairs.whole
     if extent == _AnswerExtent() and plan and not any(repair.protects_data for repair in plan):
         # A narrow terminal gets more lines, not less content.
-        wide = _Screen(report, _WIDEST, colour=False, wraps_logs=True)
+        wide = _Screen(report, WIDEST_PROSE, colour=False, wraps_logs=True)
         extent = _first_that_fits(wide, (extent, *_BRIEF_EXTENTS), followed_by)
     return screen.answer(extent)
 
 
 def _first_that_fits(screen: "_Screen", extents: Sequence[_AnswerExtent], followed_by: str) -> _AnswerExtent:
     """Return the first extent with which the answer fits on one screen, or else the last."""
-    most_lines = ANSWER_LINES - math.ceil(len(followed_by) / screen.width)
+    most_lines = ANSWER_LINES - math.ceil(len(followed_by) / screen.prose_width)
     fitting = (extent for extent in extents if len(screen.answer(extent).splitlines()) <= most_lines)
     return next(fitting, extents[-1])
 
@@ -136,14 +140,13 @@ def _section(title: str, lines: Iterable[str]) -> str:
     return f"{title}\n{body}" if body else ""
 
 
-class _Screen:
+class _Screen(TextScreen):
     """Writes the sections of one summary, each as wrapped paragraphs."""
 
     def __init__(self, report: ReportContent, width: int, *, colour: bool, wraps_logs: bool) -> None:
+        super().__init__(report.clock, width, colour=colour)
         self.report = report
-        self.width = max(40, min(width, _WIDEST))
-        self.log_width = max(40, width) if wraps_logs else None
-        self.colour = colour
+        self.wraps_logs = wraps_logs
 
     def answer(self, extent: _AnswerExtent) -> str:
         report = self.report
@@ -207,29 +210,25 @@ class _Screen:
         pointer = f"The report lists {join_names(omitted)}. " if omitted else ""
         return self.wrap(f"{pointer}Add -v for more details.")
 
-    def _emphasize(self, text: str, style: str) -> str:
-        return f"{style}{text}{PLAIN}" if self.colour else text
-
     def quote(self, text: str) -> str:
         """Return a log line, indented. Its continuation is indented further."""
         line = verbatim_line(text)
-        if self.log_width is None:
+        if not self.wraps_logs:
             return line
-        return "\n".join(wrap_lines(line.lstrip(), self.log_width, VERBATIM, f"{VERBATIM}  "))
+        return "\n".join(wrap_lines(line.lstrip(), self.width, VERBATIM, f"{VERBATIM}  "))
 
     def wrap(self, text: str, label: str = "", near: int | None = None) -> str:
         """Return a sentence in lines, indented behind its label."""
-        plain = plain_prose(text, self.report.clock, near)
-        return "\n".join(wrap_lines(plain, self.width, label, " " * len(label)))
+        return "\n".join(self._wrap(text, label, near))
 
     def opening(self, *, has_status_label: bool) -> Iterator[str]:
         """Yield the headline, why this incident leads, what else is wrong, and the status."""
         report = self.report
-        yield self._emphasize(self.wrap(report.summary.headline), BOLD)
+        yield self._paint(self.wrap(report.summary.headline), BOLD)
         if report.summary.selection:
             yield self.wrap(report.summary.selection)
         if problems := report.other_problems(_MOST_PROBLEMS):
-            items = (self.wrap(problem.text, "-  ", report.near(problem.findings)) for problem in problems)
+            items = (self.wrap(problem.text, BULLET, report.near(problem.findings)) for problem in problems)
             yield "\n".join((f"{OTHER_PROBLEMS}:", *items))
         heading = report.status_heading(report.clock)
         if has_status_label:  # Scripts search the full form for "Status: Ongoing" and the like.
@@ -238,10 +237,10 @@ class _Screen:
         style = RED if report.summary.status == Status.ONGOING else BOLD
         context = self.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
         old = [self.wrap(f"{LONG_STANDING}: {report.long_standing}")] if report.long_standing else []
-        yield "\n".join((self._emphasize(self.wrap(status, near=report.end_of_logs), style), *old, context))
+        yield "\n".join((self._paint(self.wrap(status, near=report.end_of_logs), style), *old, context))
 
     def other_incidents(self) -> list[str]:
-        return [self.wrap(line, "-  ") for line in overview_lines(self.report, _MOST_OUTAGES)]
+        return [self.wrap(line, BULLET) for line in overview_lines(self.report, _MOST_OUTAGES)]
 
     def actions(self) -> Iterator[str]:
         report = self.report
@@ -266,23 +265,18 @@ class _Screen:
         return [group if group.purpose == Purpose.NOW else group._replace(title="", steps=()) for group in groups]
 
     def _steps(self, repairs: RepairSelection, groups: Iterable[ActionGroup]) -> Iterator[str]:
-        writer = PlainRepairs(self.report.clock, self.width)
-        yield from writer.plan(repairs)
+        yield from self._plan(repairs)
         for group in groups:
             if group.title:
                 yield self.wrap(f"{group.title}: {group.note}", near=self.report.end_of_logs)
             for number, action in enumerate(group.steps, group.first_number):
                 yield from self._action(number, action)
             for action in group.cautions:
-                yield self.wrap(f"Caution: {action.text} {action.caution}", near=action.near)
-        yield from writer.others(repairs)
+                yield self.wrap(f"Caution: {action.text_with_caution}", near=action.near)
+        yield from self._after_plan(repairs)
 
-    def _action(self, number: int, action: AdvisedAction) -> Iterator[str]:
-        yield self.wrap(f"{action.text} {action.caution}", f"{number:<2} ", action.near)
-        if action.command:
-            yield from whole_command(action.node, as_one_line(action.command), self.width)
-        if action.expected:
-            yield self.wrap(action.expected, "   ", action.near)
+    def _command_of(self, action: AdvisedAction) -> list[str]:
+        return whole_command(action.node, as_one_line(action.command), self.prose_width) if action.command else []
 
     def story(self, *, has_background: bool, has_notes: bool = True, has_events: bool = True) -> Iterator[str]:
         """Yield the story. Its leads and quotations always stay, because the cause is unknown."""
@@ -295,7 +289,7 @@ class _Screen:
             if position > 0 and not paragraph.label:
                 yield ""
             text = f"{paragraph.label}: {paragraph.text}" if paragraph.label else paragraph.text
-            yield from wrap_lines(plain_prose(text, paragraph.clock), self.width)
+            yield from wrap_lines(plain_prose(text, paragraph.clock), self.prose_width)
         yield from self._facts(has_background=has_background, has_notes=has_notes)
 
     def _facts(self, *, has_background: bool, has_notes: bool) -> Iterator[str]:
@@ -319,21 +313,19 @@ class _Screen:
             yield from self.guest_groups(_MOST_NAMED_GUESTS)
             return
         guests = worst_first(report.lead_impact)
-        yield from (self.wrap(impact_sentence(row), "-  ") for row in guests[:_MOST_GUESTS])
+        yield from (self.wrap(impact_sentence(row), BULLET) for row in guests[:_MOST_GUESTS])
         if more := len(guests[_MOST_GUESTS:]):
             yield self.wrap(f"The full report lists {count_words(more, 'more guest')}.")
 
     def guest_groups(self, most_named: int) -> list[str]:
-        return [self.wrap(f"{group.title}. {group.describe(most_named)}", "-  ") for group in self.report.guest_groups]
+        return [self.wrap(f"{group.title}. {group.describe(most_named)}", BULLET) for group in self.report.guest_groups]
 
     def timeline(self) -> Iterator[str]:
-        rows = [row for row in self.report.timelines[self.report.lead_id] if row.key]
-        rows = with_notes(rows, self.report.doc.annotations)
-        return self._dated_lines([(row.at, step_text(row)) for row in rows])
+        return self._dated_lines([(row.at, step_text(row)) for row in self.report.key_rows])
 
     def evidence(self) -> Iterator[str]:
         for line in self.report.key_evidence()[:_MOST_LINES]:
-            yield from wrap_lines(f"{location_of(line)}:", self.width)
+            yield from wrap_lines(f"{location_of(line)}:", self.prose_width)
             yield self.quote(line.text)
 
     def unrecognized_errors(self) -> Iterator[str]:
@@ -353,8 +345,3 @@ class _Screen:
         )
         if rules:
             yield self.wrap(join_names(list(rules), _MOST_RULES), "Rule ID: " if len(rules) == 1 else "Rule IDs: ")
-
-
-def verbatim_line(text: str) -> str:
-    """Return a line of the evidence, indented and not wrapped."""
-    return VERBATIM + as_one_line(shorten(text, _LONGEST_LINE))

@@ -1,30 +1,35 @@
-"""What the terminal texts of `whatif` and `compare` share: wrapping, color, and lists that -v shows in full."""
+"""What all plain texts share: wrapping, color, repairs, and lists that -v shows in full. No repair is ever cut."""
 
 import sys
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import zip_longest
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.repair_text import PlainRepairs
-from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_lines
-from pveforensics.report.terminal import PLAIN
+from pveforensics.report.repairs import DisplayedRepair, RepairSelection
+from pveforensics.report.safe_text import VERBATIM, as_one_line, shorten, wrap_behind, wrap_lines
+from pveforensics.report.what_to_do import AdvisedAction
 
-_NARROWEST, _WIDEST_PROSE = 40, 100
+WIDTH = 80
+NARROWEST, WIDEST_PROSE = 40, 100
+BOLD, RED, PLAIN = "\x1b[1m", "\x1b[1;31m", "\x1b[0m"
+BULLET, INDENT = "-  ", "   "
 _SHELL_WORD = LazyPattern(r"""(?:'[^']*'|"[^"]*"|\\.|\S)+""")
 _CONTINUATION = " \\"
+_LONGEST_LINE = 220
 
 
 class TextScreen:
-    """The base of a class that writes the sections of a terminal text, each as lines."""
+    """The base of a class that writes the sections of a terminal text or a mail, each as lines."""
 
-    def __init__(self, clock: ReportClock, width: int, *, verbose: bool, colour: bool) -> None:
+    def __init__(self, clock: ReportClock, width: int, *, verbose: bool = False, colour: bool = False) -> None:
         self.clock = clock
-        self.width = max(_NARROWEST, width)
+        self.width = max(NARROWEST, width)
+        self.prose_width = min(self.width, WIDEST_PROSE)
         self.verbose = verbose
         self.colour = colour
-        self.repair_writer = PlainRepairs(clock, min(self.width, _WIDEST_PROSE))
 
     def _limit(self, most: int) -> int:
         return sys.maxsize if self.verbose else most
@@ -33,16 +38,74 @@ class TextScreen:
         return self._wrap(f"Use -v to show {count_words(count, f'more {noun}')}.", indent) if count else []
 
     def _wrap(self, text: str, label: str = "", near: int | None = None) -> list[str]:
-        plain = plain_prose(text, self.clock, near)
-        return wrap_lines(plain, min(self.width, _WIDEST_PROSE), label, " " * len(label))
+        return wrap_behind(label, plain_prose(text, self.clock, near), self.prose_width)
 
     def _paint(self, text: str, style: str) -> str:
         return f"{style}{text}{PLAIN}" if self.colour and text else text
+
+    def _action(self, number: int, action: AdvisedAction) -> Iterator[str]:
+        yield from self._wrap(action.text_with_caution, f"{number:<2} ", action.near)
+        yield from self._command_of(action)
+        yield from self._wrap(action.expected, INDENT, action.near)
+
+    def _command_of(self, action: AdvisedAction) -> list[str]:
+        return command_lines(action.node, action.command.splitlines())
+
+    def _plan(self, selection: RepairSelection) -> Iterator[str]:
+        """Yield the numbered list of the repairs."""
+        for first_number, repair in selection.plan:
+            yield from self._repair(repair, first_number)
+
+    def _after_plan(self, selection: RepairSelection, where: str = "in the full report") -> Iterator[str]:
+        """Yield what follows that list: its alternatives, the goals of other repairs and `where` their steps are."""
+        yield from self._wrap(selection.afterward)
+        for repair in selection.alternatives:
+            yield ""
+            yield from self._repair(repair, 1)
+        if selection.by_goal:
+            yield from self._wrap(selection.introduce_goals(where))
+        for goal in selection.goals:
+            yield from self._wrap(goal, BULLET)
+        for caution in selection.other_cautions:
+            yield from self._wrap(f"Caution: {caution}")
+
+    def _repair(self, repair: DisplayedRepair, first_number: int) -> Iterator[str]:
+        yield from self._wrap(repair.title)
+        for caution in repair.cautions:
+            yield from self._wrap(f"Caution: {caution}")
+        yield from self._table(repair.table)
+        for number, step in enumerate(repair.steps, first_number):
+            yield from self._wrap(step.text, f"{number:<2} ")
+            for part in step.parts:
+                if part.command:
+                    yield from whole_command(part.node, part.command, self.prose_width)
+                yield from self._wrap(part.outcomes, INDENT)
+
+    def _table(self, table: Sequence[Sequence[str]]) -> Iterator[str]:
+        rows = [[as_one_line(plain_prose(cell, self.clock)) for cell in row] for row in table]
+        widths = [max(map(len, column)) for column in zip_longest(*rows, fillvalue="")]
+        for row in rows:
+            yield VERBATIM + "  ".join(map(str.ljust, row, widths)).rstrip()
 
 
 def join_blocks(blocks: Iterable[Iterable[str]]) -> str:
     """Return the lines of the blocks as one text, with an empty line between those that have any."""
     return "\n\n".join(filter(None, map("\n".join, blocks)))
+
+
+def verbatim_line(text: str) -> str:
+    """Return a line of the evidence, indented and not wrapped."""
+    return VERBATIM + as_one_line(shorten(text, _LONGEST_LINE))
+
+
+def whole_command(node: str, command: str, width: int) -> list[str]:
+    """Return a command behind its node, or on a line of its own if both are too wide."""
+    joined = f"{VERBATIM}on {as_one_line(node)}:  {command}"
+    if not node:
+        return [VERBATIM + command]
+    if len(joined) <= width:
+        return [joined]
+    return [*wrap_lines(f"on {node}:", width, VERBATIM, VERBATIM), VERBATIM + command]
 
 
 def command_lines(node: str, lines: Sequence[str], width: int = sys.maxsize) -> list[str]:

@@ -6,15 +6,14 @@ from typing import NamedTuple
 
 from pveforensics.model import Status
 from pveforensics.model.wording import count_words
-from pveforensics.report.annotations import describe_note, with_notes
+from pveforensics.report.annotations import describe_note
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent, describe_occurrences, location_of
 from pveforensics.report.impact_table import impact_sentence, worst_first
 from pveforensics.report.labels import LONG_STANDING, OTHER_PROBLEMS, TOPICS, label_of
-from pveforensics.report.markup import TextMarkup
+from pveforensics.report.markup import MarkupWriter, TextMarkup
 from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
-from pveforensics.report.repair_text import MarkupRepairs
 from pveforensics.report.repairs import RepairSelection, select_repairs
 from pveforensics.report.response import FIRST_SCREEN_STEPS, response_section, step_text
 from pveforensics.report.safe_text import as_one_line
@@ -91,24 +90,24 @@ def _fits(blocks: Sequence[str]) -> bool:
     return len("\n\n".join(blocks)) < LIMIT
 
 
-class _Ticket:
+class _Ticket(MarkupWriter):
     """Writes the blocks of one ticket."""
 
     def __init__(self, report: ReportContent, markup: TextMarkup) -> None:
+        super().__init__(markup, report.clock)
         self.report = report
-        self.markup = markup
         self._written_repairs: RepairSelection | None = None
         self._repair_blocks: tuple[list[str], list[str]] = ([], [])
 
     def blocks(self, repairs: RepairSelection, extent: _Extent) -> list[str]:
         """Return the blocks that have content, in order."""
-        report, clock = self.report, self.report.clock
+        report, clock = self.report, self.clock
         blocks = (
             self._headline(),
-            self._prose(report.summary.selection),
+            self._brief(report.summary.selection),
             self._other_problems(extent.problems),
             self._status_line(),
-            self._prose(f"{LONG_STANDING}: {report.long_standing}") if report.long_standing else "",
+            self._brief(f"{LONG_STANDING}: {report.long_standing}") if report.long_standing else "",
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
             self._story() if extent.has_story else "",
             self._notes(extent),
@@ -123,8 +122,8 @@ class _Ticket:
         )
         return [block for block in blocks if block]
 
-    def _prose(self, text: str, near: int | None = None) -> str:
-        return self.markup.prose(_shortened(text, _LONGEST_SENTENCE), self.report.clock, near)
+    def _brief(self, text: str, near: int | None = None) -> str:
+        return self._prose(_shortened(text, _LONGEST_SENTENCE), near)
 
     def _plain(self, text: str, most: int) -> str:
         """Return text from the evidence, truncated if necessary, so that it is shown literally."""
@@ -141,7 +140,7 @@ class _Ticket:
         marked = ""
         for is_strong, parts in groupby(self.report.headline, key=lambda part: part.strong):
             joined = "".join(part.text for part in parts)
-            text = self._prose(joined)
+            text = self._brief(joined)
             before = " " if joined.startswith(" ") else ""
             after = " " if joined.endswith(" ") else ""
             marked += before + (self.markup.bold(text) if is_strong and text else text) + after
@@ -149,13 +148,13 @@ class _Ticket:
 
     def _other_problems(self, most: int) -> str:
         report = self.report
-        items = [self._prose(problem.text, report.near(problem.findings)) for problem in report.other_problems(most)]
+        items = [self._brief(problem.text, report.near(problem.findings)) for problem in report.other_problems(most)]
         return "\n".join((self.markup.bold(f"{OTHER_PROBLEMS}:"), "", *self._list(items))) if items else ""
 
     def _status_line(self) -> str:
         report = self.report
         heading = self.markup.bold(self._plain(report.status_heading(report.clock), 100))
-        parts = (heading, self._prose(report.status_text, report.end_of_logs), self._prose(report.impact_line))
+        parts = (heading, self._brief(report.status_text, report.end_of_logs), self._brief(report.impact_line))
         return " ".join(filter(None, parts))
 
     def _actions(self, repairs: RepairSelection, extent: _Extent) -> list[str]:
@@ -175,30 +174,29 @@ class _Ticket:
     def _write_repairs(self, repairs: RepairSelection) -> tuple[list[str], list[str]]:
         """Return the blocks of the plan and of what follows it. Several layouts in a row try the same repairs."""
         if repairs is not self._written_repairs:
-            writer = MarkupRepairs(self.report.clock, self.markup)
             self._written_repairs = repairs
-            self._repair_blocks = list(writer.plan(repairs)), list(writer.others(repairs))
+            self._repair_blocks = list(self._plan(repairs)), list(self._after_plan(repairs))
         return self._repair_blocks
 
     def _action_group(self, group: ActionGroup) -> Iterator[str]:
         """Yield the blocks of one purpose."""
         if group.title:
-            yield self._labeled(group.title, self._prose(group.note, self.report.end_of_logs)).rstrip()
+            yield self._labeled(group.title, self._brief(group.note, self.report.end_of_logs)).rstrip()
         if group.steps:
             numbered = enumerate(group.steps, group.first_number)
             yield "\n".join(self.markup.numbered(number, self._action(step)) for number, step in numbered)
         for action in group.cautions:
-            yield self._labeled("Caution", self._prose(f"{action.text} {action.caution}", action.near))
+            yield self._labeled("Caution", self._brief(action.text_with_caution, action.near))
 
     def _action(self, action: AdvisedAction) -> list[str]:
         """Return the lines of one action: what to do, the command and its expected result."""
-        text, caution = (self._prose(each, action.near) for each in (action.text, action.caution))
+        text, caution = (self._brief(each, action.near) for each in (action.text, action.caution))
         lines = [f"{self.markup.bold(text)} {caution}".rstrip()]
         if action.command:
             where = f"On {self._plain(action.node, 80)}: " if action.node else ""
             lines.append(where + self.markup.verbatim(_shortened(action.command, LIMIT)))
         if action.expected:
-            lines.append(self._prose(action.expected, action.near))
+            lines.append(self._brief(action.expected, action.near))
         return lines
 
     def _response(self, extent: _Extent) -> str:
@@ -209,17 +207,17 @@ class _Ticket:
         if section is None or is_displaced or not extent.has_story:
             return ""
         if not section.steps:
-            return self._section(section.title, [self._prose(f"{section.closing} {section.opening}")])
-        steps = [self._prose(f"{timestamp(step.at)} {step_text(step)}", time_us(step.at)) for step in section.steps]
-        lines = [self._prose(section.opening), "", *self._list(steps), "", self._prose(section.closing)]
+            return self._section(section.title, [self._brief(f"{section.closing} {section.opening}")])
+        steps = [self._brief(f"{timestamp(step.at)} {step_text(step)}", time_us(step.at)) for step in section.steps]
+        lines = [self._brief(section.opening), "", *self._list(steps), "", self._brief(section.closing)]
         return self._section(section.title, lines)
 
     def _next_failure(self) -> str:
         line = self.report.relevant_next_failure
-        return f"{self.markup.bold('Next time:')} {self._prose(line)}" if line else ""
+        return f"{self.markup.bold('Next time:')} {self._brief(line)}" if line else ""
 
     def _overview(self, most: int) -> str:
-        items = [self._prose(line) for line in overview_lines(self.report, most)]
+        items = [self._brief(line) for line in overview_lines(self.report, most)]
         return self._section("Other incidents", self._list(items))
 
     def _story(self) -> str:
@@ -230,14 +228,14 @@ class _Ticket:
             text = self.markup.prose(" ".join(sentences), paragraph.clock, None)
             blocks.append(self._labeled(paragraph.label, text))
         for fact in report.facts:
-            text = self._prose(f"{fact.answer} {fact.detail}", report.near(fact.findings))
+            text = self._brief(f"{fact.answer} {fact.detail}", report.near(fact.findings))
             blocks.append(self._labeled(label_of(TOPICS, fact.topic), text))
         return self._section(report.story_title, ["\n\n".join(blocks)] if blocks else [])
 
     def _notes(self, extent: _Extent) -> str:
         """Return the notes that the timeline does not show, as far as they leave room for the repair."""
         unlisted = (note for note in self.report.doc.annotations if not (note.at and extent.has_timeline))
-        notes = [self._prose(describe_note(note)) for note in unlisted]
+        notes = [self._brief(describe_note(note)) for note in unlisted]
         count = max(1, sum(length <= _ROOM_FOR_NOTES for length in accumulate(map(len, notes))))
         if len(notes) > count:
             notes[count:] = [f"The full report lists {count_words(len(notes) - count, 'more note')}."]
@@ -252,25 +250,24 @@ class _Ticket:
             return ""
         if report.guest_groups:
             lines = (f"{group.title}. {group.describe(_MOST_NAMED_GUESTS)}" for group in report.guest_groups)
-            return self._section("Impact", self._list([self._prose(line) for line in lines]))
+            return self._section("Impact", self._list([self._brief(line) for line in lines]))
         guests = worst_first(report.lead_impact)
-        items = [self._prose(impact_sentence(row)) for row in guests[:most]]
+        items = [self._brief(impact_sentence(row)) for row in guests[:most]]
         if items and len(guests) > most:
             items.append(f"The full report lists {count_words(len(guests) - most, 'more guest')}.")
         is_complete = len(guests) <= most
-        caption = [] if is_complete and report.is_impact_in_story else [self._prose(report.summary.impact), ""]
+        caption = [] if is_complete and report.is_impact_in_story else [self._brief(report.summary.impact), ""]
         return self._section("Impact", [*caption, *self._list(items)])
 
     def _timeline(self) -> str:
-        key_rows = [row for row in self.report.timelines[self.report.lead_id] if row.key]
-        key_rows = with_notes(key_rows, self.report.doc.annotations)
-        clock = self.report.clock.for_list(time_us(row.at) for row in key_rows)
+        key_rows = self.report.key_rows
+        clock = self.clock.for_list(time_us(row.at) for row in key_rows)
         rows = []
         for row in key_rows:
-            text = self.markup.cell(_shortened(row.text, _LONGEST_SENTENCE), self.report.clock, time_us(row.at))
+            text = self._cell(_shortened(row.text, _LONGEST_SENTENCE), time_us(row.at))
             mark = " (inferred)" if row.basis == "inferred" else ""
-            rows.append((self.markup.cell(timestamp(row.at), clock, None), text + mark))
-        return self._section("Timeline", [self.markup.table((self.report.clock.label, "Event"), rows)]) if rows else ""
+            rows.append((self._cell(timestamp(row.at), clock=clock), text + mark))
+        return self._section("Timeline", [self.markup.table((self.clock.label, "Event"), rows)]) if rows else ""
 
     def _evidence(self, most: int) -> str:
         lines = self.report.key_evidence()[:most]
@@ -280,7 +277,7 @@ class _Ticket:
     def _unrecognized_errors(self, most: int) -> str:
         errors = self.report.unrecognized_errors
         items = [
-            f"{self.markup.verbatim(_shortened(each.text, 200))} {self._prose(describe_occurrences(each))}"
+            f"{self.markup.verbatim(_shortened(each.text, 200))} {self._brief(describe_occurrences(each))}"
             for each in errors[:most]
         ]
         if items and len(errors) > most:

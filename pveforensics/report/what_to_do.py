@@ -32,6 +32,11 @@ class AdvisedAction(NamedTuple):
     is_check: bool = False
     finding_ids: Sequence[str] = ()
 
+    @property
+    def text_with_caution(self) -> str:
+        """The step and its caution, which no output may separate."""
+        return f"{self.text} {self.caution}".strip()
+
 
 def action_of(
     remedy: schema.Remedy, near: int | None, finding: schema.Finding | None = None, *, is_immediate: bool

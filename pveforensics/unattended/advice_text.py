@@ -19,7 +19,7 @@ def advice_part(text: str, repairs: RepairSelection, cautions: Iterable[AdvisedA
     named = RepairSelection((), [*repairs.whole, *repairs.by_goal])
     goals = [plain_prose(goal, clock) for goal in named.goals]
     warnings = [plain_prose(f"Caution: {caution}", clock) for caution in named.other_cautions]
-    warnings += (plain_prose(f"Caution: {step.text} {step.caution}", clock, step.near) for step in cautions)
+    warnings += (plain_prose(f"Caution: {step.text_with_caution}", clock, step.near) for step in cautions)
     risk = "Data is at risk. " if any(repair.protects_data for repair in named.by_goal) else ""
     pointer = f"{risk}Before you change anything, read the steps and cautions in the full report."
     forms = ([pointer, *goals, *warnings], [pointer, *goals[:1], *warnings], [pointer, *goals[:1]], [pointer])

@@ -17,7 +17,7 @@ from pveforensics.report.labels import LONG_STANDING, OTHER_PROBLEMS
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection, display_repairs, select_repairs
-from pveforensics.report.text_screen import TextScreen, command_lines
+from pveforensics.report.text_screen import BULLET, INDENT, TextScreen
 from pveforensics.report.what_to_do import AdvisedAction, action_of
 from pveforensics.unattended.accept_warnings import describe_accept_warnings
 from pveforensics.unattended.advice_text import advice_part
@@ -27,7 +27,6 @@ from pveforensics.unattended.nightly_memory import CheckMemory
 from pveforensics.unattended.nightly_news import CheckNews
 
 _WIDTH = 78
-_BULLET, _INDENT = "-  ", "   "
 _MOST_ITEMS = 15
 _MOST_SUMMARIES = 4
 _MOST_TITLES = 5
@@ -105,7 +104,7 @@ class _NewsScreen(TextScreen):
     def __init__(self, news: CheckNews, document: Document, now_us: int) -> None:
         # The mail may be read days later, so every time in a sentence gets its date.
         clock = ReportClock(document.summary.clock, now_us, (now_us, now_us)).for_list([0])
-        super().__init__(clock, _WIDTH, verbose=False, colour=False)
+        super().__init__(clock, _WIDTH)
         self.news = news
         self.document = document
         causes = {change.incident: change for change in document.changes if change.role == ChangeRole.CAUSE}
@@ -149,7 +148,7 @@ class _NewsScreen(TextScreen):
         for item in items[:_MOST_ITEMS]:
             lines += self._item_lines(item)
         if omitted := items[_MOST_ITEMS:]:
-            lines += self._wrap(f"The report has {count_words(len(omitted), 'more finding')}.", _BULLET)
+            lines += self._wrap(f"The report has {count_words(len(omitted), 'more finding')}.", BULLET)
         return [kind.upper(), *lines] if lines else []
 
     def section_part(self, kind: NewsKind, reasons: Mapping[str, str]) -> MailPart:
@@ -161,9 +160,9 @@ class _NewsScreen(TextScreen):
         titles = [*nodes.get(kind, ()), *(self._short_title(item) for item in self.items if item.kind == kind)]
         forms = []
         for count in range(min(len(titles), _MOST_TITLES), 0, -1):
-            lines = [line for title in titles[:count] for line in self._wrap(title, _BULLET)]
+            lines = [line for title in titles[:count] for line in self._wrap(title, BULLET)]
             if omitted := titles[count:]:
-                lines.append(f"{_BULLET}The report has {count_words(len(omitted), 'more finding')}.")
+                lines.append(f"{BULLET}The report has {count_words(len(omitted), 'more finding')}.")
             forms.append("\n".join([kind.upper(), *lines]))
         return MailPart("\n".join(self.section(kind, reasons)), tuple(forms))
 
@@ -186,11 +185,11 @@ class _NewsScreen(TextScreen):
         if unreported:
             yield OTHER_PROBLEMS.upper()
         for problem in problems[:_MOST_ITEMS]:
-            yield from self._wrap(problem.text, _BULLET)
+            yield from self._wrap(problem.text, BULLET)
         if omitted := problems[_MOST_ITEMS:]:
-            yield from self._wrap(f"The report has {count_words(len(omitted), 'more problem')}.", _BULLET)
+            yield from self._wrap(f"The report has {count_words(len(omitted), 'more problem')}.", BULLET)
         if old := describe_long_standing(unreported):
-            yield from self._wrap(f"{LONG_STANDING}: {old}", _BULLET)
+            yield from self._wrap(f"{LONG_STANDING}: {old}", BULLET)
 
     def actions(self) -> Iterator[str]:
         steps = self._steps()
@@ -198,15 +197,13 @@ class _NewsScreen(TextScreen):
         repairs = self._repairs()
         if steps or repairs.whole or repairs.by_goal:
             yield "WHAT TO DO"
-        yield from self.repair_writer.plan(repairs)
+        yield from self._plan(repairs)
         for number, step in enumerate(actions[:_MOST_ACTIONS], repairs.next_number):
-            yield from self._wrap(f"{step.text} {step.caution}", f"{number:<2} ", step.near)
-            yield from command_lines(step.node, step.command.splitlines())
-            yield from self._wrap(step.expected, _INDENT, step.near)
+            yield from self._action(number, step)
         for step in steps:
             if step.is_caution:
-                yield from self._wrap(f"{step.text} {step.caution}", "Caution: ", step.near)
-        yield from self.repair_writer.others(repairs.without_alternatives())
+                yield from self._wrap(step.text_with_caution, "Caution: ", step.near)
+        yield from self._after_plan(repairs.without_alternatives())
         if omitted := actions[_MOST_ACTIONS:]:
             yield f"The report has {count_words(len(omitted), 'more action')}."
 
@@ -225,28 +222,28 @@ class _NewsScreen(TextScreen):
     def _node_lines(self, kind: NewsKind, reasons: Mapping[str, str]) -> Iterator[str]:
         for node in self.news.lost_nodes if kind == "new" else ():
             reason = f" ({reasons[node].rstrip('.')})" if reasons.get(node) else ""
-            yield from self._wrap(f"{node} could not be collected{reason}.", _BULLET)
-            yield from self._wrap(f"The earlier findings of {node} are not rechecked until it is reachable.", _INDENT)
+            yield from self._wrap(f"{node} could not be collected{reason}.", BULLET)
+            yield from self._wrap(f"The earlier findings of {node} are not rechecked until it is reachable.", INDENT)
         for node in self.news.returned_nodes if kind == "resolved" else ():
-            yield from self._wrap(f"{node} was collected again.", _BULLET)
+            yield from self._wrap(f"{node} was collected again.", BULLET)
 
     def _item_lines(self, item: NewsItem) -> Iterator[str]:
         main = item.main
         near = time_us(main.start)
         if item.kind == "resolved":
-            yield from self._wrap(self._short_title(item), _BULLET, near)
-            yield from self._wrap(item.remark, _INDENT, near)
+            yield from self._wrap(self._short_title(item), BULLET, near)
+            yield from self._wrap(item.remark, INDENT, near)
             return
-        yield from self._wrap(self._short_title(item), _BULLET)
+        yield from self._wrap(self._short_title(item), BULLET)
         summary = main.summary if item in self.problems[:_MOST_SUMMARIES] else ""
-        yield from self._wrap(f"{item.remark} {summary}".strip(), _INDENT, near)
+        yield from self._wrap(f"{item.remark} {summary}".strip(), INDENT, near)
         incident = self.report.incident_of.get(main.id)
         if incident and incident.kind == main.rule and incident.cause.brief:
-            yield from self._wrap(f"Cause: {as_sentence(incident.cause.brief)}", _INDENT, near)
+            yield from self._wrap(f"Cause: {as_sentence(incident.cause.brief)}", INDENT, near)
         if change := self.cause_of.get(main.id):
-            yield from self._wrap(f"Change: {as_sentence(with_actor(change.what, change.actor))}", _INDENT, near)
+            yield from self._wrap(f"Change: {as_sentence(with_actor(change.what, change.actor))}", INDENT, near)
         if item.related:
-            yield from self._wrap(self._describe_related(item.related), _INDENT, near)
+            yield from self._wrap(self._describe_related(item.related), INDENT, near)
 
     def _describe_related(self, related: Sequence[Finding]) -> str:
         sentences = [as_sentence(finding.claim) for finding in related[:_MOST_RELATED]]

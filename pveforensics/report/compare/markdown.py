@@ -17,8 +17,8 @@ from pveforensics.report.compare.content import (
 )
 from pveforensics.report.content import location_of
 from pveforensics.report.markdown import MARKDOWN, describe_excess
+from pveforensics.report.markup import MarkupWriter
 from pveforensics.report.phrases import as_sentence
-from pveforensics.report.repair_text import MarkupRepairs
 from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.safe_text import as_one_line, shorten
 
@@ -36,10 +36,11 @@ def compare_markdown(document: Comparison) -> str:
     return "\n\n".join(block for section in sections for block in section()) + "\n"
 
 
-class _ComparisonWriter:
+class _ComparisonWriter(MarkupWriter):
     """Writes the sections of the Markdown, each as blocks."""
 
     def __init__(self, content: ComparisonContent) -> None:
+        super().__init__(MARKDOWN, content.clock)
         self.content = content
         self.document = content.document
         self.labels = (self._cell(content.old_label), self._cell(content.new_label))
@@ -54,8 +55,8 @@ class _ComparisonWriter:
             answers.append(("Status at end of new logs", content.status_at_end))
         answers += [(topic_label(fact.topic), f"{fact.answer} {fact.detail}") for fact in summary.facts]
         answers += [("Note", as_sentence(note)) for note in self.document.notes]
-        yield "\n".join(
-            f"- {MARKDOWN.bold(self._prose(f'{topic}:'))} {self._prose(text, content.end_of_logs)}"
+        yield self._bullets(
+            f"{MARKDOWN.bold(self._prose(f'{topic}:'))} {self._prose(text, content.end_of_logs)}"
             for topic, text in answers
         )
 
@@ -65,20 +66,18 @@ class _ComparisonWriter:
         if not (repairs or actions or cautions):
             return
         yield MARKDOWN.heading("What to do")
-        writer = MarkupRepairs(self.content.clock, MARKDOWN)
         selection = RepairSelection(repairs)
-        yield from writer.plan(selection)
+        yield from self._plan(selection)
         for number, action in enumerate(actions[:_MOST_ACTIONS], selection.next_number):
             step = action.step
             lines = [MARKDOWN.bold(self._prose(step.text, step.near))]
-            where = self._prose(f"On {step.node}:") + " " if step.node else ""
-            lines += [f" - {where}{MARKDOWN.verbatim(as_one_line(line))}" for line in step.command.splitlines()]
+            lines += self._command_items(step.node, step.command)
             lines += [f" - {self._prose(text, step.near)}" for text in (step.caution, step.expected) if text]
             yield MARKDOWN.numbered(number, lines)
         yield from describe_excess(actions, _MOST_ACTIONS, "action")
-        yield from writer.others(selection)
-        for step in (caution.step for caution in cautions[:_MOST_ACTIONS]):
-            yield f"{MARKDOWN.bold('Caution:')} {self._prose(f'{step.text} {step.caution}', step.near)}"
+        yield from self._after_plan(selection)
+        for caution in cautions[:_MOST_ACTIONS]:
+            yield self._caution(caution.step.text_with_caution, caution.step.near)
         yield from describe_excess(cautions, _MOST_ACTIONS, "caution")
 
     def findings(self) -> Iterator[str]:
@@ -106,7 +105,7 @@ class _ComparisonWriter:
         if not gaps:
             return
         yield MARKDOWN.heading("No longer covered")
-        yield "\n".join(f"- {self._prose(describe_gap(gap))}" for gap in gaps[:_MOST_ITEMS])
+        yield self._bullets(self._prose(describe_gap(gap)) for gap in gaps[:_MOST_ITEMS])
         yield from describe_excess(gaps, _MOST_ITEMS, "item")
 
     def evidence(self) -> Iterator[str]:
@@ -134,9 +133,3 @@ class _ComparisonWriter:
         missing = "none" if change.has_values else "-"
         texts = (change.item, change.old or missing, change.new or missing, change.when or "Unknown")
         return [self._cell(text) for text in texts]
-
-    def _prose(self, text: str, near: int | None = None) -> str:
-        return MARKDOWN.prose(text, self.content.clock, near)
-
-    def _cell(self, text: str, near: int | None = None) -> str:
-        return MARKDOWN.cell(text, self.content.clock, near)

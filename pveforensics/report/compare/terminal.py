@@ -19,10 +19,17 @@ from pveforensics.report.content import location_of
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.repairs import select_repairs
 from pveforensics.report.safe_text import wrap_lines
-from pveforensics.report.terminal import BOLD, RED, WIDTH, verbatim_line
-from pveforensics.report.text_screen import TextScreen, command_lines, join_blocks
+from pveforensics.report.text_screen import (
+    BOLD,
+    BULLET,
+    INDENT,
+    RED,
+    WIDTH,
+    TextScreen,
+    join_blocks,
+    verbatim_line,
+)
 
-_BULLET, _INDENT = "-  ", "   "
 _TOPICS_WITHOUT_SECTION = ("confidence", "missing_evidence")
 
 # These limits apply without -v.
@@ -82,7 +89,7 @@ class _ComparisonScreen(TextScreen):
         for change in shown:
             values = f": {change.old or 'none'} -> {change.new or 'none'}" if change.has_values else ""
             when = f", {change.when}" if change.when else ""
-            yield from self._wrap(change.item + values + when, _BULLET)
+            yield from self._wrap(change.item + values + when, BULLET)
         yield from self._more(len(changes) - len(shown), "change")
 
     def actions(self) -> Iterator[str]:
@@ -92,18 +99,15 @@ class _ComparisonScreen(TextScreen):
             return
         yield "WHAT TO DO"
         selection = select_repairs(repairs, lambda repair: repair.is_immediate or self.verbose)
-        yield from self.repair_writer.plan(selection)
+        yield from self._plan(selection)
         shown = actions[: self._limit(_MOST_ACTIONS)]
         for number, action in enumerate(shown, selection.next_number):
-            step, label = action.step, f"{number:<2} "
-            yield from self._wrap(f"{step.text} {step.caution}", label, step.near)
-            yield from command_lines(step.node, step.command.splitlines())
-            yield from self._wrap(step.expected, " " * len(label), step.near)
+            yield from self._action(number, action.step)
         yield from self._more(len(actions) - len(shown), "action")
-        yield from self.repair_writer.others(selection, "that -v shows")
+        yield from self._after_plan(selection, "that -v shows")
         most_cautions = self._limit(_MOST_CAUTIONS)
         for step in (caution.step for caution in cautions[:most_cautions]):
-            yield from self._wrap(f"{step.text} {step.caution}", "Caution: ", step.near)
+            yield from self._wrap(step.text_with_caution, "Caution: ", step.near)
         yield from self._more(len(cautions[most_cautions:]), "caution")
 
     def limits(self) -> Iterator[str]:
@@ -115,19 +119,19 @@ class _ComparisonScreen(TextScreen):
         if shown:
             yield "No longer covered:"
         for gap in shown:
-            yield from self._wrap(describe_gap(gap), _BULLET)
+            yield from self._wrap(describe_gap(gap), BULLET)
         yield from self._more(len(gaps) - len(shown), "item")
 
     def _row(self, row: Row) -> Iterator[str]:
         near = near_row(row)
-        for line in self._wrap(f"{result_of(row)}: {title_of(row)} ({row.criticality})", _BULLET, near):
+        for line in self._wrap(f"{result_of(row)}: {title_of(row)} ({row.criticality})", BULLET, near):
             yield self._paint(line, RED) if is_alarming(row) else line
-        yield from self._wrap(explain_row(row), _INDENT, near)
+        yield from self._wrap(explain_row(row), INDENT, near)
         if self.verbose:
             yield from self._evidence(self.content.old_label, row.evidence_old)
             yield from self._evidence(self.content.new_label, row.evidence_new)
 
     def _evidence(self, label: str, lines: Sequence[Evidence]) -> Iterator[str]:
         for line in lines:
-            yield from wrap_lines(f"{label}, {location_of(line)}:", self.width, _INDENT, _INDENT)
+            yield from wrap_lines(f"{label}, {location_of(line)}:", self.width, INDENT, INDENT)
             yield verbatim_line(line.text)

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from pveforensics.model import join_names
 from pveforensics.report.content import location_of
 from pveforensics.report.markdown import MARKDOWN, describe_excess
+from pveforensics.report.markup import MarkupWriter
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.whatif.content import (
@@ -40,10 +41,11 @@ def whatif_markdown(document: WhatIfDocument) -> str:
     return "\n\n".join(blocks) + "\n"
 
 
-class _WhatIfWriter:
+class _WhatIfWriter(MarkupWriter):
     """Writes the sections of the Markdown, each as blocks."""
 
     def __init__(self, content: WhatIfContent) -> None:
+        super().__init__(MARKDOWN, content.clock)
         self.content = content
         self.document = content.document
 
@@ -67,8 +69,7 @@ class _WhatIfWriter:
             lines = [MARKDOWN.bold(self._prose(as_sentence(fix.text)))]
             if fix.caution:
                 lines.append(" - " + self._prose(f"Caution: {fix.caution}"))
-            where = self._prose(f"On {fix.node}:") + " " if fix.node else ""
-            lines += [f" - {where}{MARKDOWN.verbatim(as_one_line(line))}" for line in fix.command.splitlines()]
+            lines += self._command_items(fix.node, fix.command)
             lines.append(" - " + self._prose(self.content.describe_fix(fix)))
             yield MARKDOWN.numbered(fix.number, lines)
         yield from describe_excess(fixes, _MOST_ITEMS, "change")
@@ -109,7 +110,7 @@ class _WhatIfWriter:
         if not unknowns:
             return
         yield MARKDOWN.heading("Missing evidence")
-        yield "\n".join(f"- {self._prose(as_sentence(text))}" for text in unknowns[:_MOST_ITEMS])
+        yield self._bullets(self._prose(as_sentence(text)) for text in unknowns[:_MOST_ITEMS])
         yield from describe_excess(unknowns, _MOST_ITEMS, "item")
 
     def _matrix_row(self, row: MatrixRow) -> list[str]:
@@ -122,9 +123,3 @@ class _WhatIfWriter:
         if not cell.text:
             return "-"
         return MARKDOWN.bold(self._cell(cell.text)) if cell.tone == "bad" else self._cell(cell.text)
-
-    def _prose(self, text: str) -> str:
-        return MARKDOWN.prose(text, self.content.clock)
-
-    def _cell(self, text: str) -> str:
-        return MARKDOWN.cell(text, self.content.clock)

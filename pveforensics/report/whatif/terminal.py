@@ -7,9 +7,18 @@ from pveforensics.model import join_names
 from pveforensics.model.wording import count_words
 from pveforensics.report.content import location_of
 from pveforensics.report.phrases import as_sentence
-from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_lines
-from pveforensics.report.terminal import BOLD, RED, WIDTH, verbatim_line
-from pveforensics.report.text_screen import TextScreen, command_lines, join_blocks
+from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_behind, wrap_lines
+from pveforensics.report.text_screen import (
+    BOLD,
+    BULLET,
+    INDENT,
+    RED,
+    WIDTH,
+    TextScreen,
+    command_lines,
+    join_blocks,
+    verbatim_line,
+)
 from pveforensics.report.whatif.content import (
     WhatIfContent,
     describe_node_problems,
@@ -61,9 +70,9 @@ def describe_reached_level(scenarios: Sequence[Scenario], level: str, width: int
     """Return the lines that name the scenarios that reached the level of --fail-on."""
     lines = wrap_lines(f"Exit code 1: {count_words(len(scenarios), 'scenario')} reached --fail-on {level}.", width)
     for scenario in scenarios[:_MOST_REACHED]:
-        lines += wrap_lines(f"{scenario.title} ({scenario.criticality}, {scenario.id}).", width, "-  ", "   ")
+        lines += wrap_behind(BULLET, f"{scenario.title} ({scenario.criticality}, {scenario.id}).", width)
     if omitted := scenarios[_MOST_REACHED:]:
-        lines += wrap_lines(f"{describe_omitted(omitted)}.", width, "-  ", "   ")
+        lines += wrap_behind(BULLET, f"{describe_omitted(omitted)}.", width)
     return lines
 
 
@@ -120,7 +129,7 @@ class _WhatIfScreen(TextScreen):
         yield f"GUESTS ({count_results(scenario.guests)})"
         shown = groups[: self._limit(_MOST_RESULTS)]
         for group in shown:
-            lines = self._wrap(f"{join_names(group.labels, self._limit(_MOST_NAMES))} - {group.result}", "-  ")
+            lines = self._wrap(f"{join_names(group.labels, self._limit(_MOST_NAMES))} - {group.result}", BULLET)
             yield from (self._paint(line, RED) if group.tone == "bad" else line for line in lines)
         yield from self._more(sum(len(group.labels) for group in groups[len(shown) :]), "guest")
 
@@ -161,7 +170,7 @@ class _WhatIfScreen(TextScreen):
         yield "MISSING EVIDENCE"
         shown = unknowns[: self._limit(_MOST_UNKNOWNS)]
         for text in shown:
-            yield from self._wrap(as_sentence(text), "-  ")
+            yield from self._wrap(as_sentence(text), BULLET)
         yield from self._more(len(unknowns) - len(shown), "item")
 
     def _matrix(self, scenarios: Sequence[Scenario]) -> list[str]:
@@ -209,9 +218,9 @@ class _WhatIfScreen(TextScreen):
         for scenario in scenarios:
             for line in self._wrap(f"{scenario.id} (severity: {severity_label(scenario)})"):
                 yield self._paint(line, RED if scenario.ends_badly and scenario.counts else BOLD)
-            yield from self._wrap(as_sentence(scenario.title), "   ")
+            yield from self._wrap(as_sentence(scenario.title), INDENT)
             if scenario.guests:
-                yield from self._wrap(f"Guests: {count_results(scenario.guests)}.", "   ")
+                yield from self._wrap(f"Guests: {count_results(scenario.guests)}.", INDENT)
 
 
 def _grid_of(matrix: FailureMatrix, *, has_severity: bool) -> list[list[MatrixCell]]:
