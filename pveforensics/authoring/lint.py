@@ -7,10 +7,9 @@ from pathlib import Path
 
 from msgspec import Struct
 
-from pveforensics.authoring.procedure_lint import procedure_problems
 from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
 from pveforensics.authoring.repair_trials import trial_problems
-from pveforensics.authoring.template_lint import step_fact_problems, story_problems
+from pveforensics.authoring.template_lint import procedure_problems, step_fact_problems, story_problems
 from pveforensics.authoring.verdict_lint import find_errors_without_rule, look_problems, verdict_problems
 from pveforensics.errors import RulePackError
 from pveforensics.rulepack import clauses, find_unused_files, rule_folders

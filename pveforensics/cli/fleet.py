@@ -103,8 +103,7 @@ def fleet(
     require_libraries("The fleet command", "pyarrow")
     from pveforensics.cli.fleet_progress import show_run_progress, warn_during_progress
     from pveforensics.fleet.local_engine import LocalEngine
-    from pveforensics.fleet.run import run_fleet
-    from pveforensics.fleet.scheduler import make_dask_engine
+    from pveforensics.fleet.run import make_dask_engine, run_fleet
     from pveforensics.model import Options
     from pveforensics.sources.workers import cores
 
@@ -195,7 +194,7 @@ def _add_redaction(
     """Return the options with the map. From here on, error messages do not show the paths of the bundles."""
     from msgspec.structs import replace
 
-    from pveforensics.fleet.redacted_directories import default_map
+    from pveforensics.fleet.redacted_output import default_map
 
     if scheduler is not None:
         raise UsageError("--redact cannot be used with --scheduler, because the workers cannot share one map.")
@@ -254,7 +253,7 @@ def _print_summary(result: "RunResult", output: str, *, is_stdout_taken: bool) -
 
 def _list_notices(result: "RunResult", request: "RunRequest", options: "RunOptions") -> Iterator[str]:
     """Yield what this run did that the summary of the fleet does not show."""
-    from pveforensics.fleet.redacted_directories import private_directory
+    from pveforensics.fleet.redacted_output import private_directory
     from pveforensics.model.wording import count_words
 
     if request.roots:

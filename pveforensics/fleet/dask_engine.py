@@ -18,9 +18,8 @@ from pveforensics.bundle.names import shorten_for_message
 from pveforensics.common.masking import mask_secrets
 from pveforensics.errors import PveForensicsError, UsageError
 from pveforensics.fleet.dask_worker import DaskTask, join_run, leave_run, run_task
-from pveforensics.fleet.engine import Item, LostTask, Result
 from pveforensics.fleet.storage_choice import storage_for
-from pveforensics.fleet.tasks import BundleSource, RunOptions
+from pveforensics.fleet.tasks import BundleSource, Item, LostTask, Result, RunOptions
 from pveforensics.fleet.worker_check import WorkerRequirements, describe_other_version
 from pveforensics.version import __version__
 

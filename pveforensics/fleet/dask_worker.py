@@ -14,9 +14,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.errors import UsageError
-from pveforensics.fleet.engine import LostTask
 from pveforensics.fleet.local_engine import LocalEngine
-from pveforensics.fleet.tasks import RunOptions
+from pveforensics.fleet.tasks import LostTask, RunOptions
 from pveforensics.fleet.worker_check import WorkerRequirements, find_worker_problem
 
 _CHECK_TIMEOUT_S = 300

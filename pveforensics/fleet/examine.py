@@ -1,4 +1,4 @@
-"""The work of a worker process: identifying a bundle, analyzing it, and rendering its report."""
+"""The work of a worker process: identifying a bundle, analyzing it or taking its JSON report, and rendering its page."""
 
 import errno
 import functools
@@ -15,23 +15,33 @@ import msgspec
 from msgspec.structs import replace
 
 from pveforensics.bundle.limits import Limits
+from pveforensics.case.document import load_document
+from pveforensics.case.recognize import is_json_report
 from pveforensics.case.restore import restore_case
 from pveforensics.case.schema import Document
 from pveforensics.common.masking import mask_secrets
-from pveforensics.errors import NO_MEMORY, AcceptWarning, PveForensicsError, UsageError, is_out_of_memory
+from pveforensics.errors import (
+    NO_MEMORY,
+    AcceptWarning,
+    NewerFormatError,
+    PveForensicsError,
+    UsageError,
+    is_out_of_memory,
+)
 from pveforensics.fleet.rows import rows_of_document
-from pveforensics.fleet.saved_reports import UnusableReportError, are_json_reports, read_saved_report
 from pveforensics.fleet.storage_choice import storage_for
 from pveforensics.fleet.store import OutputStore, name_document
 from pveforensics.fleet.tasks import BundleSource, CaseProblem, Examination, RunOptions
 from pveforensics.model import Case, NotRead
 from pveforensics.model.wording import count_words
 from pveforensics.pipeline import analyze, finish_case
+from pveforensics.redaction.redactor import is_redacted
 from pveforensics.report.html import report_html
 from pveforensics.report.output_files import encode_text
 from pveforensics.report.safe_text import shorten, show_whole_name
 from pveforensics.rulepack import RulePack, load_pack
 from pveforensics.sources.read import NothingRecognizedError
+from pveforensics.summary.migration import complete_document
 from pveforensics.version import __version__
 
 CASE_ID_LENGTH = 20
@@ -224,3 +234,30 @@ def _as_reason(text: str) -> str:
     """Return foreign text as one short line without secrets and control characters."""
     line = show_whole_name(mask_secrets(" ".join(text.split())))
     return shorten(line.encode("utf-8", "backslashreplace").decode(), _LONGEST_REASON)
+
+
+class UnusableReportError(UsageError):
+    """A JSON report cannot be a case of the fleet. `problem` is the kind of the failure."""
+
+    def __init__(self, problem: CaseProblem, reason: str) -> None:
+        super().__init__(reason)
+        self.problem: CaseProblem = problem
+
+
+def are_json_reports(paths: Sequence[str]) -> bool:
+    """Return whether a case has nothing but JSON reports. Next to a bundle, they are skipped."""
+    return all(is_json_report(Path(path)) for path in paths)
+
+
+def read_saved_report(paths: Sequence[str]) -> Document:
+    """Return the report of a case with what an earlier release did not write. Raises UnusableReportError."""
+    if len(paths) > 1:
+        raise UnusableReportError("error", "several JSON reports cannot form one case, so use --case file for them")
+    try:
+        document = load_document(Path(paths[0]).read_bytes(), "the JSON report")
+    except UsageError as error:
+        raise UnusableReportError("error" if isinstance(error, NewerFormatError) else "damaged", str(error)) from error
+    if is_redacted(document):
+        # Every cluster gets the same pseudonyms, so the reports of different customers would count as one cluster.
+        raise UnusableReportError("no_bundle", "the JSON report is redacted, so its cluster cannot be identified")
+    return complete_document(replace(document, log_excerpts=[]))

@@ -18,8 +18,7 @@ from typing import Any
 from pveforensics.common.interrupts import holding_stops
 from pveforensics.errors import PveForensicsError, UsageError
 from pveforensics.fleet import worker
-from pveforensics.fleet.engine import Item, LostTask, Result
-from pveforensics.fleet.tasks import RunOptions
+from pveforensics.fleet.tasks import Item, LostTask, Result, RunOptions
 
 _POLL_S = 0.25
 """Time limits are checked this often."""

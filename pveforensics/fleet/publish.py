@@ -12,13 +12,13 @@ from msgspec.structs import replace
 from pveforensics.case.document import document_json
 from pveforensics.case.fleet_schema import FleetDocument, FleetGenerator
 from pveforensics.common.interrupts import cleaning_up
-from pveforensics.fleet.engine import LostTask
 from pveforensics.fleet.examine import ReportOrder, render_report
 from pveforensics.fleet.locations import is_remote
 from pveforensics.fleet.progress import ProgressMeter
 from pveforensics.fleet.results import write_results
 from pveforensics.fleet.rows import CaseRows, FileRow
 from pveforensics.fleet.store import LAKE, OVERVIEW, REPORTS, STATE, SUMMARY, OutputStore
+from pveforensics.fleet.tasks import LostTask
 from pveforensics.fleet.update import Workplace, describe_lost_task
 from pveforensics.report.fleet.html import overview_html
 from pveforensics.report.output_files import encode_text

@@ -1,9 +1,14 @@
-"""Fills the output directory of `fleet --redact` from the redacted cases in its private directory."""
+"""The two directories of `fleet --redact`, which never mix with each other or with the output of a plain run.
+
+The output directory has only pseudonyms. The ledger needs the real paths, so it is in a private directory next to it,
+together with the redacted cases from which the output directory is filled.
+"""
 
 import gzip
 import hashlib
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from pathlib import Path
 
 from msgspec.structs import replace
 
@@ -11,10 +16,10 @@ from pveforensics.bundle.names import name_of_file, printable
 from pveforensics.errors import LeakError, UsageError
 from pveforensics.fleet.examine import CASE_ID_LENGTH
 from pveforensics.fleet.ledger import Ledger, LedgerEntry
+from pveforensics.fleet.locations import is_remote
 from pveforensics.fleet.redacted_case import save_map
-from pveforensics.fleet.redacted_directories import PRIVATE_MARKER, SHARED_MARKER
-from pveforensics.fleet.store import OVERVIEW, SUMMARY, OutputStore, name_document, open_store
-from pveforensics.fleet.tasks import BundleSource, CaseProblem, Examination
+from pveforensics.fleet.store import OVERVIEW, STATE, SUMMARY, OutputStore, name_document, open_store
+from pveforensics.fleet.tasks import BundleSource, CaseProblem, Examination, RunOptions
 from pveforensics.redaction.name_map import NameMap, read_map
 from pveforensics.redaction.redactor import Redactor, is_redacted
 
@@ -29,6 +34,9 @@ _REASONS: dict[CaseProblem | None, str] = {
 """These replace the reasons for cases without a report, which can quote names that no redactor has learned."""
 
 _WITHHELD = "the report contains a name that another case identifies as private"
+SHARED_MARKER = f"{STATE}/redacted"
+PRIVATE_MARKER = f"{STATE}/map-fingerprint"
+"""Identifies the map whose pseudonyms the stored cases have."""
 
 
 class _CheckedStore(OutputStore):
@@ -132,3 +140,40 @@ def _label_source(source: BundleSource, name_map: NameMap) -> BundleSource:
         customer=source.customer and label("customer", source.customer),
         ticket=source.ticket and label("ticket", source.ticket),
     )
+
+
+def private_directory(output: str) -> str:
+    """Return the directory with the ledger of a redacted output directory."""
+    return f"{output}.PRIVATE"
+
+
+def default_map(output: str) -> str:
+    """Return the map of a redacted output directory, unless --redact-map names another."""
+    return f"{output}.PRIVATE-map.json"
+
+
+def check_directories(options: RunOptions) -> None:
+    """Raise UsageError if the run would put real names and pseudonyms into one directory."""
+    output = options.output
+    if options.redact_map is None:
+        if OutputStore(output).list_names(STATE) & {SHARED_MARKER, PRIVATE_MARKER}:
+            raise UsageError(
+                f"{output} belongs to a run with --redact. Add --redact, or choose another directory with -o."
+            )
+        return
+    if is_remote(output):
+        raise UsageError("--redact requires a local output directory. Upload the directory after the run.")
+    if Path(options.redact_map).resolve().is_relative_to(Path(output).resolve()):
+        raise UsageError("--redact-map: The map contains the real names. Specify a file outside the output directory.")
+    for directory, marker in ((output, SHARED_MARKER), (private_directory(output), PRIVATE_MARKER)):
+        if _has_other_content(Path(directory), marker):
+            raise UsageError(
+                f"{directory} contains files that are not from a run with --redact. Choose a new directory with -o."
+            )
+
+
+def _has_other_content(directory: Path, marker: str) -> bool:
+    """Return whether an unmarked directory has files, apart from the lock that a run creates before the marker."""
+    if not directory.is_dir() or (directory / marker).exists():
+        return False
+    return any(path not in (directory / STATE, directory / STATE / "lock") for path in directory.rglob("*"))

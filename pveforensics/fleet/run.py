@@ -1,23 +1,29 @@
 """Runs the steps of `pveforensics fleet` in order."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
+from importlib.util import find_spec
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.case.fleet_schema import FleetDocument
-from pveforensics.errors import InputError
-from pveforensics.fleet.engine import Engine
+from pveforensics.common.install_advice import install_advice
+from pveforensics.errors import InputError, UsageError
 from pveforensics.fleet.file_rows import make_file_rows
 from pveforensics.fleet.ledger import Ledger, LedgerEntry
+from pveforensics.fleet.locations import refuse_credentials
 from pveforensics.fleet.progress import ShowProgress
 from pveforensics.fleet.publish import publish
-from pveforensics.fleet.redacted_directories import check_directories, private_directory
-from pveforensics.fleet.redacted_output import RedactedOutput, open_redacted_output
+from pveforensics.fleet.redacted_output import (
+    RedactedOutput,
+    check_directories,
+    open_redacted_output,
+    private_directory,
+)
 from pveforensics.fleet.sources import CaseUnit, SearchRoot, find_sources
 from pveforensics.fleet.store import STATE, OutputStore, open_store
-from pveforensics.fleet.tasks import RunOptions
+from pveforensics.fleet.tasks import Engine, RunOptions
 from pveforensics.fleet.update import RETRIED_PROBLEMS, CaseUpdate, Workplace
 
 
@@ -108,3 +114,15 @@ def _share_cases(redacted: RedactedOutput, update: CaseUpdate) -> list[LedgerEnt
     update.repeat(outdated)
     withheld = redacted.find_outdated(entry for entry in update.listed_entries() if entry.source.location in outdated)
     return redacted.copy_cases(update.listed_entries(), withheld)
+
+
+def make_dask_engine(address: str, warn: Callable[[str], None]) -> Engine:
+    """Return the engine of the Dask scheduler at `address`. `warn` receives lines that the user should see at once."""
+    if not address.strip():  # Without an address, Dask would start a cluster of its own.
+        raise UsageError("--scheduler: The address is empty. Use a value such as tls://dask:8786.")
+    refuse_credentials(address if "://" in address else f"tcp://{address}")
+    if not find_spec("distributed"):
+        raise UsageError(f"--scheduler needs additional packages. {install_advice('pveforensics[dask]')}")
+    from pveforensics.fleet.dask_engine import DaskEngine  # noqa: PLC0415 - Dask is optional.
+
+    return DaskEngine(address, warn)

@@ -1,6 +1,7 @@
-"""The small values that travel between a run and its workers. All of them can be pickled."""
+"""The interface between a run and its workers, and the small values that travel between them. All can be pickled."""
 
-from typing import Literal
+from collections.abc import Callable, Iterable, Iterator
+from typing import Literal, Protocol, TypeVar
 
 from msgspec import Struct
 
@@ -11,6 +12,8 @@ CaseStatus = Literal["analyzed", "partial", "duplicate", "not_analyzed"]
 
 CaseProblem = Literal["no_bundle", "damaged", "unreadable", "timeout", "killed", "error"]
 """Why a case is partial or was not analyzed. All but `no_bundle` result in exit code 4."""
+Item = TypeVar("Item")
+Result = TypeVar("Result")
 
 
 class BundleSource(Struct, frozen=True):
@@ -67,3 +70,27 @@ class Examination(Struct, frozen=True):
     """The hash of the rules that a JSON report was made with, if the case is that report and not a bundle."""
     worst_rule: str = ""
     """The rule of the finding that has this severity. An older ledger does not record it."""
+
+
+class LostTask(Struct, frozen=True):
+    """Stands for the result of a task that exceeded its time or whose worker process was killed."""
+
+    problem: Literal["timeout", "killed"]
+
+
+class Engine(Protocol):
+    """Runs functions in worker processes, on this machine or on others."""
+
+    def run(
+        self, function: Callable[[Item, RunOptions], Result], items: Iterable[Item], options: RunOptions
+    ) -> Iterator[tuple[Item, Result | LostTask]]:
+        """Call `function(item, options)` for each item, and yield each item with its result as soon as it is known.
+
+        The function is defined at the top level of a module. Items are taken only when a worker is about to be free.
+        A call that exceeds `options.timeout_s`, or that kills its worker twice, yields a `LostTask`. A PveForensicsError
+        from the function concerns the whole run, such as a full disk, and is raised again. A run may call this method
+        several times.
+        """
+
+    def close(self) -> None:
+        """Abandon the unfinished tasks and release the workers. It may be called twice, and from a signal handler."""

@@ -6,13 +6,12 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.fleet import plan
-from pveforensics.fleet.engine import Engine, LostTask
 from pveforensics.fleet.examine import examine, identify, result_of_damaged_case, settings_key
 from pveforensics.fleet.ledger import Ledger, LedgerEntry
 from pveforensics.fleet.progress import ProgressMeter, ShowProgress
 from pveforensics.fleet.sources import SearchRoot
 from pveforensics.fleet.store import CASES, OutputStore
-from pveforensics.fleet.tasks import BundleSource, Examination, RunOptions
+from pveforensics.fleet.tasks import BundleSource, Engine, Examination, LostTask, RunOptions
 from pveforensics.timebase import duration_words
 
 RETRIED_PROBLEMS = ("timeout", "killed", "error")

@@ -30,8 +30,8 @@ from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.redaction.values import Rewriter, collect_names
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources
+from pveforensics.whatif.document import remove_whatif_secrets
 from pveforensics.whatif.schema import WhatIfDocument
-from pveforensics.whatif.secrets import remove_whatif_secrets
 
 Value = TypeVar("Value")
 AnyReport = TypeVar("AnyReport", schema.Document, WhatIfDocument)

@@ -15,7 +15,6 @@ from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
 from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phrase, Purpose, Status, join_names
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
-from pveforensics.report.annotations import describe_note, with_notes
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.guest_groups import GuestGroup, group_guests
 from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATUSES, label_of
@@ -28,6 +27,7 @@ from pveforensics.report.repairs import (
     find_preceding_steps,
     select_repairs,
 )
+from pveforensics.report.response import describe_note, with_notes
 from pveforensics.report.what_to_do import (
     ActionGroup,
     AdvisedAction,

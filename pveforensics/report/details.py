@@ -12,10 +12,17 @@ from pveforensics.model import REMARK, Acceptance, NotRead, join_names
 from pveforensics.model.backups import BackupState
 from pveforensics.model.wording import count_words, guest_label, sort_names, with_actor
 from pveforensics.report.clock import timestamp
-from pveforensics.report.clock_bases import describe_clock_offset, describe_time_zone, describe_year
 from pveforensics.report.content import ReportContent, describe_occurrences
 from pveforensics.report.impact_table import impact_sentence, start_of_finding
-from pveforensics.report.labels import BOOT_ENDS, CLASSES, PLACEMENTS, label_of
+from pveforensics.report.labels import (
+    BOOT_ENDS,
+    CLASSES,
+    PLACEMENTS,
+    describe_clock_offset,
+    describe_time_zone,
+    describe_year,
+    label_of,
+)
 from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal, time_us
 from pveforensics.report.response import is_credited
 from pveforensics.timebase import duration_words

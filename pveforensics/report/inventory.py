@@ -14,7 +14,7 @@ from pveforensics.inventory.wanted import (
 from pveforensics.model import REMARK, NotRead, SourceInfo, WallClock, join_names
 from pveforensics.model.wording import count_words, date_words
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.clock_bases import name_zone_basis
+from pveforensics.report.labels import name_zone_basis
 from pveforensics.report.safe_text import as_one_line, wrap_lines
 from pveforensics.resources import read_table
 from pveforensics.timebase import MINUTE, Instant, duration_words

@@ -1,10 +1,11 @@
-"""Display names for the enum values of the JSON report."""
+"""Display names for the enum values of the JSON report, and for the sources of a node's time zone, year and offset."""
 
 from collections.abc import Mapping
 
 from pveforensics.case import schema
-from pveforensics.model import IncidentCategory, Status
+from pveforensics.model import IncidentCategory, Status, YearSource, read_year_sources
 from pveforensics.report.phrases import capitalize
+from pveforensics.timebase import duration_words
 
 STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown", "no_failure": "No failure"}
 
@@ -85,6 +86,29 @@ PLACEMENTS = {
     "wrong_data": "Would start with the wrong data",
     "unknown": "Unknown",
 }
+_ZONE_BASES = {
+    "--timezone": "set with `--timezone`",
+    "etc/timezone": "from /etc/timezone",
+    "etc/localtime": "from /etc/localtime",
+    "timedatectl": "from the output of `timedatectl`",
+    "abbreviation": "inferred from a time zone abbreviation",
+    "offsets in the stamps": "from the UTC offsets of timestamps",
+    "offset beside a date": "from the UTC offset of a date",
+    "epochs in the log": "inferred from Unix times in the log",
+    "local and absolute time in one dump": "inferred from command output",
+    "the same messages in a log that states its offset": "inferred from the same messages in another log",
+    "the same messages in another log": "inferred from the same messages in another log",
+    "the other nodes' zone (weak)": "assumed from the other nodes",
+}
+
+_YEAR_SOURCES = {
+    YearSource.OPTION: "set with `--year`",
+    YearSource.PATH: "inferred from a date in the file path",
+    YearSource.OTHER_DATES: "inferred from other dates in the bundle",
+    YearSource.EARLIER_DATES: "assumed from earlier dates in the bundle",
+    YearSource.FILE_TIME: "assumed from the modification time of the file",
+    YearSource.KERNEL_BUILD: "assumed from the build date of the kernel",
+}
 
 
 def label_of(labels: Mapping[str, str], value: str) -> str:
@@ -97,3 +121,44 @@ def status_of_incident(incident: schema.IncidentSummary) -> str:
     if incident.category == IncidentCategory.RISK and incident.status in (Status.NO_FAILURE, Status.UNKNOWN):
         return "Risk"
     return label_of(STATUSES, incident.status)
+
+
+def describe_time_zone(node: schema.Node) -> str:
+    """Return a sentence with the node's time zone and its source."""
+    if not node.timezone and node.timezone_basis in ("", "assumed UTC"):
+        return "The time zone is unknown, so UTC is assumed."
+    zone = f"The time zone is {node.timezone}" if node.timezone else "The name of the time zone is unknown"
+    basis = name_zone_basis(node.timezone_basis)
+    return f"{zone} ({basis})." if basis else f"{zone}."
+
+
+def name_zone_basis(basis: str) -> str:
+    """Return the display name for the source of a time zone."""
+    # A basis without a display name, as an earlier release may have stored it, is shown as it is.
+    return _ZONE_BASES.get(basis, basis)
+
+
+def describe_clock_offset(node: schema.Node, generator: schema.Generator) -> str:
+    """Return a sentence with the node's clock offset, or nothing if it is under 0.1 s."""
+    if abs(node.clock_offset_s) < 0.1:
+        return ""
+    offset = f"{duration_words(abs(node.clock_offset_s))} {'ahead' if node.clock_offset_s > 0 else 'behind'}"
+    manual = generator.options.get("clock_offsets")
+    if isinstance(manual, dict) and node.name in manual:
+        return f"The clock is assumed to have been {offset} (set with `--clock-offset`)."
+    return f"The clock was about {offset}."
+
+
+def describe_year(node: schema.Node) -> str:
+    """Return the sources of the year, or nothing if the node has no dated log."""
+    sources = read_year_sources(node.year_sources, node.year_basis)
+    if sources == (YearSource.STATED,):
+        return "The timestamps include the year."
+    ways = [_YEAR_SOURCES[source] for source in sources if source in _YEAR_SOURCES]
+    scope = "Depending on the file, missing" if len(ways) > 1 else "Missing"
+    sentences = [f"{scope} years were {' or '.join(ways)}."] if ways else []
+    if YearSource.UNKNOWN in sources:
+        sentences.append("The year of some timestamps is unknown.")
+    if sources and not node.year_sources:  # An earlier release stored only this text, which may name the line.
+        sentences.append(f"The recorded basis is `{node.year_basis}`.")
+    return " ".join(sentences)

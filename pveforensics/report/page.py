@@ -8,12 +8,11 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Criticality, Status
 from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.report import details
-from pveforensics.report.cards import Card
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.incident import draw_incident
 from pveforensics.report.drawing.lead_up import draw_lead_ups
 from pveforensics.report.drawing.weeks import draw_weeks
-from pveforensics.report.incidents import IncidentKind, IncidentPart, other_incidents
+from pveforensics.report.incidents import Card, IncidentKind, IncidentPart, other_incidents
 from pveforensics.report.log_pane import LogPanes
 from pveforensics.report.overview import ListedOutage, listed_outages, other_outages, warnings_by_kind
 from pveforensics.report.quotes import Quotes

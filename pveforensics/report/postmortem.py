@@ -9,9 +9,6 @@ from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.model import GuestState, IncidentCategory, Purpose
 from pveforensics.model.wording import count_words, list_nodes
-from pveforensics.report.action_items import ActionItem, plan_action_items
-from pveforensics.report.annotations import describe_note, with_notes
-from pveforensics.report.cards import Card
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import (
     AnyDocument,
@@ -22,14 +19,15 @@ from pveforensics.report.content import (
 )
 from pveforensics.report.details import accepted_findings
 from pveforensics.report.impact_table import filled_columns, impact_cells
+from pveforensics.report.incidents import Card
 from pveforensics.report.labels import OTHER_PROBLEMS, TOPICS, label_of, status_of_incident
 from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.markup import MarkupWriter
 from pveforensics.report.overview import when_words
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
-from pveforensics.report.postmortem_outline import Outline
+from pveforensics.report.postmortem_outline import ActionItem, Outline, plan_action_items
 from pveforensics.report.repairs import DisplayedRepair
-from pveforensics.report.response import RESULTS, is_credited, step_text
+from pveforensics.report.response import RESULTS, describe_note, is_credited, step_text, with_notes
 from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.report.what_to_do import AdvisedAction
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal

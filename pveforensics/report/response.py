@@ -1,12 +1,16 @@
-"""The section on the response to an incident, as all outputs show it."""
+"""What people did about an incident and what the administrator noted, as all outputs show it."""
 
-from collections.abc import Sequence
+import heapq
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.model import IncidentCategory, Status
 from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import count_words
+from pveforensics.report.clock import timestamp
+from pveforensics.report.phrases import time_us
+from pveforensics.timebase import FOREVER_US
 
 FIRST_SCREEN_STEPS = 8
 RESULTS = {
@@ -16,6 +20,8 @@ RESULTS = {
     ActionResult.UNKNOWN.value: "Effect unknown",
 }
 """The names of the results, the most important first."""
+NOTE = "note"
+"""The basis of a row that no log supports."""
 
 
 class ResponseSection(NamedTuple):
@@ -63,3 +69,21 @@ def _importance(step: schema.ResponseStep) -> tuple[bool, bool, bool]:
 def step_text(step: schema.ResponseStep | schema.StoryRow) -> str:
     """Return the sentences of a step or of a row of the timeline, with a mark if it is inferred."""
     return f"{step.text} (inferred)" if step.basis == "inferred" else step.text
+
+
+def quote_note(note: schema.Annotation) -> str:
+    """Return the text as a quotation, in which no output interprets times, guests or code."""
+    text = note.text.replace("“", '"').replace("”", '"')
+    return f"“{text}”"
+
+
+def describe_note(note: schema.Annotation) -> str:
+    """Return a note with its label and its time."""
+    when = f" ({timestamp(note.at)})" if note.at else ""
+    return f"Note{when}: {quote_note(note)}"
+
+
+def with_notes(rows: Iterable[schema.StoryRow], notes: Iterable[schema.Annotation]) -> list[schema.StoryRow]:
+    """Return the rows in their order, with a row for each dated note among them."""
+    added = (schema.StoryRow(at=note.at, text=f"Note: {quote_note(note)}", basis=NOTE) for note in notes if note.at)
+    return list(heapq.merge(rows, added, key=lambda row: time_us(row.at) or FOREVER_US))

@@ -3,19 +3,30 @@
 The build imports this module to compile the templates, so it must not import the stages of an analysis.
 """
 
+import re
 from collections.abc import MutableMapping
 from importlib.machinery import SourceFileLoader
 from pathlib import Path
 from typing import Any
 
 import jinja2
+from markupsafe import Markup, escape
 
 from pveforensics import resources
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
-from pveforensics.report.line_breaks import keep_together
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.safe_text import show_hidden_characters
+
+_LONGEST_SHORT_NAME = 18
+"""A word of this length fits on a line of the headline on a small phone."""
+
+_TAG = re.compile(r"(<[^<>]*>)")
+_PHRASE_OR_WORD = LazyPattern(
+    r"(?P<phrase>\(?(?:(?:VM|CT) \d{1,9}|\d{1,4}(?:\.\d)? (?:s|min|h|d)(?: \d{1,2} (?:s|min|h))?)\b)|\S+"
+)
+_BREAK_IN_NAME = re.compile(r"[-/]\w")
 
 
 def make_environment() -> jinja2.Environment:
@@ -74,3 +85,19 @@ class TemplateLoader(jinja2.FileSystemLoader):
 
     def _module_name(self, name: str, source: str) -> str:
         return resources.prebuilt_name("py", self._compiler_hash, name, source)
+
+
+def keep_together(text: str) -> Markup:
+    """Return markup that keeps `VM 105`, `2 min 31 s` and `pve-ha-lrm` each on one line. Plain text is escaped."""
+    markup = str(escape(show_hidden_characters(text)))
+    parts = (part if part.startswith("<") else _PHRASE_OR_WORD.sub(_mark, part) for part in _TAG.split(markup))
+    return Markup("".join(parts))  # noqa: S704 - It was escaped above.
+
+
+def _mark(found: re.Match[str]) -> str:
+    text = found[0]
+    if len(text) > _LONGEST_SHORT_NAME:
+        return f'<span class="long-name">{text}</span>'
+    if found["phrase"] or _BREAK_IN_NAME.search(text):
+        return f'<span class="nb">{text}</span>'
+    return text

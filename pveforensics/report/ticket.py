@@ -6,7 +6,6 @@ from typing import NamedTuple
 
 from pveforensics.model import Status
 from pveforensics.model.wording import count_words
-from pveforensics.report.annotations import describe_note
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent, describe_occurrences, location_of
 from pveforensics.report.impact_table import impact_sentence, worst_first
@@ -15,7 +14,7 @@ from pveforensics.report.markup import MarkupWriter, TextMarkup
 from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.repairs import RepairSelection, select_repairs
-from pveforensics.report.response import FIRST_SCREEN_STEPS, response_section, step_text
+from pveforensics.report.response import FIRST_SCREEN_STEPS, describe_note, response_section, step_text
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 

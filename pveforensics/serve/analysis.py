@@ -1,14 +1,16 @@
-"""The work of a child process: what `analyze`, `render` and `whatif` do, written to a scratch directory."""
+"""The work of a child process: what `analyze`, `render` and `whatif` do, or why an upload could not be analyzed."""
 
 import os
-from collections.abc import Callable
+import re
+from collections.abc import Callable, Sequence
 from pathlib import Path
+from typing import NamedTuple
 
 from pveforensics.case.document import document_pieces, load_document, make_document
 from pveforensics.case.schema import Document
 from pveforensics.common.disk import sync_tree
 from pveforensics.common.masking import mask_secrets
-from pveforensics.errors import InputError, PveForensicsError
+from pveforensics.errors import InputError, PveForensicsError, UsageError
 from pveforensics.model import Options, Summary
 from pveforensics.model.wording import count_words, local_time
 from pveforensics.pipeline import analyze, finish_case, predict_failures
@@ -17,11 +19,11 @@ from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.phrases import as_sentence
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.safe_text import shorten, show_whole_name
 from pveforensics.rulepack import load_pack
-from pveforensics.serve.advice import explain_error
-from pveforensics.serve.case_options import ACCEPT_FILE, split_zones
+from pveforensics.serve.case_options import ACCEPT_FILE, describe_window_error, split_zones
 from pveforensics.serve.messages import ChildOrder, failure
 from pveforensics.serve.record import (
     DOCUMENT,
@@ -38,6 +40,18 @@ from pveforensics.serve.record import (
     CaseOptions,
     utc_now,
 )
+from pveforensics.sources.clusters import DifferentClustersError
+from pveforensics.sources.read import NothingRecognizedError
+
+_WEB_PAGE = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:<\?xml[^>]*>\s*)?<(?:!doctype html|html|head)\b", re.IGNORECASE)
+_ENCRYPTED = re.compile(r"\bencrypted\b")
+_BROKEN = re.compile(r"\b(?:cut off|damaged|ends early)\b")
+_OPTION_LABELS = {
+    "--guest ": "Guest ",
+    "--timezone ": "Time zone of ",
+    "--accept ": "",
+    f"{ACCEPT_FILE}:": f"{ACCEPT_FILE}, line ",
+}
 
 
 def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> AnalysisResult:
@@ -184,3 +198,60 @@ def _one_line(text: str, longest: int = 2000) -> str:
 
 def _encode(text: str) -> bytes:
     return text.encode("utf-8", "backslashreplace")
+
+
+class UploadFault(NamedTuple):
+    """Why an analysis failed. `advice` is the key of the next step, or None if the upload is not at fault."""
+
+    reason: str
+    advice: str | None = None
+
+
+def explain_error(error: PveForensicsError, order: ChildOrder) -> UploadFault:
+    """Return one reason for a failed analysis, which names at most one file unless two contradict each other."""
+    if isinstance(error, NothingRecognizedError):
+        return _explain_unreadable_files(error, order)
+    reason = as_sentence(str(error))
+    if isinstance(error, DifferentClustersError):
+        return UploadFault(reason, "two_clusters")
+    if isinstance(error, UsageError) and reason.startswith(("--since ", "--until ", "--at ", "--note ")):
+        return UploadFault(describe_window_error(error), "options")
+    for option, label in _OPTION_LABELS.items():
+        if isinstance(error, UsageError) and reason.startswith(option):
+            return UploadFault(label + reason.removeprefix(option), "options")
+    return UploadFault(reason)
+
+
+def _explain_unreadable_files(error: NothingRecognizedError, order: ChildOrder) -> UploadFault:
+    """Return the most telling fault: the files are empty, or one is a saved web page, encrypted or cut off."""
+    names = order.names or order.inputs
+    heads = [_read_head(Path(path)) for path in order.inputs]
+    if not any(heads):
+        return UploadFault(f"{names[0]}: The file is empty.", "empty")
+    for name, head in zip(names, heads, strict=True):
+        if _WEB_PAGE.match(head):
+            return UploadFault(f"{name}: The file is a web page, not a bundle.", "web_page")
+    damaged = [entry for entry in error.not_read if entry.damage]
+    for pattern, advice, sentence in (
+        (_ENCRYPTED, "password", "The archive is encrypted."),
+        (_BROKEN, "cut_off", "The file is truncated or damaged."),
+    ):
+        for entry in damaged:
+            if pattern.search(entry.reason):
+                return UploadFault(f"{_upload_of(entry.path, order.inputs, names)}: {sentence}", advice)
+    if damaged:
+        return UploadFault(as_sentence(f"{damaged[0].path}: {damaged[0].reason}"), "collect")
+    return UploadFault(f"{names[0]}: The file contains no supported log or configuration.", "collect")
+
+
+def _upload_of(path: str, inputs: Sequence[str], names: Sequence[str]) -> str:
+    """Return the name of the uploaded file that is or contains `path`, or `path` itself if that is not known."""
+    for stored, name in zip(inputs, names, strict=True):
+        if len(inputs) == 1 or Path(stored).name == path:
+            return name
+    return path
+
+
+def _read_head(path: Path) -> bytes:
+    with path.open("rb") as file:
+        return file.read(1024)

@@ -26,7 +26,6 @@ from pveforensics.serve.answers import (
 from pveforensics.serve.bodies import body_chunks, declared_length, small_body
 from pveforensics.serve.case_options import read_options
 from pveforensics.serve.case_queue import CaseQueue
-from pveforensics.serve.form_upload import read_form
 from pveforensics.serve.links import OutsideLinks
 from pveforensics.serve.piece_upload import announce_upload, parse_range, receive_piece
 from pveforensics.serve.reanalysis import find_analysis, prepare_analysis
@@ -34,7 +33,7 @@ from pveforensics.serve.record import JIRA, OUTPUTS, TICKET, CaseRecord, CaseSta
 from pveforensics.serve.refusal import RefusedRequestError
 from pveforensics.serve.settings import ServerSettings, parse_duration
 from pveforensics.serve.store import CaseStore
-from pveforensics.serve.whole_upload import receive_whole
+from pveforensics.serve.whole_upload import read_form, receive_whole
 
 _LONGEST_WAIT_S = 50
 """Proxies give up on an answer after 60 seconds by default."""

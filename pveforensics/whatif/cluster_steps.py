@@ -9,7 +9,7 @@ from pveforensics.model.wording import count_words, list_nodes, start_with_nodes
 from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.setup.quorum_votes import options_that_stop_corosync, totem_timeouts
 from pveforensics.whatif.connectivity import ClusterPartition, StorageLoss, StorageLossCause
-from pveforensics.whatif.engine.timing import WATCHDOG_S
+from pveforensics.whatif.engine.manager import WATCHDOG_S
 from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.outcome import ScenarioOutcome, UncertaintyKind
 from pveforensics.whatif.phrases import describe_failure, inflect, label_guests

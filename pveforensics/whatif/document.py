@@ -1,13 +1,15 @@
 """Plays the scenarios through the state of a cluster and writes the document pveforensics.whatif/1."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from msgspec.structs import asdict, replace
 
 from pveforensics.case.cited_lines import CitedLines, sorted_evidence
 from pveforensics.case.document import make_document
+from pveforensics.case.secrets import remove_from_lines
 from pveforensics.common.masking import collect_secrets, mask_texts
 from pveforensics.model import Case, Finding
+from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.model.wording import sort_names
 from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.counted_harms import CountedOutcome, count_outcome
@@ -19,7 +21,6 @@ from pveforensics.whatif.phrases import count_bad_failures, name_inherent_risks,
 from pveforensics.whatif.play import ScenarioPlayer
 from pveforensics.whatif.scenario import ScenarioWriter
 from pveforensics.whatif.schema import SCHEMA, ListedGuest, RankedFix, Scenario, ScenarioFix, WhatIfDocument
-from pveforensics.whatif.secrets import remove_whatif_secrets
 from pveforensics.whatif.starting_state import describe_starting_state
 
 
@@ -139,3 +140,13 @@ def _count_kept_running(fix: FoundFix, outcome: ScenarioOutcome) -> int:
     """Return how many of the guests that a fix is for would or might stay down in a scenario without it."""
     guests = (outcome.guests[sid] for sid in fix.defuses.get(outcome.failures, ()) if sid in outcome.guests)
     return sum(guest.fate is Fate.DOWN or bool(guest.possible_causes) for guest in guests)
+
+
+def remove_whatif_secrets(document: WhatIfDocument, secrets: Iterable[str]) -> WhatIfDocument:
+    """Return the document without these secrets, also where nothing marks them."""
+    # A password that is the name of a node would be given away by the holes that it leaves.
+    known = KnownSecrets(set(secrets) - set(document.cluster.nodes))
+    if not known:
+        return document
+    cleaned: WhatIfDocument = known.remove_everywhere(replace(document, evidence={}))
+    return replace(cleaned, evidence=remove_from_lines(document.evidence, known))

@@ -8,7 +8,7 @@ from pveforensics.model.wording import list_guests
 from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.outlook.placement.checks import PlacementRow
 from pveforensics.outlook.placement.selection import ChoiceReason, NodeChoice
-from pveforensics.whatif.engine.timing import DELAY_S, WATCHDOG_S
+from pveforensics.whatif.engine.manager import DELAY_S, WATCHDOG_S
 from pveforensics.whatif.failures import FailureKind
 from pveforensics.whatif.outcome import (
     DownCause,

@@ -6,13 +6,18 @@ from msgspec.structs import replace
 
 from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.setup.quorum_votes import options_that_stop_corosync
-from pveforensics.whatif.engine.alternatives import first_assumptions, is_same_result, merge, open_questions
-from pveforensics.whatif.engine.fates import guest_outcomes
+from pveforensics.whatif.engine.alternatives import (
+    first_assumptions,
+    is_same_result,
+    merge,
+    open_questions,
+    uncertainties_about_guests,
+    uncertainties_about_nodes,
+)
+from pveforensics.whatif.engine.fates import guest_outcomes, overcommitted_nodes
 from pveforensics.whatif.engine.index import ClusterIndex
-from pveforensics.whatif.engine.memory import overcommitted_nodes
 from pveforensics.whatif.engine.run import ScenarioRun, stuck_resources
 from pveforensics.whatif.engine.scheduler import Assumptions
-from pveforensics.whatif.engine.uncertainties import uncertainties_about_guests, uncertainties_about_nodes
 from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.outcome import Fate, GuestOutcome, ScenarioOutcome, Uncertainty
 

@@ -1,4 +1,4 @@
-"""The overview of a fleet: a single page in the look of the post-mortem, readable without JavaScript."""
+"""The overview of a fleet: a single page that is readable without JavaScript, and the summary that its button copies."""
 
 from msgspec import Struct
 
@@ -8,8 +8,9 @@ from pveforensics.report.fleet import first_screen, sections
 from pveforensics.report.fleet.charts import MonthAxis, draw_recurrences
 from pveforensics.report.fleet.contacts import contact_for, describe_recurrence, first_contacts
 from pveforensics.report.fleet.content import FleetContent, clip, version_name
-from pveforensics.report.fleet.markdown import fleet_markdown
+from pveforensics.report.fleet.first_screen import describe_scope, headline, key_facts
 from pveforensics.report.html import render_page
+from pveforensics.report.markdown import MarkdownMarkup
 
 
 class OverviewLimits(Struct, frozen=True):
@@ -52,3 +53,19 @@ def overview_html(document: FleetDocument) -> str:
         version_name=version_name,
         clip=clip,
     )
+
+
+def fleet_markdown(content: FleetContent) -> str:
+    """Return the headline, the first contacts and the key facts."""
+    markup = MarkdownMarkup()
+    blocks = [
+        markup.bold(markup.escape(headline(content).text)),
+        markup.escape(f"Fleet overview of {describe_scope(content)}. {content.clock.day_line}."),
+    ]
+    if contacts := first_contacts(content):
+        texts = (markup.escape(contact.as_text(content)) for contact in contacts)
+        items = (markup.numbered(number, [text]) for number, text in enumerate(texts, 1))
+        blocks += [markup.heading("Customers to contact first"), "\n".join(items)]
+    facts = (f"{markup.bullet} {markup.escape(f'{fact.topic}: {fact.text}')}" for fact in key_facts(content))
+    blocks += [markup.heading("Summary"), "\n".join(facts)]
+    return "\n\n".join(blocks) + "\n"

@@ -1,18 +1,21 @@
-"""Reads the fate of each touched guest from a finished run."""
+"""Reads from a finished run the fate of each touched guest, and the nodes that lack memory. HA does not consider memory."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.outlook.placement.checks import PlacementRow
 from pveforensics.whatif.connectivity import ConnectivityDoubtKind
+from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.run import ScenarioRun
 from pveforensics.whatif.engine.service import ManagedService, ServiceState
-from pveforensics.whatif.outcome import DownCause, Fate, GuestOutcome, StartAttempt
+from pveforensics.whatif.outcome import DownCause, Fate, GuestOutcome, Overcommitment, StartAttempt
 
 _RUNNING_FATES = frozenset({Fate.STAYS, Fate.RESTARTS, Fate.MIGRATES, Fate.HANGS})
 _LOCAL_FILES = frozenset({PlacementRow.LOCAL_IMAGE, PlacementRow.LOCAL_SNIPPET})
+_FATES_WITHOUT_MEMORY = frozenset({Fate.DOWN, Fate.OFF})
 
 
 def guest_outcomes(run: ScenarioRun) -> dict[str, GuestOutcome]:
@@ -148,3 +151,36 @@ def _untouched(run: ScenarioRun, sid: str) -> GuestOutcome | None:
     if not may_run or guest.node in run.connectivity.down:
         return None
     return GuestOutcome(sid, guest.node, Fate.STAYS, guest.node, evidence=distinct_lines(guest.evidence))
+
+
+def arrivals_by_node(guests: Iterable[GuestOutcome]) -> dict[str, list[str]]:
+    """Return the guests that run on a new node, by that node."""
+    return group_by_key(
+        (guest.node, guest.sid)
+        for guest in guests
+        if guest.node is not None and guest.node != guest.home and guest.fate not in _FATES_WITHOUT_MEMORY
+    )
+
+
+def overcommitted_nodes(index: ClusterIndex, guests: Mapping[str, GuestOutcome]) -> Iterator[Overcommitment]:
+    """Yield each node that receives guests and then has less memory than its running guests are configured to have."""
+    state = index.state
+    for name, arrivals in sorted(arrivals_by_node(guests.values()).items()):
+        node = state.nodes[name]
+        if node.memory_bytes is None:
+            continue
+        residents = [sid for sid in index.guests_on([name]) if _keeps_running(index, sid, guests.get(sid))]
+        needed = sum(state.guests[sid].memory_bytes or 0 for sid in (*residents, *arrivals))
+        if needed > node.memory_bytes:
+            evidence = distinct_lines(node.memory_evidence, *(state.guests[sid].memory_evidence for sid in arrivals))
+            yield Overcommitment(name, needed, node.memory_bytes, tuple(arrivals), evidence)
+
+
+def _keeps_running(index: ClusterIndex, sid: str, outcome: GuestOutcome | None) -> bool:
+    """Return whether a guest is known to run on its own node before and after the scenario."""
+    if outcome is not None and (outcome.node != outcome.home or outcome.fate in _FATES_WITHOUT_MEMORY):
+        return False
+    is_running = index.state.guests[sid].is_running
+    if is_running is None and sid in index.resources:
+        return index.resources[sid].should_run
+    return bool(is_running)

@@ -3,18 +3,31 @@
 Only the resources that a scenario touches take part, together with those that rules relate to them.
 """
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Container, Iterable
 
 from pveforensics.outlook.placement.selection import NodeChoice
 from pveforensics.whatif.engine.index import ClusterIndex
 from pveforensics.whatif.engine.scheduler import Assumptions, NodeScheduler
 from pveforensics.whatif.engine.service import LrmResult, ManagedService, ServiceState
 from pveforensics.whatif.engine.starts import StartChecker
-from pveforensics.whatif.engine.timing import ROUND_S
-from pveforensics.whatif.outcome import GuestMove, MoveReason
+from pveforensics.whatif.outcome import GuestMove, MoveReason, RecoveryDelay
 
 # Rules can send a guest back and forth forever. Ten retries on each of ten nodes still fit into this many rounds.
 _MOST_ROUNDS = 150
+WATCHDOG_S = 60
+"""The watchdog resets a node that has not renewed its HA lock for this long."""
+
+ROUND_S = 10
+"""The master and the nodes each act once in this time."""
+
+DELAY_S = {
+    # The lock of the lost node expires after 120 seconds.
+    RecoveryDelay.NODE_LOST: 125,
+    # The lock of the master expires first, and the new master then waits 60 seconds before it fences.
+    RecoveryDelay.MASTER_LOST: 185,
+    # The node has released its lock, so only the wait of 60 seconds remains.
+    RecoveryDelay.PLANNED_STOP: 80,
+}
 
 
 class HaStack:
@@ -189,3 +202,8 @@ def _has_failed_to_migrate(service: ManagedService, target: str | None) -> bool:
     """Return whether this migration has failed before. HA repeats it forever, which changes nothing."""
     failed = (move for move in service.moves if move.obstacle is not None)
     return any(move.source == service.node and move.choice.node == target for move in failed)
+
+
+def delay_after_loss(master: str | None, lost: Container[str]) -> RecoveryDelay:
+    """Return the case for nodes that are lost without warning."""
+    return RecoveryDelay.MASTER_LOST if master in lost else RecoveryDelay.NODE_LOST

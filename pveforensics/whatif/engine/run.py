@@ -5,7 +5,7 @@ from collections.abc import Collection, Sequence
 from pveforensics.setup.quorum_votes import totem_timeouts
 from pveforensics.whatif.connectivity import Connectivity
 from pveforensics.whatif.engine.index import ClusterIndex
-from pveforensics.whatif.engine.manager import HaStack
+from pveforensics.whatif.engine.manager import DELAY_S, WATCHDOG_S, HaStack, delay_after_loss
 from pveforensics.whatif.engine.node_losses import (
     StopMode,
     await_fencing,
@@ -17,7 +17,6 @@ from pveforensics.whatif.engine.node_losses import (
     stop_mode,
 )
 from pveforensics.whatif.engine.scheduler import Assumptions
-from pveforensics.whatif.engine.timing import DELAY_S, WATCHDOG_S, delay_after_loss
 from pveforensics.whatif.failures import Failure, FailureKind
 from pveforensics.whatif.outcome import RecoveryDelay
 from pveforensics.whatif.partitions import partition_cluster

@@ -11,8 +11,8 @@ from pveforensics.advice import repairs
 from pveforensics.advice.placeholders import fill_shell, fill_text
 from pveforensics.advice.repair_selection import select_repairs
 from pveforensics.advice.states.context import Need
-from pveforensics.authoring.procedure_lint import procedure_problems
 from pveforensics.authoring.run_examples import case_of_example
+from pveforensics.authoring.template_lint import procedure_problems
 from pveforensics.errors import RulePackError
 from pveforensics.model import Repair, RepairStage, StepRole
 from pveforensics.rulepack import load_pack

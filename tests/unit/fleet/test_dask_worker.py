@@ -10,9 +10,8 @@ from msgspec.structs import replace
 
 from pveforensics.errors import UsageError
 from pveforensics.fleet import dask_worker
-from pveforensics.fleet.engine import LostTask
-from pveforensics.fleet.scheduler import make_dask_engine
-from pveforensics.fleet.tasks import RunOptions
+from pveforensics.fleet.run import make_dask_engine
+from pveforensics.fleet.tasks import LostTask, RunOptions
 from pveforensics.fleet.worker_check import WorkerRequirements, find_worker_problem
 from pveforensics.model import Options
 from pveforensics.rulepack import load_pack

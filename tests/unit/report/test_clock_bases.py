@@ -3,7 +3,7 @@
 import pytest
 
 from pveforensics.case import schema
-from pveforensics.report.clock_bases import describe_year
+from pveforensics.report.labels import describe_year
 
 
 def test_files_with_different_sources_of_the_year_are_both_named():

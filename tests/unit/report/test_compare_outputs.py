@@ -11,9 +11,8 @@ from pveforensics.compare.identity import ClusterMatch
 from pveforensics.compare.summary import summarize
 from pveforensics.model import Acceptance, BundleInfo, WallClock
 from pveforensics.report.compare.content import ComparisonContent
-from pveforensics.report.compare.html import compare_html
+from pveforensics.report.compare.html import StripMark, compare_html, draw_strip
 from pveforensics.report.compare.markdown import compare_markdown
-from pveforensics.report.compare.strips import StripMark, draw_strip
 from pveforensics.report.compare.terminal import compare_terminal
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from tests.fixtures.comparisons import CLEAR, UNKNOWN, comparison, crowded, every_status, found, period, row

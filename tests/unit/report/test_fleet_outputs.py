@@ -8,8 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.case.fleet_schema import FleetFile, VersionCorrelation
 from pveforensics.report.fleet.content import FleetContent, named_clusters
-from pveforensics.report.fleet.html import overview_html
-from pveforensics.report.fleet.markdown import fleet_markdown
+from pveforensics.report.fleet.html import fleet_markdown, overview_html
 from pveforensics.report.fleet.terminal import fleet_terminal
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from tests.fixtures.fleet_documents import busy_fleet, cluster, days_ago, fault, fleet, recurrence_in, risk_in

@@ -11,8 +11,7 @@ from msgspec.structs import replace
 from pveforensics.case import document, schema
 from pveforensics.model import BundleInfo, LogExcerpt
 from pveforensics.report.html import report_html
-from pveforensics.report.log_pane import MOST_PRINTED
-from pveforensics.report.timeline_command import timeline_command
+from pveforensics.report.log_pane import MOST_PRINTED, timeline_command
 
 
 def page_of(case):

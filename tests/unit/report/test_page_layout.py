@@ -11,7 +11,7 @@ from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.model import NotRead
 from pveforensics.report.html import report_html
-from pveforensics.report.line_breaks import keep_together
+from pveforensics.report.templates import keep_together
 from pveforensics.summary.migration import complete_document
 
 
