@@ -21,7 +21,7 @@ from pveforensics.compare.recoveries import (
 from pveforensics.compare.reports import ComparedReport, moment_of, seconds_in
 from pveforensics.compare.schema import STATUSES, Observation, Row, RowStatus
 from pveforensics.compare.visibility import Blindness, can_check, doubt_resolution, find_blindness, find_witnesses
-from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.model.basics import SEVERITY_RANKS, severity_rank
 from pveforensics.model.wording import list_nodes, sort_names
 from pveforensics.timebase import SECOND, Instant
 
@@ -71,7 +71,7 @@ def judge_pair(pair: FindingPair, old: ComparedReport, new: ComparedReport) -> R
 
 def _urgency(row: Row) -> tuple[object, ...]:
     is_minor = row.accepted is not None or row.criticality == "info"
-    rank = SEVERITY_RANKS.get(row.criticality, 0)
+    rank = severity_rank(row.criticality)
     # A finding that may be new needs attention before those that are known to be unchanged.
     is_lasting_or_gone = row.status == "still_there" or row.new.outcome != "found"
     # The lesser risks that every bundle of a cluster has must not push a repair off the screen.
@@ -250,7 +250,7 @@ class _PairJudge:
 
     def _judge_in_both(self) -> RowVerdict:
         old_level, new_level = _worst(self.before).criticality, _worst(self.after).criticality
-        if SEVERITY_RANKS.get(new_level, 0) > SEVERITY_RANKS.get(old_level, 0):
+        if severity_rank(new_level) > severity_rank(old_level):
             why = f"The severity rose from {old_level} to {new_level}."
             return RowVerdict("worse", f"Worse ({old_level} to {new_level})", why)
         old_nodes, new_nodes = nodes_of(self.before), nodes_of(self.after)
@@ -338,7 +338,7 @@ def _unknown(blindness: Blindness) -> RowVerdict:
 
 
 def _worst(findings: Sequence[Finding]) -> Finding:
-    return max(findings, key=lambda finding: (SEVERITY_RANKS.get(finding.criticality, 0), finding.confidence))
+    return max(findings, key=lambda finding: (severity_rank(finding.criticality), finding.confidence))
 
 
 def _cite(findings: Sequence[Finding], report: ComparedReport) -> list[Evidence]:

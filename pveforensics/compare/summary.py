@@ -18,7 +18,7 @@ from collections.abc import Sequence
 from pveforensics.compare.phrases import length_words
 from pveforensics.compare.schema import STATUSES, Comparison, Fact, Row, RowStatus, Summary
 from pveforensics.model import LIKELY, Phrase, WallClock, join_names
-from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words, list_nodes
 
 _MOST_HEADLINE_WORDS = 30
@@ -48,7 +48,7 @@ def summarize(comparison: Comparison, clock: WallClock) -> Summary:
     return Summary(
         headline="".join(part.text for part in parts),
         headline_parts=parts,
-        severity=max(levels, key=lambda level: SEVERITY_RANKS.get(level, 0), default="info"),
+        severity=max(levels, key=severity_rank, default="info"),
         counts={status: len(_with_status(rows, status)) for status in STATUSES},
         facts=facts,
         clock=clock,
@@ -132,7 +132,7 @@ def _by_weight(rows: Sequence[Row]) -> list[Row]:
 
 
 def _rank(row: Row) -> int:
-    return SEVERITY_RANKS.get(row.criticality, 0)
+    return severity_rank(row.criticality)
 
 
 def _label_of(row: Row) -> str:

@@ -24,7 +24,8 @@ from pveforensics.compare.identity import SURE_BY_MACHINE_IDS
 from pveforensics.fleet.correlations import VersionExposure, find_correlations
 from pveforensics.fleet.occurrences import ClusterRecord, FaultOccurrence, format_time
 from pveforensics.fleet.rows import FileRow, FindingRow
-from pveforensics.model import LIKELY, Criticality, FindingKind
+from pveforensics.model import LIKELY, FindingKind
+from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import DAY, Instant, merge_spans, rfc3339
 
@@ -190,7 +191,7 @@ def _in_order_of_urgency(
             _worst_level([*recent, *active]),
             worst,
             sum(each.occurrences for each in repeated if _worst_level([each]) == worst),
-            Criticality(cluster.severity).rank,
+            severity_rank(cluster.severity),
             _worst_level(at_risk[cluster.cluster_id]),
             -(cluster.age_days or 0),
         )
@@ -199,7 +200,7 @@ def _in_order_of_urgency(
 
 
 def _worst_level(entries: Sequence[FleetFault | FleetRecurrence | FleetRisk]) -> int:
-    return max((Criticality(each.criticality).rank for each in entries), default=0)
+    return max((severity_rank(each.criticality) for each in entries), default=0)
 
 
 def _is_recent(cluster: FleetCluster) -> bool:
@@ -237,7 +238,13 @@ def sort_recurrences(recurrences: Iterable[FleetRecurrence]) -> list[FleetRecurr
     """Return the recurrences with the most severe and most frequent first."""
     return sorted(
         recurrences,
-        key=lambda each: (-_rank(each.criticality), -each.occurrences, each.cluster_id, each.rule, each.subject),
+        key=lambda each: (
+            -severity_rank(each.criticality),
+            -each.occurrences,
+            each.cluster_id,
+            each.rule,
+            each.subject,
+        ),
     )
 
 
@@ -245,7 +252,9 @@ def sum_by_rule(recurrences: Iterable[FleetRecurrence]) -> list[RecurringRule]:
     """Return one sum for each rule, with the most severe and most widespread first."""
     by_rule = group_by_key((each.rule, each) for each in recurrences)
     sums = [_sum(rule, same) for rule, same in by_rule.items()]
-    return sorted(sums, key=lambda each: (-_rank(each.criticality), -each.clusters, -each.occurrences, each.rule))
+    return sorted(
+        sums, key=lambda each: (-severity_rank(each.criticality), -each.clusters, -each.occurrences, each.rule)
+    )
 
 
 def _recurrence(cluster_id: str, occurrences: Sequence[FaultOccurrence], cases: int) -> FleetRecurrence:
@@ -263,7 +272,7 @@ def _recurrence(cluster_id: str, occurrences: Sequence[FaultOccurrence], cases: 
         cases=cases,
         last=format_time(occurrences[-1].start_us),
         times=[format_time(occurrence.start_us) for occurrence in occurrences],
-        criticality=max((finding.criticality for finding in findings), key=_rank),
+        criticality=max((finding.criticality for finding in findings), key=severity_rank),
         possible=sum(finding.confidence >= LIKELY for finding in findings) < 2,
         title=last.title,
         action=last.action,
@@ -275,16 +284,12 @@ def _sum(rule: str, recurrences: Sequence[FleetRecurrence]) -> RecurringRule:
     times = sorted(time for each in recurrences for time in each.times if time)
     return RecurringRule(
         rule=rule,
-        criticality=max((each.criticality for each in recurrences), key=_rank),
+        criticality=max((each.criticality for each in recurrences), key=severity_rank),
         clusters=len({each.cluster_id for each in recurrences}),
         occurrences=len(times),
         last=times[-1],
         months=dict(Counter(time[: len("2026-11")] for time in times)),
     )
-
-
-def _rank(criticality: str) -> int:
-    return Criticality(criticality).rank
 
 
 def age_in_days(as_of_us: int | None, now_us: int) -> int | None:
@@ -325,7 +330,7 @@ def sort_risks(risks: Iterable[FleetRisk]) -> list[FleetRisk]:
         risks,
         key=lambda risk: (
             is_stale(risk.age_days),
-            -Criticality(risk.criticality).rank,
+            -severity_rank(risk.criticality),
             risk.age_days or 0,
             risk.cluster_id,
             risk.rule,

@@ -47,6 +47,11 @@ SEVERITY_RANKS = {level.value: level.rank for level in Criticality}
 """The rank of each severity as a JSON report writes it."""
 
 
+def severity_rank(severity: str) -> int:
+    """Return the rank of a severity as a JSON report writes it. One that a later release added counts as info."""
+    return SEVERITY_RANKS.get(severity, 0)
+
+
 def join_names(names: Sequence[str], most: int | None = 4) -> str:
     """Return `alpha, beta and gamma`, or `alpha, beta, gamma and 5 more` if there are more than `most` names."""
     shown = names if most is None or len(names) <= most else (*names[: most - 1], f"{len(names) - most + 1} more")

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.model import join_names
-from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent
@@ -37,7 +37,7 @@ def one_line_summary(report: ReportContent) -> str:
 
 def notebook_fragment(report: ReportContent) -> str:
     """Return the headline and a table of the most severe findings, with as many rows as fit into `MOST_BYTES`."""
-    findings = sorted(report.doc.findings, key=lambda finding: -SEVERITY_RANKS.get(finding.criticality, 0))
+    findings = sorted(report.doc.findings, key=lambda finding: -severity_rank(finding.criticality))
     rows = [_row(report, finding) for finding in findings[:_MOST_ROWS]]
     template = template_environment().get_template("notebook.html.j2")
     verdict = f"Status: {report.status}. Impact: {report.summary.impact_level}. {report.impact_reason}"

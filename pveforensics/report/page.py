@@ -6,7 +6,7 @@ from typing import Literal, NamedTuple
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Criticality, Status
-from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.model.basics import severity_rank
 from pveforensics.report import details
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.incident import draw_incident
@@ -66,7 +66,7 @@ class Page:
         self.other_count = sum(len(card.ids) for card in other_cards)
         self.other_left_out = sum(len(card.ids) for card in other_cards[_MOST_OTHER_CARDS:])
         self.other_minor = sum(
-            SEVERITY_RANKS.get(each.criticality, 0) <= Criticality.LOW.rank
+            severity_rank(each.criticality) <= Criticality.LOW.rank
             for card in other_cards
             for each in report.look_up(card.ids)
         )
@@ -108,7 +108,7 @@ class Page:
         roles = [*report.lead_roles, *(role for each in report.summary.incidents for role in each.roles)]
         placed = {key for role in roles for key in role.findings}
         others = [each for each in report.doc.findings if each.id not in placed and not each.accepted]
-        others.sort(key=lambda each: -SEVERITY_RANKS.get(each.criticality, 0))
+        others.sort(key=lambda each: -severity_rank(each.criticality))
         groups = group_by_key((each.rule or each.id, each) for each in others)
         return [Card(report, role="", group=group, open_lines=2) for group in groups.values()]
 

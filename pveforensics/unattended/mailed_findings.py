@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from pveforensics.case.schema import Finding
 from pveforensics.compare.reports import moment_of
-from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.model.basics import severity_rank
 from pveforensics.timebase import SECOND
 from pveforensics.unattended.boot_state import MailedFinding
 
@@ -36,6 +36,6 @@ def _covers(record: MailedFinding, current: MailedFinding) -> bool:
     is_same_problem = (record.rule, record.subject) == (current.rule, current.subject)
     began_together = abs(current.first_us - record.first_us) <= SAME_MOMENT_US
     has_continued = current.last_us > record.last_us + SAME_MOMENT_US
-    is_more_severe = SEVERITY_RANKS.get(current.severity, 0) > SEVERITY_RANKS.get(record.severity, 0)
+    is_more_severe = severity_rank(current.severity) > severity_rank(record.severity)
     has_spread = not current.affected <= record.affected
     return is_same_problem and began_together and not (has_continued or is_more_severe or has_spread)

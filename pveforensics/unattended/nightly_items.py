@@ -7,7 +7,7 @@ from pveforensics.case.schema import Finding
 from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.model import IncidentCategory
-from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.model.basics import SEVERITY_RANKS, severity_rank
 
 NewsKind = Literal["new", "worse", "resolved"]
 
@@ -27,7 +27,9 @@ class NewsItem(NamedTuple):
     @property
     def main(self) -> Finding:
         """The head, or else the most severe finding, and the latest of several."""
-        return self.head or max(self.findings, key=lambda finding: (highest_rank([finding]), finding.start or ""))
+        return self.head or max(
+            self.findings, key=lambda finding: (severity_rank(finding.criticality), finding.start or "")
+        )
 
     @property
     def rank(self) -> int:
@@ -37,13 +39,13 @@ class NewsItem(NamedTuple):
 
 def highest_rank(findings: Sequence[Finding]) -> int:
     """Return the rank of the highest severity of these findings."""
-    return max((SEVERITY_RANKS.get(finding.criticality, 0) for finding in findings), default=0)
+    return max((severity_rank(finding.criticality) for finding in findings), default=0)
 
 
 def needs_action(finding: Finding, report: ComparedReport) -> bool:
     """Return False for a past side effect of planned work, and for a minor failure that is proven to be over."""
     is_open = finding.kind == "state" or finding.id in report.ongoing
-    if is_open or report.is_in_outage(finding) or highest_rank([finding]) >= SEVERITY_RANKS["high"]:
+    if is_open or report.is_in_outage(finding) or severity_rank(finding.criticality) >= SEVERITY_RANKS["high"]:
         return True
     incident = report.incident_of.get(finding.id)
     if incident and incident.category == IncidentCategory.PLANNED:

@@ -13,7 +13,7 @@ from pveforensics.compare.rows import MISSING_LOG_RULE, judge_pair
 from pveforensics.compare.schema import Row
 from pveforensics.compare.visibility import standing_refusals
 from pveforensics.model import Ending, join_names
-from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.model.basics import SEVERITY_RANKS, severity_rank
 from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.timebase import DAY
 from pveforensics.unattended.boot_state import MailedFinding
@@ -185,7 +185,7 @@ class _NewsJudge:
     def _describe_worsening(
         self, known: KnownProblem, active: Sequence[Finding], row: Row, *, has_recurred: bool
     ) -> str:
-        if highest_rank(active) > SEVERITY_RANKS.get(known.severity, 0):
+        if highest_rank(active) > severity_rank(known.severity):
             return f"The severity rose from {known.severity} to {_severity(active)}."
         if added := objects_of(active) - known.affected:
             return name_guests(f"It now also affects {join_names(sort_names(added))}.")
@@ -212,7 +212,7 @@ class _NewsJudge:
         is_open = any(map(self._is_open, findings))
         severity, affected = _severity(findings), frozenset(nodes_of(findings) | objects_of(findings))
         if known and not _is_accepted(known.report.findings) and (known.is_open or not is_open):
-            severity = max(severity, known.severity, key=lambda level: SEVERITY_RANKS.get(level, 0))
+            severity = max(severity, known.severity, key=severity_rank)
             affected |= known.affected
         return KnownProblem(
             report=excerpt_report(self.report, findings),
@@ -272,7 +272,7 @@ def _join_problems(problems: Sequence[KnownProblem]) -> KnownProblem | None:
     if not problems:
         return None
     leading = max(problems, key=lambda problem: (problem.is_open, problem.seen_us))
-    severity = max((problem.severity for problem in problems), key=lambda level: SEVERITY_RANKS.get(level, 0))
+    severity = max((problem.severity for problem in problems), key=severity_rank)
     affected = frozenset(name for problem in problems for name in problem.affected)
     return replace(leading, severity=severity, affected=affected)
 
@@ -282,4 +282,4 @@ def _is_accepted(findings: Sequence[Finding]) -> bool:
 
 
 def _severity(findings: Sequence[Finding]) -> str:
-    return max(findings, key=lambda finding: highest_rank([finding])).criticality
+    return max(findings, key=lambda finding: severity_rank(finding.criticality)).criticality

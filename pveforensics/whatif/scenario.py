@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from pveforensics.case.cited_lines import CitedLines
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import join_names
+from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import guest_label, sort_names
 from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.whatif.cluster_steps import ClusterStepWriter, count_votes
@@ -13,7 +14,7 @@ from pveforensics.whatif.not_known import list_not_known
 from pveforensics.whatif.outcome import GuestOutcome, ScenarioOutcome, StartAttempt
 from pveforensics.whatif.phrases import describe_cell, describe_scenario, has_wrong_device, name_of_guest
 from pveforensics.whatif.schema import PredictedGuest, PredictedStart, Scenario, ScenarioStep
-from pveforensics.whatif.severity import SEVERITIES, is_uncertain, rate_guest, rate_outcome
+from pveforensics.whatif.severity import is_uncertain, rate_guest, rate_outcome
 
 _MOST_NAMED_GUESTS = 4
 
@@ -32,7 +33,7 @@ class ScenarioWriter:
         """Return the entry of the scenario, without its fixes. `counted` is the part that the title and severity cover."""
         outcome = self._outcome
         guests = [self._guest(outcome.guests[sid]) for sid in sort_names(outcome.guests)]
-        guests.sort(key=lambda guest: -SEVERITIES.index(guest.criticality))
+        guests.sort(key=lambda guest: -severity_rank(guest.criticality))
         failures = [str(failure) for failure in outcome.failures]
         return Scenario(
             id=" + ".join(failures),
@@ -71,8 +72,8 @@ class ScenarioWriter:
 
     def _rate(self, guest: GuestOutcome) -> str:
         """Return the severity for a guest, which an inherent risk limits to that of the scenario."""
-        limit = "high" if self._outcome.is_inherent_risk else SEVERITIES[-1]
-        return min(rate_guest(guest), limit, key=SEVERITIES.index)
+        limit = "high" if self._outcome.is_inherent_risk else "catastrophic"
+        return min(rate_guest(guest), limit, key=severity_rank)
 
     def _start(self, start: StartAttempt) -> PredictedStart:
         check = start.check

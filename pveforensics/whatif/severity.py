@@ -1,5 +1,6 @@
 """Rates the outcome of a scenario and the fate of each guest, and orders them with the worst first."""
 
+from pveforensics.model.basics import severity_rank
 from pveforensics.outlook.placement.checks import PlacementCheck
 from pveforensics.whatif.connectivity import ConnectivityDoubtKind
 from pveforensics.whatif.failures import FailureKind
@@ -13,8 +14,6 @@ from pveforensics.whatif.outcome import (
     UncertaintyKind,
     harms_to_guest,
 )
-
-SEVERITIES = ("info", "low", "medium", "high", "catastrophic")
 
 _LESSER_HARMS = frozenset({HarmKind.OLD_REPLICA, HarmKind.WAITS, HarmKind.OVERCOMMITTED, HarmKind.NO_QUORUM})
 """These harms are `high`, because they keep no guest from running. All others are `catastrophic`."""
@@ -38,7 +37,7 @@ def rate_guest(guest: GuestOutcome) -> str:
 
 def rate_outcome(outcome: ScenarioOutcome) -> str:
     """Return the severity of a scenario. It is `high` or `catastrophic` exactly if the outcome is bad."""
-    worst = max(map(rate_guest, outcome.guests.values()), key=SEVERITIES.index, default="info")
+    worst = max(map(rate_guest, outcome.guests.values()), key=severity_rank, default="info")
     if outcome.is_inherent_risk:
         return "high"
     if outcome.is_bad:
@@ -47,7 +46,7 @@ def rate_outcome(outcome: ScenarioOutcome) -> str:
     if outcome.fenced or is_uncertain(outcome):
         return "medium"
     is_planned = all(failure.is_planned for failure in outcome.failures)
-    return min(worst, "low" if is_planned else "medium", key=SEVERITIES.index)
+    return min(worst, "low" if is_planned else "medium", key=severity_rank)
 
 
 def lacks_quorum(outcome: ScenarioOutcome) -> bool:
@@ -79,7 +78,7 @@ def rank_outcome(outcome: ScenarioOutcome) -> tuple[int, ...]:
     """Return a sort key that puts the worst outcome first. Equal ones are ordered by the kind of failure."""
     severities = [rate_guest(guest) for guest in outcome.guests.values()]
     return (
-        -SEVERITIES.index(rate_outcome(outcome)),
+        -severity_rank(rate_outcome(outcome)),
         -lacks_quorum(outcome),
         outcome.is_inherent_risk,
         -severities.count("catastrophic"),

@@ -6,8 +6,9 @@ from collections.abc import Iterator
 from msgspec import Struct
 
 from pveforensics.case.fleet_schema import FleetCluster, FleetFault, FleetRecurrence, FleetRisk, VersionCorrelation
+from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words
-from pveforensics.report.fleet.content import FleetContent, is_within, mark_possible, severity_rank, version_name
+from pveforensics.report.fleet.content import FleetContent, is_within, mark_possible, version_name
 
 _MOST_CONTACTS = 4
 

@@ -13,7 +13,7 @@ from pveforensics.case.fleet_schema import (
 )
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import LIKELY, WallClock
-from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import label_of
@@ -102,11 +102,6 @@ def is_within(time: str | None, days: int, end: str | None) -> bool:
 def mark_possible(*, is_possible: bool) -> str:
     """Return what follows the title of a fault that is neither confirmed nor likely."""
     return " (possible)" if is_possible else ""
-
-
-def severity_rank(criticality: str) -> int:
-    """Return the position of a severity, from 0 for info."""
-    return SEVERITY_RANKS.get(criticality, 0)
 
 
 def version_name(version: VersionCorrelation | CompanionVersion) -> str:

@@ -4,8 +4,9 @@ from collections import Counter
 
 from msgspec import Struct
 
+from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words
-from pveforensics.report.fleet.content import FleetContent, severity_rank, version_name
+from pveforensics.report.fleet.content import FleetContent, version_name
 
 ENOUGH_CLUSTERS = 30  # With fewer clusters, the test for correlations rarely finds a version.
 

@@ -7,8 +7,9 @@ from msgspec import Struct
 from pveforensics.case.fleet_schema import FleetCluster, FleetFile, FleetRisk, VersionCorrelation
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import join_names
+from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words
-from pveforensics.report.fleet.content import FleetContent, severity_rank, version_name
+from pveforensics.report.fleet.content import FleetContent, version_name
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, known_times
 from pveforensics.timebase import SECOND, duration_words

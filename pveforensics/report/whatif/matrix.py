@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Criticality
-from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.whatif.schema import BAD_SEVERITIES, PredictedGuest, Scenario, WhatIfDocument
 
@@ -121,7 +121,7 @@ class MatrixBuilder:
         results = self._results[guest]
         ranks = [0] * len(self._scenarios)
         for index, result in results.items():
-            ranks[index] = SEVERITY_RANKS.get(result.criticality, 0)
+            ranks[index] = severity_rank(result.criticality)
         is_spared = [rank < Criticality.HIGH.rank for rank in ranks]
         return is_spared, [-rank for rank in ranks], not results
 
