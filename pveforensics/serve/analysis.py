@@ -2,13 +2,13 @@
 
 import os
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 from pveforensics.case.document import document_pieces, load_document, make_document
 from pveforensics.case.schema import Document
-from pveforensics.common.disk import sync_tree
+from pveforensics.common.disk import sync_path
 from pveforensics.common.masking import mask_secrets
 from pveforensics.errors import InputError, PveForensicsError, UsageError
 from pveforensics.model import Options, Summary
@@ -19,6 +19,7 @@ from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.output_files import encode_text
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.safe_text import shorten, show_whole_name
@@ -66,13 +67,10 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
         return _describe_error(error, order)
     document = make_document(case)
     content = ReportContent(document)
-    scratch = Path(order.scratch)
-    with (scratch / DOCUMENT).open("wb") as file:
-        file.writelines(document_pieces(document))
-    (scratch / REPORT).write_bytes(_encode(report_html(content)))
-    (scratch / TICKET).write_bytes(_encode(markdown_summary(content, footer=_footer(order))))
+    _store(order, DOCUMENT, document_pieces(document))
+    _store(order, REPORT, report_html(content))
+    _store(order, TICKET, markdown_summary(content, footer=_footer(order)))
     _write_texts(content, order)
-    sync_tree(scratch)
     return _summarize(document, case.summary)
 
 
@@ -85,7 +83,6 @@ def write_missing_texts(order: ChildOrder) -> AnalysisResult:
         return failure("The JSON report of this case is no longer on the server.")
     except PveForensicsError as error:
         return _describe_error(error, order)
-    sync_tree(Path(order.scratch))
     return AnalysisResult(exit=0)
 
 
@@ -101,12 +98,9 @@ def write_prediction(order: ChildOrder) -> AnalysisResult:
         document = predict_failures(order.inputs, pack, options=options)
     except PveForensicsError as error:
         return _describe_error(error, order)
-    scratch = Path(order.scratch)
-    with (scratch / PREDICTION_DOCUMENT).open("wb") as file:
-        file.writelines(document_pieces(document))
-    (scratch / PREDICTION).write_bytes(_encode(whatif_html(document)))
-    (scratch / PREDICTION_TEXT).write_bytes(_encode(whatif_markdown(document)))
-    sync_tree(scratch)
+    _store(order, PREDICTION_DOCUMENT, document_pieces(document))
+    _store(order, PREDICTION, whatif_html(document))
+    _store(order, PREDICTION_TEXT, whatif_markdown(document))
     return AnalysisResult(exit=0)
 
 
@@ -125,12 +119,11 @@ def write_redacted_report(order: ChildOrder) -> AnalysisResult:
         with redactor.learning_secrets():
             case = analyze(order.inputs, pack, _make_options(order.options), redactor=redactor)
         _, document = finish_case(case, redactor)
-        page = _encode(report_html(ReportContent(document)))
+        page = report_html(document)
         redactor.check("the redacted report", page)
     except PveForensicsError as error:
         return failure(_one_line(str(error)))
-    Path(order.scratch, OUTSIDE).write_bytes(page)
-    sync_tree(Path(order.scratch))
+    _store(order, OUTSIDE, page)
     return AnalysisResult(exit=0)
 
 
@@ -152,10 +145,17 @@ def _make_options(chosen: CaseOptions) -> Options:
 
 
 def _write_texts(content: ReportContent, order: ChildOrder) -> None:
-    scratch = Path(order.scratch)
-    (scratch / JIRA).write_bytes(_encode(jira_summary(content, footer=_footer(order))))
-    (scratch / POSTMORTEM).write_bytes(_encode(postmortem_markdown(content)))
-    (scratch / DOWNTIME).write_bytes(_encode(downtime_csv(content)))
+    _store(order, JIRA, jira_summary(content, footer=_footer(order)))
+    _store(order, POSTMORTEM, postmortem_markdown(content))
+    _store(order, DOWNTIME, downtime_csv(content))
+
+
+def _store(order: ChildOrder, name: str, content: str | Iterable[bytes | memoryview]) -> None:
+    """Write an output to the scratch directory, and wait until it is on the disk."""
+    path = Path(order.scratch, name)
+    with path.open("wb") as file:
+        file.writelines([encode_text(content)] if isinstance(content, str) else content)
+    sync_path(path)
 
 
 def _footer(order: ChildOrder) -> str:
@@ -193,11 +193,7 @@ def _describe_damage(document: Document) -> str | None:
 
 def _one_line(text: str, longest: int = 2000) -> str:
     """Return foreign text without secrets and control characters, and short enough for one message."""
-    return shorten(_encode(show_whole_name(mask_secrets(" ".join(text.split())))).decode(), longest)
-
-
-def _encode(text: str) -> bytes:
-    return text.encode("utf-8", "backslashreplace")
+    return shorten(show_whole_name(mask_secrets(" ".join(text.split()))), longest)
 
 
 class UploadFault(NamedTuple):

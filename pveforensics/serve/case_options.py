@@ -1,7 +1,6 @@
 """Reads the options of a case from a query, a form or JSON, before any work is spent on its files."""
 
 from collections.abc import Mapping
-from http import HTTPStatus
 
 from msgspec.structs import replace
 
@@ -11,7 +10,7 @@ from pveforensics.errors import UsageError
 from pveforensics.model import Options
 from pveforensics.report.phrases import as_sentence, capitalize
 from pveforensics.serve.record import CaseOptions
-from pveforensics.serve.refusal import RefusedRequestError
+from pveforensics.serve.refusal import RefusedRequestError, bad_request
 from pveforensics.timebase import load_zone
 
 LONGEST_VALUE = 500
@@ -37,16 +36,18 @@ def read_options(fields: Mapping[str, object], current: CaseOptions = CaseOption
     options = replace(current, **changes)
     fallback, zones_of_nodes = split_zones(options.timezone)
     if "" in zones_of_nodes:
-        raise _invalid("The time zone names no node before the equals sign. Use a format such as pve1=Europe/Berlin.")
+        raise bad_request(
+            "The time zone names no node before the equals sign. Use a format such as pve1=Europe/Berlin."
+        )
     for zone in (fallback, *zones_of_nodes.values()):
         if zone is not None and load_zone(zone) is None:
-            raise _invalid(f'The time zone "{zone}" is unknown. Use a name such as Europe/Berlin.')
+            raise bad_request(f'The time zone "{zone}" is unknown. Use a name such as Europe/Berlin.')
     try:
         check_window(Options(since=options.logs_since, until=options.logs_until))
         check_incident_time(options.at)
         check_notes(options.note_list)
     except UsageError as error:
-        raise _invalid(describe_window_error(error)) from None
+        raise bad_request(describe_window_error(error)) from None
     return options
 
 
@@ -77,7 +78,7 @@ def longest_value(name: str) -> int:
 
 def too_long(name: str) -> RefusedRequestError:
     """Return the error for a value that would bloat the record of its case."""
-    return _invalid(f"The {LABELS[name]} is longer than {longest_value(name):,} characters.")
+    return bad_request(f"The {LABELS[name]} is longer than {longest_value(name):,} characters.")
 
 
 def _read_text(value: object, name: str) -> str | None:
@@ -86,16 +87,12 @@ def _read_text(value: object, name: str) -> str | None:
         return None
     # A script may well send a guest ID or a ticket number as a JSON number.
     if isinstance(value, bool) or not isinstance(value, str | int):
-        raise _invalid(f"The {label} is not valid. Send it as text.")
+        raise bad_request(f"The {label} is not valid. Send it as text.")
     one_line = " ".join(str(value).removeprefix("\ufeff").split())
     # The lines and the indentation of YAML matter. Browsers send line ends as CRLF.
     text = str(value).replace("\r\n", "\n").rstrip() if name in _LONGEST_WITH_LINES else one_line
     if len(text) > longest_value(name):
         raise too_long(name)
     if not one_line.isprintable():
-        raise _invalid(f"The {label} contains a control character.")
+        raise bad_request(f"The {label} contains a control character.")
     return text or None
-
-
-def _invalid(reason: str) -> RefusedRequestError:
-    return RefusedRequestError(HTTPStatus.BAD_REQUEST, reason)

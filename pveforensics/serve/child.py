@@ -10,10 +10,11 @@ from contextlib import suppress
 
 import msgspec
 
+from pveforensics.bundle.limits import size_words
 from pveforensics.common.disk import is_disk_full
 from pveforensics.common.interrupts import ignore_stops
 from pveforensics.errors import is_out_of_memory
-from pveforensics.serve.messages import ChildMessage, ChildOrder, failure, out_of_memory, out_of_space
+from pveforensics.serve.messages import ChildMessage, ChildOrder, failure, out_of_space
 from pveforensics.serve.record import AnalysisResult
 
 if sys.platform != "win32":
@@ -63,7 +64,7 @@ def _carry_out(order: ChildOrder) -> AnalysisResult:
     except Exception as error:  # noqa: BLE001 - whatever it is, the user gets a reason
         if is_out_of_memory(error):
             error.__traceback__ = None  # Its frames hold the memory that the answer needs.
-            return out_of_memory(order)
+            return failure(f"The analysis exceeded the memory limit of {size_words(order.memory_bytes)}.")
         if is_disk_full(error):
             return out_of_space()
         traceback.print_exc()

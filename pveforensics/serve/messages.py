@@ -4,7 +4,6 @@ from typing import Literal
 
 from msgspec import Struct
 
-from pveforensics.bundle.limits import size_words
 from pveforensics.serve.record import AnalysisResult, CaseOptions
 
 ChildTask = Literal["analyze", "redact", "render", "predict"]
@@ -37,11 +36,6 @@ class ChildMessage(Struct, frozen=True, omit_defaults=True):
 def failure(reason: str) -> AnalysisResult:
     """Return the result of an analysis that failed for a reason other than the content of the bundle."""
     return AnalysisResult(exit=2, reason=reason)
-
-
-def out_of_memory(order: ChildOrder) -> AnalysisResult:
-    """Return the result of an analysis that reached the memory limit."""
-    return failure(f"The analysis exceeded the memory limit of {size_words(order.memory_bytes)}.")
 
 
 def out_of_space() -> AnalysisResult:

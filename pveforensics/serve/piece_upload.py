@@ -4,7 +4,6 @@ import asyncio
 import re
 from collections.abc import AsyncIterator
 from contextlib import suppress
-from http import HTTPStatus
 from typing import Annotated
 
 import msgspec
@@ -13,7 +12,7 @@ from pveforensics.common import disk
 from pveforensics.serve import quota
 from pveforensics.serve.case_options import read_options
 from pveforensics.serve.record import CaseOptions, CaseRecord, CaseState, UploadedFile
-from pveforensics.serve.refusal import RefusedRequestError
+from pveforensics.serve.refusal import bad_request
 from pveforensics.serve.settings import ServerSettings
 from pveforensics.serve.store import CaseStore
 
@@ -40,9 +39,7 @@ def announce_upload(
         files = msgspec.json.decode(body, type=_AnnouncedUpload).files
         fields = msgspec.json.decode(body)
     except (ValueError, RecursionError):
-        raise RefusedRequestError(
-            HTTPStatus.BAD_REQUEST, 'The request is not valid. Send {"files": [{"name": "a.tgz", "size": 9}]}.'
-        ) from None
+        raise bad_request('The request is not valid. Send {"files": [{"name": "a.tgz", "size": 9}]}.') from None
     for number, file in enumerate(files):
         quota.check_file(number, file.name)
     total = sum(file.size for file in files)
@@ -60,9 +57,7 @@ def parse_range(header: str | None, size: int) -> range:
         return range(size)
     found = _RANGE.fullmatch(header)
     if not found or not int(found[1]) <= int(found[2]) < int(found[3]) == size:
-        raise RefusedRequestError(
-            HTTPStatus.BAD_REQUEST, f"Content-Range is not valid. Use the format 'bytes FIRST-LAST/{size}'."
-        )
+        raise bad_request(f"Content-Range is not valid. Use the format 'bytes FIRST-LAST/{size}'.")
     return range(int(found[1]), int(found[2]) + 1)
 
 
@@ -88,7 +83,7 @@ async def receive_piece(
             return False
         position += len(chunk)
         if position > span.stop:
-            raise RefusedRequestError(HTTPStatus.BAD_REQUEST, "The piece is longer than announced.")
+            raise bad_request("The piece is longer than announced.")
         quota.check_space(len(chunk), limits)
         try:
             with path.open("ab") as output:

@@ -4,7 +4,7 @@ from http import HTTPStatus
 
 from pveforensics.bundle.limits import size_words
 from pveforensics.common import disk
-from pveforensics.serve.refusal import RefusedRequestError, disk_full
+from pveforensics.serve.refusal import RefusedRequestError, bad_request, disk_full
 from pveforensics.serve.settings import ServerSettings
 
 MOST_FILES = 1000
@@ -33,4 +33,4 @@ def check_file(number: int, name: str) -> None:
             HTTPStatus.REQUEST_ENTITY_TOO_LARGE, f"A case can have at most {MOST_FILES:,} files. Upload an archive."
         )
     if len(name) > LONGEST_NAME:
-        raise RefusedRequestError(HTTPStatus.BAD_REQUEST, f"A file name is longer than {LONGEST_NAME:,} characters.")
+        raise bad_request(f"A file name is longer than {LONGEST_NAME:,} characters.")

@@ -13,6 +13,11 @@ class RefusedRequestError(PveForensicsError):
         self.status = status
 
 
+def bad_request(reason: str) -> RefusedRequestError:
+    """Return the error for a request that is invalid."""
+    return RefusedRequestError(HTTPStatus.BAD_REQUEST, reason)
+
+
 def no_such_case() -> RefusedRequestError:
     """Return the error for a case that is not there."""
     return RefusedRequestError(HTTPStatus.NOT_FOUND, "This case does not exist. It may have expired or been deleted.")

@@ -30,7 +30,7 @@ from pveforensics.serve.links import OutsideLinks
 from pveforensics.serve.piece_upload import announce_upload, parse_range, receive_piece
 from pveforensics.serve.reanalysis import find_analysis, prepare_analysis
 from pveforensics.serve.record import JIRA, OUTPUTS, TICKET, CaseRecord, CaseState
-from pveforensics.serve.refusal import RefusedRequestError
+from pveforensics.serve.refusal import RefusedRequestError, bad_request
 from pveforensics.serve.settings import ServerSettings, parse_duration
 from pveforensics.serve.store import CaseStore
 from pveforensics.serve.whole_upload import read_form, receive_whole
@@ -175,7 +175,7 @@ class CaseRoutes:
         record = self._case_of(request)
         if action is None:
             reason = "The action is not valid. Send do=link, do=analyze, do=ticket or do=delete."
-            raise RefusedRequestError(HTTPStatus.BAD_REQUEST, reason)
+            raise bad_request(reason)
         record, status = await action(record, fields)
         if wants_page(request):
             return redirect_answer(f"/cases/{record.id}")
@@ -185,7 +185,7 @@ class CaseRoutes:
         try:
             seconds = parse_duration(fields.get("for") or "7d", "for")
         except UsageError as error:
-            raise RefusedRequestError(HTTPStatus.BAD_REQUEST, str(error)) from None
+            raise bad_request(str(error)) from None
         await self._links.create(record, seconds)
         return record, HTTPStatus.CREATED
 
@@ -200,7 +200,7 @@ class CaseRoutes:
 
     async def _set_ticket_number(self, record: CaseRecord, fields: Mapping[str, str]) -> tuple[CaseRecord, HTTPStatus]:
         if "ticket_number" not in fields:
-            raise RefusedRequestError(HTTPStatus.BAD_REQUEST, "The field ticket_number is missing.")
+            raise bad_request("The field ticket_number is missing.")
         options = read_options({"ticket_number": fields["ticket_number"]}, record.options)
         self._store.save(replace(record, options=options))  # If the disk is full, the case stays as it is.
         record.options = options
@@ -229,7 +229,7 @@ def _seconds_to_wait(request: Request, default: int) -> int:
     """Return the `wait` parameter, limited to what proxies allow. Raises RefusedRequestError if it is no number."""
     text = request.query_params.get("wait", str(default))
     if not text.isdecimal() or len(text) > 9:
-        raise RefusedRequestError(HTTPStatus.BAD_REQUEST, "The value of wait is not valid. Use a number of seconds.")
+        raise bad_request("The value of wait is not valid. Use a number of seconds.")
     return min(int(text), _LONGEST_WAIT_S)
 
 

@@ -21,7 +21,7 @@ from pveforensics.errors import UsageError
 from pveforensics.serve.access import AccessGate
 from pveforensics.serve.answers import error_answer
 from pveforensics.serve.case_queue import CaseQueue
-from pveforensics.serve.refusal import RefusedRequestError, disk_full
+from pveforensics.serve.refusal import RefusedRequestError, bad_request, disk_full
 from pveforensics.serve.routes import CaseRoutes
 from pveforensics.serve.settings import ServerSettings
 from pveforensics.serve.store import CaseStore, claim_directory, load_key
@@ -112,7 +112,7 @@ def _as_refusal(request: Request, error: Exception) -> RefusedRequestError:
     if isinstance(error, RefusedRequestError):
         return error
     if isinstance(error, ClientDisconnect):
-        return RefusedRequestError(HTTPStatus.BAD_REQUEST, "The connection was lost during the upload.")
+        return bad_request("The connection was lost during the upload.")
     if isinstance(error, HTTPException):
         # The upload route `PUT /{name}` matches any name, so a GET of a missing page arrives here as 405, not 404.
         if error.status_code == HTTPStatus.METHOD_NOT_ALLOWED and request.method not in ("GET", "HEAD"):

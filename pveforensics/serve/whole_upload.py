@@ -6,7 +6,6 @@ The files of a form are streamed to the disk here, because Starlette's own parse
 import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from http import HTTPStatus
 from pathlib import Path
 
 from python_multipart.exceptions import FormParserError
@@ -15,7 +14,7 @@ from python_multipart.multipart import MultipartParser, parse_options_header
 from pveforensics.common import disk
 from pveforensics.serve import case_options, quota
 from pveforensics.serve.record import CaseOptions, CaseRecord, CaseState, UploadedFile
-from pveforensics.serve.refusal import RefusedRequestError
+from pveforensics.serve.refusal import bad_request
 from pveforensics.serve.settings import ServerSettings
 from pveforensics.serve.store import CaseStore
 
@@ -59,7 +58,7 @@ async def receive_whole(
         upload = WholeUpload(store.new_record([], by, options), scratch, settings)
         yield upload
         if not upload.record.files:
-            raise RefusedRequestError(HTTPStatus.BAD_REQUEST, "The upload contains no file. Select at least one.")
+            raise bad_request("The upload contains no file. Select at least one.")
         await asyncio.to_thread(disk.sync_tree, scratch)
         upload.record.state = CaseState.WAITING
         store.add(upload.record, scratch)
@@ -121,7 +120,7 @@ class _FormParts:
 async def read_form(content_type: str, chunks: AsyncIterator[bytes], upload: WholeUpload) -> None:
     """Write the files of a form to `upload`. Raises RefusedRequestError if the form is malformed or incomplete."""
     parts = _FormParts(upload)
-    malformed = RefusedRequestError(HTTPStatus.BAD_REQUEST, "The form data is incomplete or malformed. Try again.")
+    malformed = bad_request("The form data is incomplete or malformed. Try again.")
     try:
         parser = MultipartParser(
             parse_options_header(content_type)[1].get(b"boundary", b""),
