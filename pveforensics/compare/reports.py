@@ -80,6 +80,10 @@ class ComparedReport:
         incident = self.incident_of.get(finding.id)
         return incident is not None and incident.category == IncidentCategory.OUTAGE
 
+    def is_open(self, finding: schema.Finding) -> bool:
+        """Return whether a finding is a state, or a failure that lasts until the end of the logs."""
+        return finding.kind == "state" or finding.id in self.ongoing
+
     def best_rank(self, findings: Iterable[schema.Finding]) -> int | None:
         """Return the rank of the most important incident of these findings. Planned work does not count."""
         incidents = filter(None, (self.incident_of.get(finding.id) for finding in findings))

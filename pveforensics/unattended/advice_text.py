@@ -7,9 +7,7 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.safe_text import wrap_lines
 from pveforensics.report.what_to_do import AdvisedAction
-from pveforensics.unattended.mail_text import MailPart
-
-_WIDTH = 78
+from pveforensics.unattended.mail_text import MAIL_WIDTH, MailPart
 
 
 def advice_part(text: str, repairs: RepairSelection, cautions: Iterable[AdvisedAction], clock: ReportClock) -> MailPart:
@@ -27,4 +25,4 @@ def advice_part(text: str, repairs: RepairSelection, cautions: Iterable[AdvisedA
 
 
 def _section(sentences: Iterable[str]) -> str:
-    return "\n".join(["WHAT TO DO", *(line for sentence in sentences for line in wrap_lines(sentence, _WIDTH))])
+    return "\n".join(["WHAT TO DO", *(line for sentence in sentences for line in wrap_lines(sentence, MAIL_WIDTH))])

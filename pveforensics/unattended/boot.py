@@ -6,16 +6,15 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from pveforensics.unattended.boot_delivery import deliver_unsent
 from pveforensics.unattended.boot_report import prepare_mail, short_notice
-from pveforensics.unattended.boot_state import WATCH_FILE, BootState, read_state, start_watching, write_state
+from pveforensics.unattended.boot_state import WATCH_FILE, BootMail, BootState, read_state, start_watching, write_state
 from pveforensics.unattended.election import await_turn
 from pveforensics.unattended.journal import log_info, log_warning
-from pveforensics.unattended.mail import node_name
+from pveforensics.unattended.mail import node_name, send_mail
 from pveforensics.unattended.peers import offline_nodes
 from pveforensics.unattended.previous_boot import current_boot, find_unexpected_reboot
 from pveforensics.unattended.settings import UnattendedSettings
-from pveforensics.unattended.store import ResultStore
+from pveforensics.unattended.store import ResultStore, lock_directory
 
 _POLL_S = 10
 _RETRY_S = 180
@@ -23,6 +22,8 @@ _MOST_UNSENT = 30
 
 _REBOOT_LOOP = 3
 """A node with this many unreported reboots may never stay up long enough for a report, so it mails at once."""
+_REMEMBERED_BOOTS = 200
+_REMEMBERED_FINDINGS = 200
 
 
 def run(settings: UnattendedSettings, store: ResultStore) -> int:
@@ -89,3 +90,31 @@ def _wait_for_cluster(settings: UnattendedSettings) -> None:
     if offline:
         log_warning(f"Continuing although these nodes are not online in the cluster: {', '.join(offline)}.")
     time.sleep(settings.settle_seconds)
+
+
+def deliver_unsent(settings: UnattendedSettings, directory: Path, state: BootState) -> BootState:
+    """Try each unsent mail once. Store and return the state with those that remain."""
+    for unsent in state.unsent:
+        if send_mail(settings, unsent.mail):
+            state = _record_delivery(state, unsent)
+    write_state(directory, state)
+    return state
+
+
+def deliver_left_over(settings: UnattendedSettings, directory: Path) -> None:
+    """Send what the boot unit could not, unless that unit is still trying."""
+    if not read_state(directory).unsent:
+        return
+    with lock_directory(directory) as has_lock:
+        if has_lock:
+            deliver_unsent(settings, directory, read_state(directory))
+
+
+def _record_delivery(state: BootState, sent: BootMail) -> BootState:
+    """Return the state with what a mail covered, so that neither another node nor the nightly check repeats it."""
+    return replace(
+        state,
+        unsent=tuple(mail for mail in state.unsent if mail is not sent),
+        mailed=(*state.mailed, *sent.boot_ids)[-_REMEMBERED_BOOTS:],
+        mailed_findings=(*state.mailed_findings, *sent.findings)[-_REMEMBERED_FINDINGS:],
+    )

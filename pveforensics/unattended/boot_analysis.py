@@ -2,25 +2,20 @@
 
 from pathlib import Path
 
-from msgspec.structs import replace
-
 from pveforensics.case.document import document_pieces
 from pveforensics.case.incident_lookup import incidents_by_finding
-from pveforensics.errors import UsageError
-from pveforensics.findings.acceptance.accept_file import load_entries
 from pveforensics.incidents.selection import find_node_ends
 from pveforensics.model import NodeEndQuery, Options
 from pveforensics.pipeline import analyze, finish_case
 from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 from pveforensics.report.output_files import write_outputs
-from pveforensics.rulepack import RulePack, load_pack
-from pveforensics.unattended.accept_warnings import collect_accept_warnings, describe_accept_warnings
+from pveforensics.rulepack import load_pack
+from pveforensics.unattended.accept_file import add_accept_file, collect_accept_warnings, describe_accept_warnings
 from pveforensics.unattended.boot_state import RebootAnalysis
 from pveforensics.unattended.boot_text import describe_outcome, mail_body, mail_parts
-from pveforensics.unattended.journal import log_warning
 from pveforensics.unattended.mail_text import MailPart, join_paragraphs
-from pveforensics.unattended.mailed_findings import record_finding
+from pveforensics.unattended.nightly_items import record_finding
 from pveforensics.unattended.store import ARCHIVE, HTML_REPORT, JSON_REPORT
 
 _CAUSE_NOT_LOGGED = (
@@ -34,9 +29,9 @@ def analyze_reboots(result: Path, reboots: tuple[NodeEndQuery, ...], accept_file
     """Write the reports on the archive in `result`. Return the summary of these reboots and their incidents' events."""
     pack = load_pack((), examples=False)
     with collect_accept_warnings() as accept_warnings:
-        options, notice = _add_accept_file(Options(lead=reboots), accept_file, pack)
+        options, error = add_accept_file(Options(lead=reboots), accept_file, pack)
         case, document = finish_case(analyze([str(result / ARCHIVE)], pack, options), None)
-    notice = notice or describe_accept_warnings(list(accept_warnings.values()))
+    notice = f"ACCEPT_FILE is ignored: {error}" if error else describe_accept_warnings(list(accept_warnings.values()))
     content = ReportContent(document)
     with write_outputs() as outputs:
         outputs.write(str(result / HTML_REPORT), report_html(content))
@@ -58,17 +53,3 @@ def analyze_reboots(result: Path, reboots: tuple[NodeEndQuery, ...], accept_file
         tuple(filter(None, records)),
         (*mail_parts(content, incidents), MailPart(notice)),
     )
-
-
-def _add_accept_file(options: Options, accept_file: str, pack: RulePack) -> tuple[Options, str]:
-    """Return the options with the accepted findings, or else a notice, because a mistake must not cost the report."""
-    if not accept_file:
-        return options, ""
-    accepting = replace(options, accept=accept_file)
-    try:
-        load_entries(accepting, pack)
-    except UsageError as error:
-        notice = f"ACCEPT_FILE is ignored: {error}"
-        log_warning(notice)
-        return options, notice
-    return accepting, ""

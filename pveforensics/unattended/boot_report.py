@@ -14,7 +14,7 @@ from pveforensics.timebase import SECOND
 from pveforensics.unattended.boot_state import BootMail, RebootAnalysis, UnexpectedReboot
 from pveforensics.unattended.journal import log_error, log_info, log_warning
 from pveforensics.unattended.limited import run_limited
-from pveforensics.unattended.mail_text import Mail, MailPart, join_paragraphs, paragraphs_of
+from pveforensics.unattended.mail_text import MAIL_WIDTH, Mail, MailPart, join_paragraphs, paragraphs_of
 from pveforensics.unattended.peers import configured_nodes
 from pveforensics.unattended.settings import UnattendedSettings
 from pveforensics.unattended.store import ARCHIVE, HTML_REPORT, ResultStore
@@ -26,7 +26,6 @@ _LEAD_UP_S = 7 * 86_400
 
 _MOST_LOGS_MIB = 512
 _NODE_LIMIT_S = 900
-_WIDTH = 78
 _LONGEST_OUTCOME = 160
 
 
@@ -117,4 +116,4 @@ def _local_time(epoch_s: int) -> str:
 
 
 def _wrap(text: str) -> str:
-    return textwrap.fill(text, _WIDTH, break_long_words=False, break_on_hyphens=False)
+    return textwrap.fill(text, MAIL_WIDTH, break_long_words=False, break_on_hyphens=False)

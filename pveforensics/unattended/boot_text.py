@@ -14,9 +14,8 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, wrap_lines
 from pveforensics.report.terminal import answer_sections, terminal_summary
 from pveforensics.unattended.advice_text import advice_part
-from pveforensics.unattended.mail_text import MailPart
+from pveforensics.unattended.mail_text import MAIL_WIDTH, MailPart
 
-_WIDTH = 78
 _MOST_GUESTS_IN_SUBJECT = 3
 _PROTECTS_DATA = "overwritten"
 
@@ -44,7 +43,7 @@ def _describe_guests(rows: Sequence[schema.ImpactRow]) -> str:
 def mail_body(report: ReportContent, incidents: Sequence[schema.IncidentSummary]) -> str:
     """Return the summary of the leading incident, followed by the other `incidents`, which are separate reboots."""
     own_ids = {incident.incident for incident in incidents}
-    blocks = [terminal_summary(_select(report, own_ids), _WIDTH)]
+    blocks = [terminal_summary(_select(report, own_ids), MAIL_WIDTH)]
     blocks += (_describe_separately(report, incident) for incident in incidents if incident.incident != report.lead_id)
     others = (incident for incident in report.summary.incidents if incident.incident not in own_ids)
     if count := sum(incident.category == IncidentCategory.OUTAGE for incident in others):
@@ -55,7 +54,7 @@ def mail_body(report: ReportContent, incidents: Sequence[schema.IncidentSummary]
 def mail_parts(report: ReportContent, incidents: Sequence[schema.IncidentSummary]) -> tuple[MailPart, ...]:
     """Return the parts of the short text, in which the status and the advice take precedence over the story."""
     selected = ReportContent(_select(report, {incident.incident for incident in incidents}))
-    sections = answer_sections(selected, _WIDTH)
+    sections = answer_sections(selected, MAIL_WIDTH)
     cautions = (caution for group in selected.what_to_do for caution in group.cautions)
     separate = (incident for incident in incidents if incident.incident != report.lead_id)
     return (
@@ -107,5 +106,5 @@ def _can_wait(step: schema.AdvisedStep, unrelated: set[str]) -> bool:
 def _describe_separately(report: ReportContent, incident: schema.IncidentSummary) -> str:
     lines = ["SEPARATE INCIDENT"]
     for text in (incident.headline, f"Root cause: {incident.cause.text}", incident.impact):
-        lines += wrap_lines(plain_prose(text, report.clock, time_us(incident.start)), _WIDTH)
+        lines += wrap_lines(plain_prose(text, report.clock, time_us(incident.start)), MAIL_WIDTH)
     return "\n".join(lines)

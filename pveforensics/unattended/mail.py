@@ -14,7 +14,7 @@ from pathlib import Path
 
 from pveforensics.unattended.forwarder import Forwarding, await_forwarding
 from pveforensics.unattended.journal import log_error, log_info, log_warning
-from pveforensics.unattended.mail_text import LONGEST_TEXT, Mail, MailPart, fit_parts, join_paragraphs
+from pveforensics.unattended.mail_text import LONGEST_TEXT, MAIL_WIDTH, Mail, MailPart, fit_parts, join_paragraphs
 from pveforensics.unattended.settings import MIB, UnattendedSettings
 from pveforensics.unattended.store import MAIL_TEXT
 
@@ -22,7 +22,6 @@ _SENDMAIL_LIMIT_S = 120
 _REPEAT_AFTER_S = 120
 _LONGEST_SUBJECT = 190
 _LONGEST_PROBLEM = 240
-_WIDTH = 78
 _CONTENT_TYPES = {".gz": ("application", "gzip"), ".html": ("text", "html"), ".txt": ("text", "plain")}
 
 
@@ -89,7 +88,7 @@ def _describe_mistakes(settings: UnattendedSettings) -> MailPart:
     if not settings.problems:
         return MailPart("")
     heading = "INVALID SETTINGS\nThe limits on stored results are suspended until the settings are fixed."
-    problems = [textwrap.fill(problem, _WIDTH, break_on_hyphens=False) for problem in settings.problems]
+    problems = [textwrap.fill(problem, MAIL_WIDTH, break_on_hyphens=False) for problem in settings.problems]
     return MailPart("\n".join([heading, *problems]), (f"{heading}\n{problems[0][:_LONGEST_PROBLEM]}",))
 
 

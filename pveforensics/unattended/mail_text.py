@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 import msgspec
 
+MAIL_WIDTH = 78
 LONGEST_TEXT = 1800
 """Discord accepts 2,000 characters, and a template may add the subject."""
 

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from pveforensics.errors import PveForensicsError
 from pveforensics.inventory.collection import CollectionRequest, collect_archive
 from pveforensics.timebase import DAY, SECOND
-from pveforensics.unattended.boot_delivery import deliver_left_over
+from pveforensics.unattended.boot import deliver_left_over
 from pveforensics.unattended.boot_state import MailedFinding, read_state
 from pveforensics.unattended.journal import log_error, log_info, log_warning
 from pveforensics.unattended.limited import run_limited

@@ -13,8 +13,7 @@ from pveforensics.common.disk import replace_file
 from pveforensics.compare.baselines import read_configuration
 from pveforensics.compare.document import make_comparison
 from pveforensics.compare.reports import ComparedReport
-from pveforensics.errors import PveForensicsError, UsageError
-from pveforensics.findings.acceptance.accept_file import load_entries
+from pveforensics.errors import PveForensicsError
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.compare.html import compare_html
@@ -25,7 +24,7 @@ from pveforensics.sources.documents import read_page_with
 from pveforensics.sources.documents.baseline import READER, STORED, SUFFIX, BaselineFile, stored_files, write_baseline
 from pveforensics.sources.documents.page import make_page
 from pveforensics.timebase import SECOND
-from pveforensics.unattended.accept_warnings import collect_accept_warnings
+from pveforensics.unattended.accept_file import add_accept_file, collect_accept_warnings
 from pveforensics.unattended.boot_state import MailedFinding
 from pveforensics.unattended.journal import log_warning
 from pveforensics.unattended.mail_text import Mail
@@ -72,12 +71,7 @@ def _keep_baseline(result: Path, now_s: int) -> None:
 def _analyze(archive: Path, accept_file: str) -> tuple[Document, str]:
     """Return the report, and the error in the file of accepted findings. That error must not stop the checks."""
     pack = load_pack((), examples=False)
-    options, accept_error = Options(accept=accept_file or None), ""
-    try:
-        load_entries(options, pack)
-    except UsageError as error:
-        log_warning(f"ACCEPT_FILE is ignored: {error}")
-        options, accept_error = Options(), str(error)
+    options, accept_error = add_accept_file(Options(), accept_file, pack)
     return make_document(analyze([str(archive)], pack, options)), accept_error
 
 

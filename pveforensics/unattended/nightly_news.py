@@ -15,10 +15,17 @@ from pveforensics.compare.visibility import standing_refusals
 from pveforensics.model import Ending, join_names
 from pveforensics.model.basics import SEVERITY_RANKS, severity_rank
 from pveforensics.model.wording import name_guests, sort_names
+from pveforensics.report.phrases import known_times
 from pveforensics.timebase import DAY
 from pveforensics.unattended.boot_state import MailedFinding
-from pveforensics.unattended.mailed_findings import SAME_MOMENT_US, was_mailed
-from pveforensics.unattended.nightly_items import NewsItem, highest_rank, join_by_incident, needs_action
+from pveforensics.unattended.nightly_items import (
+    SAME_MOMENT_US,
+    NewsItem,
+    highest_rank,
+    join_by_incident,
+    needs_action,
+    was_mailed,
+)
 from pveforensics.unattended.nightly_memory import CheckMemory, KnownProblem, excerpt_report
 
 _FIRST_RUN_US = DAY
@@ -118,12 +125,12 @@ class _NewsJudge:
         row = judge_pair(pair, old, self.report)
         if item := self._find_regression(known, findings, row):
             return _Decision(self._remember(findings, known), item)
-        if not known.is_open or any(map(self._is_open, findings)):
+        if not known.is_open or any(map(self.report.is_open, findings)):
             return self._keep(known, findings)
         if row.status != "repaired" and not shows_recovery(pair, old, self.report):
             return _Decision(self._carry_over(known))
         has_outcome = bool(findings) and findings[0].rule == DATA_SAVED_RULE
-        reported = [finding for finding in pair.old if finding.kind == "state" or finding.id in old.ongoing]
+        reported = list(filter(old.is_open, pair.old))
         item = NewsItem("resolved", reported or pair.old, row.why if has_outcome else "")
         return _Decision(self._remember(findings) if findings else None, None if _is_accepted(item.findings) else item)
 
@@ -149,7 +156,7 @@ class _NewsJudge:
         fresh = [
             finding
             for finding in filter(self._may_be_news, findings)
-            if self._is_open(finding) or self._is_unread(finding, finding.end, finding.start)
+            if self.report.is_open(finding) or self._is_unread(finding, finding.end, finding.start)
         ]
         return _Decision(self._remember(findings), NewsItem("new", fresh) if fresh else None)
 
@@ -180,7 +187,7 @@ class _NewsJudge:
             return False
         if highest_rank(recurrences) >= SEVERITY_RANKS["high"] and _pause_us(known, recurrences) > _LONG_PAUSE_US:
             return True
-        return any(map(self._is_open, recurrences if known.is_open else active))
+        return any(map(self.report.is_open, recurrences if known.is_open else active))
 
     def _describe_worsening(
         self, known: KnownProblem, active: Sequence[Finding], row: Row, *, has_recurred: bool
@@ -194,7 +201,7 @@ class _NewsJudge:
 
     def _keep(self, known: KnownProblem, findings: Sequence[Finding]) -> _Decision:
         """Return the decision for a problem that has not changed."""
-        seems_reopened = not known.is_open and bool(self.missing) and any(map(self._is_open, findings))
+        seems_reopened = not known.is_open and bool(self.missing) and any(map(self.report.is_open, findings))
         if not findings or (seems_reopened and not _is_accepted(findings)):
             return _Decision(self._carry_over(known))
         return _Decision(self._remember(findings, known))
@@ -209,7 +216,7 @@ class _NewsJudge:
         return replace(known, is_confirmed=False) if self.now_us - known.seen_us <= _FORGET_US else None
 
     def _remember(self, findings: Sequence[Finding], known: KnownProblem | None = None) -> KnownProblem:
-        is_open = any(map(self._is_open, findings))
+        is_open = any(map(self.report.is_open, findings))
         severity, affected = _severity(findings), frozenset(nodes_of(findings) | objects_of(findings))
         if known and not _is_accepted(known.report.findings) and (known.is_open or not is_open):
             severity = max(severity, known.severity, key=severity_rank)
@@ -227,14 +234,11 @@ class _NewsJudge:
         """Return whether a finding needs action and is not a past event that the mail after a reboot has reported."""
         if finding.accepted or not needs_action(finding, self.report):
             return False
-        return self._is_open(finding) or not was_mailed(finding, self.mailed)
-
-    def _is_open(self, finding: Finding) -> bool:
-        return finding.kind == "state" or finding.id in self.report.ongoing
+        return self.report.is_open(finding) or not was_mailed(finding, self.mailed)
 
     def _is_present(self, finding: Finding, known: KnownProblem) -> bool:
         """Return whether a problem is open. One that had ended can look open while the node with its end is missing."""
-        return self._is_open(finding) and (known.is_open or not self.missing)
+        return self.report.is_open(finding) and (known.is_open or not self.missing)
 
     def _is_unread(self, finding: Finding, *times: str | None) -> bool:
         """Return whether the first known one of these times is after the logs of earlier runs. No time counts as such."""
@@ -252,8 +256,7 @@ class _NewsJudge:
 
 
 def _times_us(findings: Sequence[Finding]) -> list[int]:
-    moments = (moment_of(time) for finding in findings for time in (finding.start, finding.end))
-    return [moment.us for moment in moments if moment]
+    return [us for finding in findings for us in known_times(finding.start, finding.end)]
 
 
 def _pause_us(known: KnownProblem, recurrences: Sequence[Finding]) -> int:
@@ -282,4 +285,4 @@ def _is_accepted(findings: Sequence[Finding]) -> bool:
 
 
 def _severity(findings: Sequence[Finding]) -> str:
-    return max(findings, key=lambda finding: severity_rank(finding.criticality)).criticality
+    return max((finding.criticality for finding in findings), key=severity_rank)

@@ -19,14 +19,13 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection, display_repairs, select_repairs
 from pveforensics.report.text_screen import BULLET, INDENT, TextScreen
 from pveforensics.report.what_to_do import AdvisedAction, action_of
-from pveforensics.unattended.accept_warnings import describe_accept_warnings
+from pveforensics.unattended.accept_file import describe_accept_warnings
 from pveforensics.unattended.advice_text import advice_part
-from pveforensics.unattended.mail_text import Mail, MailPart, join_paragraphs, paragraphs_of
+from pveforensics.unattended.mail_text import MAIL_WIDTH, Mail, MailPart, join_paragraphs, paragraphs_of
 from pveforensics.unattended.nightly_items import NewsItem, NewsKind
 from pveforensics.unattended.nightly_memory import CheckMemory
 from pveforensics.unattended.nightly_news import CheckNews
 
-_WIDTH = 78
 _MOST_ITEMS = 15
 _MOST_SUMMARIES = 4
 _MOST_TITLES = 5
@@ -62,7 +61,7 @@ def failure_mail(node: str, problem: str) -> Mail:
         f"The nightly check on {node} failed, so the cluster was not checked. {problem}",
         "This message is not repeated. The next successful check sends a mail and reports what has changed.",
     )
-    text = "\n\n".join(textwrap.fill(paragraph, _WIDTH, break_on_hyphens=False) for paragraph in paragraphs)
+    text = "\n\n".join(textwrap.fill(paragraph, MAIL_WIDTH, break_on_hyphens=False) for paragraph in paragraphs)
     steps = f"Read the log on {node}:\n    journalctl -u pveforensics-check.service\n"
     steps += "After you have fixed the cause, run the check again:\n    systemctl start pveforensics-check.service"
     return Mail(f"Nightly check on {node} failed", f"{text}\n\n{steps}", (*paragraphs_of(text), MailPart(steps)))
@@ -104,7 +103,7 @@ class _NewsScreen(TextScreen):
     def __init__(self, news: CheckNews, document: Document, now_us: int) -> None:
         # The mail may be read days later, so every time in a sentence gets its date.
         clock = ReportClock(document.summary.clock, now_us, (now_us, now_us)).for_list([0])
-        super().__init__(clock, _WIDTH)
+        super().__init__(clock, MAIL_WIDTH)
         self.news = news
         self.document = document
         causes = {change.incident: change for change in document.changes if change.role == ChangeRole.CAUSE}

@@ -16,7 +16,7 @@ from pveforensics.rulepack import load_pack
 from pveforensics.timebase import HOUR, parse_moment
 from pveforensics.unattended import nightly, nightly_analysis, peers
 from pveforensics.unattended.boot_state import BootState, write_state
-from pveforensics.unattended.mailed_findings import record_finding
+from pveforensics.unattended.nightly_items import record_finding
 from pveforensics.unattended.nightly_memory import MEMORY_FILE, CheckMemory, load_memory, save_memory
 from pveforensics.unattended.nightly_news import find_news
 from pveforensics.unattended.nightly_text import news_mail

@@ -1,14 +1,30 @@
-"""Collects the warnings about the file of accepted findings, because nobody reads the journal of a unit."""
+"""Applies ACCEPT_FILE, and collects the warnings about it, because nobody reads the journal of a unit."""
 
 import contextlib
 import warnings
 from collections.abc import Iterator, Sequence
 
-from pveforensics.errors import AcceptWarning
+from msgspec.structs import replace
+
+from pveforensics.errors import AcceptWarning, UsageError
+from pveforensics.findings.acceptance.accept_file import load_entries
+from pveforensics.model import Options
 from pveforensics.model.wording import count_words
+from pveforensics.rulepack import RulePack
 from pveforensics.unattended.journal import log_warning
 
 _MOST_WARNINGS = 2
+
+
+def add_accept_file(options: Options, accept_file: str, pack: RulePack) -> tuple[Options, str]:
+    """Return the options with the accepted findings, or else the error in their file, which must not stop the run."""
+    accepting = replace(options, accept=accept_file or None)
+    try:
+        load_entries(accepting, pack)
+    except UsageError as error:
+        log_warning(f"ACCEPT_FILE is ignored: {error}")
+        return options, str(error)
+    return accepting, ""
 
 
 @contextlib.contextmanager
