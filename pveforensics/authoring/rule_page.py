@@ -27,6 +27,7 @@ from pveforensics.rulepack.clauses import (
     all_clauses,
 )
 from pveforensics.rulepack.procedures import Procedure, RepairTrial
+from pveforensics.rulepack.signatures import Signature
 from pveforensics.rulepack.stories import StoryTemplate
 from pveforensics.rulepack.yamlfile import read_rule_text
 from pveforensics.summary.stories.facts import describe_facts
@@ -70,6 +71,9 @@ _COURSES = {
 _STEPS = {"look": "Checks", "hold": "Actions to avoid", "press": "Fix", "later": "Follow-up"}
 
 
+_Shown = Rule | Question | clauses.BenignRule | Procedure | StoryTemplate | Signature
+
+
 def show_entry(name: str, extra: Sequence[str] = ()) -> str:
     """Return the position and YAML source of a rule, question, benign message, repair or signature.
 
@@ -80,44 +84,27 @@ def show_entry(name: str, extra: Sequence[str] = ()) -> str:
     pack = load_pack(extra)
     found = re.fullmatch(r"docs/rules/(?:question-)?(.+)\.md", name)
     identity = found[1] if found else name
-    for each in pack.entries:
-        if each.id == identity:
-            page = _entry_page(each, pack)
-            heading = f"\n{page.rstrip()}\n\n## YAML source\n\n" if page else ""
-            return f"# {each.path}:{each.line}\n{heading}{_source_text(Path(each.path), each.line)}"
-    for procedure in pack.procedures:
-        if procedure.id == identity:
-            return _repair_page(procedure, pack)
-    for story in pack.stories:
-        if story.id == identity:
-            return _story_page(story)
-    for signature in pack.signatures:
-        if signature.id == identity:
-            return f"# {signature.path}:{signature.line}\n{_source_text(Path(signature.path), signature.line)}"
+    entries: tuple[_Shown, ...] = (*pack.entries, *pack.procedures, *pack.stories, *pack.signatures)
+    for entry in entries:
+        if entry.id == identity:
+            source = _source_text(Path(entry.path), entry.line)
+            return f"# {entry.path}:{entry.line}\n{_introduce(entry, pack)}{source}"
     raise UsageError(f"unknown rule, question or signature '{identity}'. Run `pveforensics rules list` to list the IDs")
 
 
-def _entry_page(entry: Rule | Question | clauses.BenignRule, pack: RulePack) -> str:
-    """Return the description of a rule or question. A benign message has none."""
-    if isinstance(entry, Rule):
-        return _rule_page(entry, pack)
-    return _question_page(entry, pack) if isinstance(entry, Question) else ""
-
-
-def _repair_page(procedure: Procedure, pack: RulePack) -> str:
-    """Return the source of a repair, after comments on its risks and on how it was tested."""
-    lines = [f"# {procedure.path}:{procedure.line}"]
-    if risks := describe_risks(procedure, pack.procedures):
-        lines.append(f"# Risks: {risks}.")
-    if procedure.goal:
-        lines.append(f"# Lab test: {describe_trial(procedure.tested or RepairTrial())}")
-    return "\n".join([*lines, _source_text(Path(procedure.path), procedure.line)])
-
-
-def _story_page(story: StoryTemplate) -> str:
-    """Return the source of a story, after comments on the facts that it can use."""
-    facts = "".join(f"#   {name}: {text}\n" for name, text in describe_facts(story.facts).items())
-    return f"# {story.path}:{story.line}\n# Facts, in addition to the steps of its rules:\n{facts}{_source_text(Path(story.path), story.line)}"
+def _introduce(entry: _Shown, pack: RulePack) -> str:
+    """Return the lines before the source. A benign message and a signature have none."""
+    if isinstance(entry, Rule | Question):
+        page = _rule_page(entry, pack) if isinstance(entry, Rule) else _question_page(entry, pack)
+        return f"\n{page.rstrip()}\n\n## YAML source\n\n"
+    if isinstance(entry, StoryTemplate):
+        facts = "".join(f"#   {name}: {text}\n" for name, text in describe_facts(entry.facts).items())
+        return f"# Facts, in addition to the steps of its rules:\n{facts}"
+    if not isinstance(entry, Procedure):
+        return ""
+    risks = describe_risks(entry, pack.procedures)
+    trial = f"# Lab test: {describe_trial(entry.tested or RepairTrial())}\n" if entry.goal else ""
+    return f"# Risks: {risks}.\n{trial}" if risks else trial
 
 
 def _source_text(path: Path, line: int) -> str:

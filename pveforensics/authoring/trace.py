@@ -181,11 +181,8 @@ def trace_rule(
     """Return every attempt of a rule. If its first step has no match, return the reason for each node."""
     run = RuleRun(FactIndex(facts, signatures), tuple(questions))
     if rule.applies and isinstance(evaluate(rule.applies.clause, run.context("", {})), DoesNotHold):
-        return (
-            RuleAttempt(
-                "", "", (StepTrace("applies", describe_clause(rule.applies.clause), "clear", rule.applies.because),)
-            ),
-        )
+        skipped = StepTrace("applies", describe_clause(rule.applies.clause), "clear", rule.applies.because)
+        return (RuleAttempt("", "", (skipped,)),)
     first = rule.find[0]
     trials = tuple(
         RuleAttempt(
