@@ -101,6 +101,9 @@ def fleet(
         raise UsageError("The fleet command requires Linux or macOS.")
     request = _make_request(locations or (), listing, unit, forget or (), retry=retry)
     require_libraries("The fleet command", "pyarrow")
+    from msgspec import to_builtins
+
+    from pveforensics.case.document import document_json
     from pveforensics.cli.fleet_progress import show_run_progress, warn_during_progress
     from pveforensics.fleet.local_engine import LocalEngine
     from pveforensics.fleet.run import make_dask_engine, run_fleet
@@ -120,14 +123,16 @@ def fleet(
     with cleaning_up(engine.close), show_run_progress(quiet=quiet) as show_progress:
         result = run_fleet(request, options, engine, show_progress)
     if json:
-        _write_json(json, result)
+        write_file(json, document_json(to_builtins(result.document)))
+    if not quiet and json != STDOUT:
+        _print_summary(result, output)
     if not quiet:
-        _print_summary(result, output, is_stdout_taken=json == STDOUT)
         outputs.print_notices(f"pveforensics: {line}" for line in _list_notices(result, request, options))
     if show:
         _open_overview(options.output)
     if verbose:
-        _print_details(result)
+        files = (*result.document.unread, *result.document.partial, *result.document.duplicates)
+        outputs.print_notices(f"{file.path}: {file.reason}" for file in files)
     raise typer.Exit(_exit_code(result, request, fail_on, quiet=quiet))
 
 
@@ -215,15 +220,6 @@ def _parse_timeout(text: str) -> float:
     return seconds
 
 
-def _write_json(path: str, result: "RunResult") -> None:
-    """Write a copy of fleet.json."""
-    import msgspec
-
-    from pveforensics.case.document import document_json
-
-    write_file(path, document_json(msgspec.to_builtins(result.document)))
-
-
 def _open_overview(directory: str) -> None:
     from pveforensics.fleet.locations import is_remote
     from pveforensics.fleet.store import OVERVIEW
@@ -234,15 +230,7 @@ def _open_overview(directory: str) -> None:
         reports.open_in_browser(f"{directory}/{OVERVIEW}")
 
 
-def _print_details(result: "RunResult") -> None:
-    document = result.document
-    files = (*document.unread, *document.partial, *document.duplicates)
-    outputs.print_notices(f"{file.path}: {file.reason}" for file in files)
-
-
-def _print_summary(result: "RunResult", output: str, *, is_stdout_taken: bool) -> None:
-    if is_stdout_taken:
-        return
+def _print_summary(result: "RunResult", output: str) -> None:
     from pveforensics.fleet.store import OVERVIEW
     from pveforensics.report.fleet.terminal import fleet_terminal
 

@@ -76,7 +76,6 @@ def print_summary(
 
 def print_file_names(report: str | None, redaction: Redaction) -> None:
     """Print the names of the report and the redaction map, as far as they were written."""
-
     if report:
         outputs.print_file_name("report", report)
     if redaction.map_path:

@@ -36,9 +36,9 @@ class BundleConfiguration(NamedTuple):
     collected_s: int
 
 
-def read_configuration(path: str, limits: Limits = Limits()) -> BundleConfiguration:
+def read_configuration(path: str) -> BundleConfiguration:
     """Return the configuration of a bundle. Raises InputError if nothing in it can be read."""
-    with open_bundles([path], limits) as bundle:
+    with open_bundles([path]) as bundle:
         return _configuration_of(read_sources(bundle, (), skips_logs=True))
 
 

@@ -13,11 +13,11 @@ from pveforensics.common.disk import naming_failures
 from pveforensics.common.interrupts import cleaning_up, holding_stops
 from pveforensics.fleet.occurrences import ClusterCase, ClusterRecord
 from pveforensics.fleet.rows import FileRow
+from pveforensics.fleet.store import LAKE
 from pveforensics.fleet.table_schemas import SCHEMA_VERSION, TABLE_SCHEMAS, TIME_COLUMNS
 from pveforensics.report.output_files import write_outputs
 from pveforensics.version import __version__
 
-TABLES_DIRECTORY = "lake"
 CASES_PER_PART = 500
 
 _INT16 = range(-(2**15), 2**15)
@@ -83,10 +83,10 @@ class TableWriter:
 @contextmanager
 def replace_tables(directory: Path, run_key: str) -> Iterator[TableWriter]:
     """Provide a writer whose tables replace those below `directory` if the block ends without an exception."""
-    target = directory / TABLES_DIRECTORY
+    target = directory / LAKE
     # The names are fixed so that the next run removes what a killed run left behind.
-    staged = directory / f".{TABLES_DIRECTORY}.new"
-    previous = directory / f".{TABLES_DIRECTORY}.old"
+    staged = directory / f".{LAKE}.new"
+    previous = directory / f".{LAKE}.old"
 
     def remove_temporaries() -> None:
         for path in (staged, previous):

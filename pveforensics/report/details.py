@@ -182,14 +182,9 @@ def _count_checks(checks: Iterable[schema.Check]) -> str:
 
 
 def _list_by_class(checks: Iterable[schema.Check]) -> list[str]:
-    """Return one line for each class, with its display name and the names of its checks."""
-    return [": ".join(each) for each in _checks_by_class(checks)]
-
-
-def _checks_by_class(checks: Iterable[schema.Check]) -> list[tuple[str, str]]:
-    """Return the display name of each class with the names of its checks, sorted by class."""
+    """Return one line for each class, with its display name and the names of its checks, sorted by class."""
     by_class = group_by_key((label_of(CLASSES, check.class_), check) for check in checks)
-    return [(name, _list_checks(members)) for name, members in sorted(by_class.items())]
+    return [f"{name}: {_list_checks(members)}" for name, members in sorted(by_class.items())]
 
 
 def _list_checks(checks: Sequence[schema.Check]) -> str:
@@ -268,7 +263,7 @@ def _end_of_boot(ended_by: str, why: str) -> str:
     """Return a sentence about how a boot ended."""
     # A clean shutdown may be inferred from a mere request, so only what the logs show of it is stated.
     if ended_by == "clean_shutdown" and why:
-        return as_sentence(why[0].upper() + why[1:])
+        return as_sentence(capitalize(why))
     return as_sentence(": ".join(filter(None, (label_of(BOOT_ENDS, ended_by), why))))
 
 

@@ -49,7 +49,7 @@ def report_html(document: AnyDocument | ReportContent) -> str:
             *(("guest_table.css",) if has_many_guests else ()),
             *(("chains.css",) if report.doc.requirements else ()),
         ),
-        extra_script=("log_pane.js", "guest_table.js") if has_many_guests else "log_pane.js",
+        extra_script=("log_pane.js", "guest_table.js") if has_many_guests else ("log_pane.js",),
     )
 
 
@@ -59,8 +59,8 @@ def render_page(
     *,
     title: str,
     markdown: str,
-    extra_style: str | tuple[str, ...] = (),
-    extra_script: str | tuple[str, ...] = (),
+    extra_style: tuple[str, ...] = (),
+    extra_script: tuple[str, ...] = (),
     **values: object,
 ) -> str:
     """Return a page with the style sheet, script and Content-Security-Policy that all reports share.
@@ -68,10 +68,8 @@ def render_page(
     A new kind of page extends `base.html.j2`. `extra_style` names the style sheets that follow the shared one, and
     `extra_script` the scripts that run before the shared one. `markdown` is the text that the Copy summary button copies.
     """
-    extra_styles = (extra_style,) if isinstance(extra_style, str) else extra_style
-    style = "".join(map(inline_asset, ("report.css", *extra_styles)))
-    extra_scripts = (extra_script,) if isinstance(extra_script, str) else extra_script
-    script = "".join(map(inline_asset, filter(None, (*extra_scripts, "report.js"))))
+    style = "".join(map(inline_asset, ("report.css", *extra_style)))
+    script = "".join(map(inline_asset, (*extra_script, "report.js")))
     sources = f"style-src '{policy_hash(style)}'; script-src '{policy_hash(script)}'; img-src data:"
     page = template_environment().get_template(template)
     return page.render(

@@ -334,7 +334,8 @@ class _Postmortem(MarkupWriter):
             yield self._bullets(map(self._action_item, items))
             yield from () if items else self._cautions(group.cautions)
         yield from self._repairs("Other problems", self.outline.other_repairs)
-        yield self._next_failure()
+        if report.relevant_next_failure:
+            yield _labeled("Next time", self._prose(report.relevant_next_failure))
         yield from self._follow_up()
         if accepted := accepted_findings(report).rows:
             yield "### Accepted findings"
@@ -363,10 +364,6 @@ class _Postmortem(MarkupWriter):
                 blocks = list(map(self._caution, repair.cautions))
                 blocks.append("This repair is for another problem. Its steps are in the full report.")
             yield from (textwrap.indent(block, "  ") for block in blocks)
-
-    def _next_failure(self) -> str:
-        line = self.report.relevant_next_failure
-        return _labeled("Next time", self._prose(line)) if line else ""
 
     def _action_item(self, item: ActionItem) -> str:
         """Return a checkbox with its cautions, its details and its steps as nested lists."""

@@ -7,6 +7,7 @@ from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import join_names
 from pveforensics.model.wording import name_guests, sort_names
+from pveforensics.report.phrases import capitalize
 from pveforensics.resources import read_table
 
 MOST_CHAINS = 3
@@ -72,8 +73,7 @@ def _box_of(subject: str) -> ChainBox:
         return ChainBox("Guest", name_guests(f"{kind}:{name}"))
     if kind == "function":
         name = _label("functions", name)
-    label = _label("kinds", kind)
-    return ChainBox(label[:1].upper() + label[1:], name)
+    return ChainBox(capitalize(_label("kinds", kind)), name)
 
 
 def _label(table: str, key: str) -> str:

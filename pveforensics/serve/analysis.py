@@ -119,11 +119,11 @@ def write_redacted_report(order: ChildOrder) -> AnalysisResult:
         with redactor.learning_secrets():
             case = analyze(order.inputs, pack, _make_options(order.options), redactor=redactor)
         _, document = finish_case(case, redactor)
-        page = report_html(document)
+        page = encode_text(report_html(document))
         redactor.check("the redacted report", page)
     except PveForensicsError as error:
         return failure(_one_line(str(error)))
-    _store(order, OUTSIDE, page)
+    _store(order, OUTSIDE, [page])
     return AnalysisResult(exit=0)
 
 

@@ -1,4 +1,7 @@
-"""The run of pveforensics-boot.service, which mails a report if the previous boot did not end cleanly."""
+"""The run of pveforensics-boot.service, which mails a report if the previous boot did not end cleanly.
+
+A reboot counts as mailed only after the delivery.
+"""
 
 import time
 from datetime import UTC, datetime

@@ -18,7 +18,6 @@ class ClusterPartition(Struct, frozen=True):
     nodes: tuple[str, ...]
     votes: int
     quorate: bool | None
-    reaches_qdevice: bool = False
     qdevice_votes: int = 0
     by_tie_breaker: bool = False
     """Whether a tie breaker, of votequorum or of the QDevice, chose this partition over an equal one."""

@@ -41,7 +41,8 @@ def make_whatif_document(
         scenarios = [result.write(ScenarioWriter(state, result.whole, cited)) for result in results]
         if not chosen:
             scenarios = _mark_inherent_risks(scenarios, outcomes)
-        scenarios, fixes = add_fixes(state, outcomes, scenarios, _counted_parts(results))
+        counted = [result.counted for result in results if result.counted]
+        scenarios, fixes = add_fixes(state, outcomes, scenarios, counted)
         memory_note = describe_unchecked_memory(outcomes)
         guest_note = "" if state.guests else "The bundle has no guest configuration, so no guest was simulated."
         options = {"fail": [str(failure) for failure in chosen], "redact": False}
@@ -77,10 +78,6 @@ def _play_all(state: ClusterState, chosen: Sequence[Failure], accepted: Sequence
     failure_sets = [chosen] if chosen else [(failure,) for failure in single_failures(state)]
     results = (count_outcome(state, player.play(failures), accepted) for failures in failure_sets)
     return sorted(results, key=lambda result: result.rank)
-
-
-def _counted_parts(results: Sequence[CountedOutcome]) -> list[ScenarioOutcome]:
-    return [result.counted for result in results if result.counted]
 
 
 def _mark_inherent_risks(scenarios: Sequence[Scenario], outcomes: Sequence[ScenarioOutcome]) -> list[Scenario]:

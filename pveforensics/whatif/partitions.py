@@ -27,15 +27,15 @@ class _Electorate(Struct, frozen=True):
         return is_quorate_after_split(self.cluster, nodes, previous=self.previous, qdevice_votes=qdevice_votes)
 
 
-def partition_cluster(state: ClusterState, failures: Sequence[Failure], away: Iterable[str] = ()) -> Connectivity:
+def partition_cluster(state: ClusterState, failures: Sequence[Failure]) -> Connectivity:
     """Return who reaches whom right after the failures, and who keeps quorum.
 
-    Nodes that are offline, `away` or stopped by a planned failure leave first, one after the other. All other failures
+    Nodes that are offline or stopped by a planned failure leave first, one after the other. All other failures
     then happen at once.
     """
     offline = (name for name, node in state.nodes.items() if node.is_offline)
     planned = (failure.node for failure in failures if failure.is_planned)
-    departed = list(dict.fromkeys((*offline, *away, *planned)))
+    departed = list(dict.fromkeys((*offline, *planned)))
     down = _nodes_with(failures, FailureKind.NODE).union(departed)
     running = frozenset(state.nodes.keys() - down)
     cut = _nodes_with(failures, FailureKind.CUT) & running
@@ -103,7 +103,6 @@ def _judge_mesh(
                 nodes=tuple(sorted(members)),
                 votes=node_votes + cast_votes,
                 quorate=quorate,
-                reaches_qdevice=not support.clients.isdisjoint(members),
                 qdevice_votes=cast_votes,
                 by_tie_breaker=bool(quorate) and (support.by_tie_breaker if cast_votes else is_below_quorum),
             )

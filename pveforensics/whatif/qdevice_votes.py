@@ -15,9 +15,8 @@ _UNSURE_ROUTES = (RouteStatus.UNKNOWN, RouteStatus.VIA_GATEWAY)
 
 
 class QDeviceSupport(Struct, frozen=True):
-    """The nodes that reach the QDevice, those that get its votes, and those that get them or may get them."""
+    """The nodes that get the votes of the QDevice, and those that get them or may get them."""
 
-    clients: frozenset[str] = frozenset()
     supported: frozenset[str] = frozenset()
     possibly_supported: frozenset[str] = frozenset()
     by_tie_breaker: bool = False
@@ -69,7 +68,7 @@ def _support_of_running_qdevice(
         kind = ConnectivityDoubtKind.QDEVICE_HEURISTICS if qdevice.has_heuristics else ConnectivityDoubtKind.VOTES
         nodes = tuple(sorted(possibly_supported))
         doubts.append(ConnectivityDoubt(kind, nodes, evidence=distinct_lines(qdevice.evidence)))
-    return QDeviceSupport(clients, supported, possibly_supported, is_certain and best.by_tie_breaker, tuple(doubts))
+    return QDeviceSupport(supported, possibly_supported, is_certain and best.by_tie_breaker, tuple(doubts))
 
 
 def _route_doubts(routes: Mapping[str, ServerRoute]) -> list[ConnectivityDoubt]:

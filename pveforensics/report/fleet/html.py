@@ -10,7 +10,7 @@ from pveforensics.report.fleet.contacts import contact_for, describe_recurrence,
 from pveforensics.report.fleet.content import FleetContent, clip, version_name
 from pveforensics.report.fleet.first_screen import describe_scope, headline, key_facts
 from pveforensics.report.html import render_page
-from pveforensics.report.markdown import MarkdownMarkup
+from pveforensics.report.markdown import MARKDOWN
 
 
 class OverviewLimits(Struct, frozen=True):
@@ -33,7 +33,7 @@ def overview_html(document: FleetDocument) -> str:
         content.clock,
         title=f"Fleet overview: {headline.answer}",
         markdown=fleet_markdown(content),
-        extra_style="fleet/fleet.css",
+        extra_style=("fleet/fleet.css",),
         doc=document,
         content=content,
         scope=first_screen.describe_scope(content),
@@ -57,15 +57,14 @@ def overview_html(document: FleetDocument) -> str:
 
 def fleet_markdown(content: FleetContent) -> str:
     """Return the headline, the first contacts and the key facts."""
-    markup = MarkdownMarkup()
     blocks = [
-        markup.bold(markup.escape(headline(content).text)),
-        markup.escape(f"Fleet overview of {describe_scope(content)}. {content.clock.day_line}."),
+        MARKDOWN.bold(MARKDOWN.escape(headline(content).text)),
+        MARKDOWN.escape(f"Fleet overview of {describe_scope(content)}. {content.clock.day_line}."),
     ]
     if contacts := first_contacts(content):
-        texts = (markup.escape(contact.as_text(content)) for contact in contacts)
-        items = (markup.numbered(number, [text]) for number, text in enumerate(texts, 1))
-        blocks += [markup.heading("Customers to contact first"), "\n".join(items)]
-    facts = (f"{markup.bullet} {markup.escape(f'{fact.topic}: {fact.text}')}" for fact in key_facts(content))
-    blocks += [markup.heading("Summary"), "\n".join(facts)]
+        texts = (MARKDOWN.escape(contact.as_text(content)) for contact in contacts)
+        items = (MARKDOWN.numbered(number, [text]) for number, text in enumerate(texts, 1))
+        blocks += [MARKDOWN.heading("Customers to contact first"), "\n".join(items)]
+    facts = (f"{MARKDOWN.bullet} {MARKDOWN.escape(f'{fact.topic}: {fact.text}')}" for fact in key_facts(content))
+    blocks += [MARKDOWN.heading("Summary"), "\n".join(facts)]
     return "\n\n".join(blocks) + "\n"

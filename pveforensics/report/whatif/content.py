@@ -50,7 +50,6 @@ class WhatIfContent:
         self.tolerated = [scenario for scenario in scenarios if not scenario.ends_badly and not scenario.is_uncertain]
         self.ordered = self.alarming + self.tolerated + self.accepted
         self.chosen = scenarios[0] if document.mode == "chosen" and scenarios else None
-        self.unknowns = document.not_known
 
     @property
     def inherent(self) -> list[Scenario]:

@@ -106,7 +106,7 @@ class _WhatIfWriter(MarkupWriter):
             yield from describe_excess(lines, _MOST_ITEMS, "configuration line")
 
     def unknowns(self) -> Iterator[str]:
-        unknowns = self.content.unknowns
+        unknowns = self.document.not_known
         if not unknowns:
             return
         yield MARKDOWN.heading("Missing evidence")

@@ -164,7 +164,7 @@ class _WhatIfScreen(TextScreen):
         yield from self._more(len(fixes) - len(shown), "change")
 
     def unknowns(self) -> Iterator[str]:
-        unknowns = self.content.unknowns
+        unknowns = self.document.not_known
         if not unknowns:
             return
         yield "MISSING EVIDENCE"

@@ -88,12 +88,10 @@ def test_the_votes_of_each_partition(build):
         (("a",), 2, 1, True),
         (("b",), 1, 0, False),
     ]
-    assert all(each.reaches_qdevice for each in result.partitions)
 
 
-def test_nodes_that_are_away_have_no_vote(build):
-    state = build("abc")
-    result = partition_cluster(state, parse_failures(state, ["node:a"]), away=["b"])
+def test_nodes_that_were_shut_down_have_no_vote(build):
+    result = play(build("abc"), "node:a shutdown:b")
     assert (letters(result.down), letters(result.inquorate)) == ("ab", "c")
 
 
