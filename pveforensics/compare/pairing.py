@@ -39,8 +39,10 @@ def objects_of(findings: Sequence[Finding]) -> set[str]:
 
 
 def node_of_subject(subject: str) -> str:
-    """Return the node in `node:pve1` or `disk:sda@pve1`, or an empty string."""
-    return subject.removeprefix("node:") if subject.startswith("node:") else subject.partition("@")[2]
+    """Return the node in `node:pve1`, `disk:sda@pve1` or `service:ceph-osd@1@pve1`, or an empty string."""
+    if subject.startswith("node:"):
+        return subject.removeprefix("node:")
+    return subject.rpartition("@")[2] if "@" in subject else ""
 
 
 def pair_findings(old: Sequence[Finding], new: Sequence[Finding]) -> list[FindingPair]:

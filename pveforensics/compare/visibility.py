@@ -114,7 +114,7 @@ def _has_similar_finding(
     class_ = findings[0].class_
     classes = BOOT_END_CLASSES if class_ in BOOT_END_CLASSES else {class_}
     nodes, subjects = nodes_of(findings), {finding.subject for finding in findings}
-    is_about_nodes = all(subject.startswith("node:") for subject in subjects)
+    is_about_nodes = all(finding.is_about("node") for finding in findings)
     for finding in other.document.findings:
         is_same_thing = finding.subject in subjects or (class_ in BOOT_END_CLASSES and nodes & set(finding.nodes))
         # If all nodes lose each other, one finding replaces those of the individual nodes.

@@ -195,6 +195,13 @@ def test_pairing(old, new, pairs):
     assert len(pair_findings(*findings)) == pairs
 
 
+@pytest.mark.parametrize(("node", "pairs"), [("alpha", 1), ("beta", 2)])
+def test_an_instance_of_a_service_belongs_to_its_node(node, pairs):
+    old = Finding(id="f", rule="r", subject="node:alpha", nodes=["alpha"])
+    new = Finding(id="f", rule="r", subject=f"service:ceph-osd@1@{node}", nodes=[node])
+    assert len(pair_findings([old], [new])) == pairs
+
+
 def test_the_length_of_logs_is_not_overstated():
     assert [length_words(hours * 3600) for hours in (71, 62, 30, 1)] == ["3 days", "2 days", "30 hours", "60 minutes"]
 
