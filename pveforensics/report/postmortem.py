@@ -445,7 +445,7 @@ def _describe_equals(card: Card) -> Iterator[str]:
     titles = []
     for equal in card.equals:
         other_nodes = set(equal.nodes) - {*first.nodes, UNKNOWN_NODE}
-        is_about_same = equal.subject.partition("@")[0] == first.subject.partition("@")[0]
+        is_about_same = (equal.subject_kind, equal.subject_name) == (first.subject_kind, first.subject_name)
         if other_nodes and (is_about_same or equal.is_about("node")):
             nodes |= other_nodes
         else:

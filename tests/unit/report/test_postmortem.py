@@ -1,6 +1,7 @@
 """The post-mortem and the Jira ticket: their content, and text from the evidence as mere text."""
 
 import re
+from types import SimpleNamespace
 
 import cases
 import pytest
@@ -13,7 +14,7 @@ from pveforensics.case.document import case_document, document_json, load_docume
 from pveforensics.model import Acceptance
 from pveforensics.report.content import location_of, read_report
 from pveforensics.report.jira import JiraMarkup, jira_summary
-from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.postmortem import _describe_equals, postmortem_markdown
 from pveforensics.report.what_to_do import action_of
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.sources.saved_text.postmortems import SECTIONS, is_unedited
@@ -252,3 +253,13 @@ def test_without_a_failure_the_title_names_the_worst_risk():
     assert "# Post-mortem: Corosync has only one link (no failure)\n" in postmortem_markdown(
         replace(document, summary=summary)
     )
+
+
+@pytest.mark.parametrize(("osd", "text"), [(1, "This was also found on beta."), (2, "ceph-osd@2 failed on beta.")])
+def test_another_instance_of_a_service_is_named(osd, text):
+    def failure(number, node):
+        unit = f"ceph-osd@{number}"
+        return schema.Finding(id=node, subject=f"service:{unit}@{node}", nodes=[node], title=f"{unit} failed on {node}")
+
+    card = SimpleNamespace(finding=failure(1, "alpha"), equals=[failure(osd, "beta")])
+    assert list(_describe_equals(card)) == [text]
