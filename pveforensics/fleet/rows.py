@@ -11,8 +11,10 @@ from pveforensics.case import schema
 from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.identity import ClusterIdentity
+from pveforensics.compare.reports import parse_spans
 from pveforensics.model import POSSIBLE, BootManner, Criticality, FindingKind, Outcome
-from pveforensics.timebase import HOUR, SECOND, Instant, merge_spans, parse_moment
+from pveforensics.report.phrases import time_us
+from pveforensics.timebase import HOUR, SECOND, merge_spans
 
 _SURROGATE = re.compile(r"[\ud800-\udfff]")
 _Row = TypeVar("_Row", bound=msgspec.Struct)
@@ -197,12 +199,12 @@ RowReader = Callable[[FileRow], CaseRows]
 
 def rows_of_document(document: schema.Document) -> CaseRows:
     """Return the rows of a case."""
-    spans = merge_spans(span for node in document.nodes for span in _coverage(node))
+    spans = merge_spans(span for node in document.nodes for span in parse_spans(node.coverage))
     outcomes = group_by_key(((check.outcome, check.node), check.rule) for check in document.checks)
     rows = CaseRows(
         identity=ClusterIdentity.from_document(document),
         periods=tuple((start.us, end.us) for start, end in spans),
-        as_of_us=spans[-1][1].us if spans else _microseconds(document.at_end.at),
+        as_of_us=spans[-1][1].us if spans else time_us(document.at_end.at),
         status=document.summary.status,
         severity=document.summary.severity,
         headline=document.summary.headline,
@@ -255,8 +257,8 @@ def _finding_rows(document: schema.Document) -> Iterator[FindingRow]:
             subject=finding.subject,
             nodes=tuple(finding.nodes),
             guests=tuple(finding.guests),
-            start_us=_microseconds(finding.start),
-            end_us=_microseconds(finding.end),
+            start_us=time_us(finding.start),
+            end_us=time_us(finding.end),
             cause=finding.best_cause.cause if finding.best_cause else "",
             title=finding.title,
             action=actions.get(finding.id, ""),
@@ -273,7 +275,7 @@ def _finding_rows(document: schema.Document) -> Iterator[FindingRow]:
 
 
 def _seconds_between(start: str | None, end: str | None) -> float | None:
-    start_us, end_us = _microseconds(start), _microseconds(end)
+    start_us, end_us = time_us(start), time_us(end)
     return None if start_us is None or end_us is None else (end_us - start_us) / SECOND
 
 
@@ -357,7 +359,7 @@ def _node_row(node: schema.Node) -> NodeRow:
         nodeid=node.nodeid,
         machine_id=node.machine_id,
         in_bundle=node.in_bundle,
-        log_hours=sum(end.us - start.us for start, end in merge_spans(_coverage(node))) / HOUR,
+        log_hours=sum(end.us - start.us for start, end in merge_spans(parse_spans(node.coverage))) / HOUR,
         boots=len(node.boots),
         unclean_boots=sum(boot.manner == BootManner.UNCLEAN for boot in node.boots),
     )
@@ -366,7 +368,7 @@ def _node_row(node: schema.Node) -> NodeRow:
 def _change_row(change: schema.Change) -> ChangeRow:
     return ChangeRow(
         node=change.node,
-        at_us=_microseconds(change.at),
+        at_us=time_us(change.at),
         kind=change.kind,
         component=change.component,
         old=change.old,
@@ -374,11 +376,3 @@ def _change_row(change: schema.Change) -> ChangeRow:
         text=change.what,
         actor=change.actor or "",
     )
-
-
-def _coverage(node: schema.Node) -> list[tuple[Instant, Instant]]:
-    return [(parse_moment(span.start), parse_moment(span.end)) for span in node.coverage if span.start and span.end]
-
-
-def _microseconds(time: str | None) -> int | None:
-    return parse_moment(time).us if time else None

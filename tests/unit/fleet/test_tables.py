@@ -129,3 +129,9 @@ def test_undecodable_bytes_are_escaped():
     finding = schema.Finding(id="f", title="disk \\\udcff ü")
     rows = rows_of_document(schema.Document(schema=schema.SCHEMA, findings=[finding]))
     assert rows.findings[0].title == "disk \\\\udcff ü"
+
+
+def test_a_date_that_does_not_exist_is_unknown():
+    finding = schema.Finding(id="f", start="2026-02-31T00:00:00.000Z")
+    rows = rows_of_document(schema.Document(schema=schema.SCHEMA, findings=[finding]))
+    assert rows.findings[0].start_us is None
