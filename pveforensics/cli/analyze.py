@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from pveforensics.cli import accepting, arguments, collecting, notices, outputs, reports
-from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
 from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs, check_postmortem_output
 
@@ -105,7 +104,7 @@ def analyze(
         baseline=baseline,
         logs=not no_logs,
     )
-    options = add_clock_options(options, timezone, clock_offset, redaction)
+    options = arguments.add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
     notices.warn_about_pack(pack)
     if collection:

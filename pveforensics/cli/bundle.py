@@ -5,7 +5,6 @@ from typing import Annotated
 import typer
 
 from pveforensics.cli import arguments, outputs
-from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.report.output_files import STDOUT, check_outputs, write_file
 
@@ -44,7 +43,7 @@ def inventory(
     redaction = Redaction(bundles, redact_map, json, redact=redact, verbose=verbose)
     check_outputs([json, redaction.map_path], bundles)
     options = Options(since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or cores())
-    options = add_clock_options(options, timezone, clock_offset, redaction)
+    options = arguments.add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
     with redaction.reading(quiet=quiet) as hooks:
         found = run(bundles, pack, options, **hooks)

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from pveforensics.cli import accepting, arguments, notices, outputs, reports
-from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.progress import show_progress
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
 from pveforensics.errors import UsageError
@@ -72,7 +71,7 @@ def compare(
     redaction = Redaction(inputs, redact_map, page.path or json or markdown, redact=redact, verbose=verbose)
     check_outputs([output, json, markdown, redaction.map_path], protected, default=page.default)
     options = Options(since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or cores(), accept=accept)
-    options = add_clock_options(options, timezone, clock_offset, redaction)
+    options = arguments.add_clock_options(options, timezone, clock_offset, redaction)
     _warn_about_json_reports(inputs, options)
     comparison = _compare_inputs(inputs, options, redaction, anyway=anyway, quiet=quiet)
     with redaction.writing() as files:

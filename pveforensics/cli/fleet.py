@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from pveforensics.cli import accepting, arguments, notices, outputs, reports
-from pveforensics.cli.clock_options import add_clock_options
+from pveforensics.cli.progress import show_run_progress, warn_during_progress
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
 from pveforensics.common.interrupts import cleaning_up
 from pveforensics.errors import InputError, UsageError
@@ -104,7 +104,6 @@ def fleet(
     from msgspec import to_builtins
 
     from pveforensics.case.document import document_json
-    from pveforensics.cli.fleet_progress import show_run_progress, warn_during_progress
     from pveforensics.fleet.local_engine import LocalEngine
     from pveforensics.fleet.run import make_dask_engine, run_fleet
     from pveforensics.model import Options
@@ -113,7 +112,7 @@ def fleet(
     analysis = Options(
         since, until, year=year, rules=tuple(rules or ()), now=now, accept=accept, skips_absent_nodes=True
     )
-    options = _make_options(output, add_clock_options(analysis, timezone, clock_offset), timeout)
+    options = _make_options(output, arguments.add_clock_options(analysis, timezone, clock_offset), timeout)
     if is_redaction_requested(redact_map, redact=redact):
         options = _add_redaction(options, redact_map, request, scheduler)
         jobs = 1  # Each analysis extends the map that the next one reads.

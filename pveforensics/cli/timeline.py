@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from pveforensics.cli import arguments, notices, outputs
-from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap
 from pveforensics.errors import UsageError
 from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs
@@ -113,7 +112,7 @@ def timeline(
     nodes, kinds = tuple(node or ()), tuple(kind or ())
     request = TimelineRequest(every_line, since, until, nodes, kinds, grep, important, labeled=not target)
     options = Options(year=year, rules=tuple(rules or ()), guest=guest, jobs=jobs or cores())
-    options = add_clock_options(options, timezone, clock_offset, redaction)
+    options = arguments.add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
     _warn_about_unknown_kinds(request.kinds, pack)
     with ExitStack() as stack:

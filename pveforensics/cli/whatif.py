@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from pveforensics.cli import arguments, outputs, reports
-from pveforensics.cli.clock_options import add_clock_options
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
 from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs
 
@@ -71,7 +70,7 @@ def whatif(
     inputs = [*bundles, *filter(None, [accept])]
     check_outputs([output, json, markdown, redaction.map_path], inputs, default=page.default)
     options = Options(year=year, now=now, jobs=jobs or cores(), accept=accept)
-    options = add_clock_options(options, timezone, clock_offset, redaction)
+    options = arguments.add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack((), examples=False)
     with redaction.reading(quiet=quiet) as hooks:
         document = predict_failures(bundles, pack, fail or (), options, **hooks)

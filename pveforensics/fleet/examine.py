@@ -55,6 +55,14 @@ class ReportOrder(msgspec.Struct, frozen=True):
     report: str
 
 
+class UnusableReportError(UsageError):
+    """A JSON report cannot be a case of the fleet. `problem` is the kind of the failure."""
+
+    def __init__(self, problem: CaseProblem, reason: str) -> None:
+        super().__init__(reason)
+        self.problem: CaseProblem = problem
+
+
 _OUT_OF_MEMORY: tuple[CaseProblem, str] = ("killed", "worker process ran out of memory")
 
 
@@ -232,16 +240,7 @@ def _describe_damage(document: Document) -> str:
 
 def _as_reason(text: str) -> str:
     """Return foreign text as one short line without secrets and control characters."""
-    line = show_whole_name(mask_secrets(" ".join(text.split())))
-    return shorten(line.encode("utf-8", "backslashreplace").decode(), _LONGEST_REASON)
-
-
-class UnusableReportError(UsageError):
-    """A JSON report cannot be a case of the fleet. `problem` is the kind of the failure."""
-
-    def __init__(self, problem: CaseProblem, reason: str) -> None:
-        super().__init__(reason)
-        self.problem: CaseProblem = problem
+    return shorten(show_whole_name(mask_secrets(" ".join(text.split()))), _LONGEST_REASON)
 
 
 def are_json_reports(paths: Sequence[str]) -> bool:

@@ -14,7 +14,7 @@ from pveforensics.compare.identity import ClusterIdentity, NodeIdentity, same_cl
 from pveforensics.fleet import clusters, summary, tables
 from pveforensics.fleet.clusters import assign_clusters
 from pveforensics.fleet.correlations import discovery_threshold, fisher_p_value
-from pveforensics.fleet.results import write_results
+from pveforensics.fleet.publish import write_results
 from pveforensics.fleet.rows import (
     CaseRows,
     ChangeRow,

@@ -15,7 +15,7 @@ from fleet_faults import FailingEngine
 from msgspec.structs import replace
 
 from pveforensics.case.document import document_json, load_document, make_document
-from pveforensics.cli.fleet_progress import describe_progress
+from pveforensics.cli.progress import describe_progress
 from pveforensics.errors import InputError, UsageError
 from pveforensics.fleet import examine
 from pveforensics.fleet.progress import ProgressMeter

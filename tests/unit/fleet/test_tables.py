@@ -15,7 +15,7 @@ from pveforensics import pipeline
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.case.fleet_schema import FleetDocument, FleetGenerator
-from pveforensics.fleet.results import write_results
+from pveforensics.fleet.publish import write_results
 from pveforensics.fleet.rows import FileRow, rows_of_document
 from pveforensics.fleet.table_schemas import TABLE_SCHEMAS
 from pveforensics.rulepack import load_pack
