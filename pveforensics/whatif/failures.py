@@ -53,6 +53,16 @@ class Failure(Struct, frozen=True):
 _KINDS_OF_NODES = (FailureKind.NODE, FailureKind.CUT, FailureKind.REBOOT, FailureKind.SHUTDOWN)
 
 
+def read_failure(notation: str) -> Failure:
+    """Return the failure that a document names, such as `link:0@pve1`."""
+    word, _, name = notation.partition(":")
+    kind = FailureKind(word)
+    if kind is FailureKind.LINK:
+        number, _, node = name.partition("@")
+        return Failure(kind, node, int(number))
+    return Failure(kind, storage=name) if kind is FailureKind.STORAGE else Failure(kind, name)
+
+
 def link_numbers(state: ClusterState) -> list[int]:
     """Return the numbers of the corosync links. A cluster of one node uses none."""
     if len(state.nodes) < 2:

@@ -13,12 +13,18 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.whatif.matrix import Tone, tone_of
 from pveforensics.timebase import Instant, duration_words
+from pveforensics.whatif.failures import Failure, FailureKind, read_failure
 from pveforensics.whatif.schema import PredictedGuest, RankedFix, Scenario, ScenarioStep, WhatIfDocument
 
 _MOST_FAILURES_PER_FIX = 4
 _MOST_EXCLUSIONS = 3
 
-_NODE_FAILURES = {"node": "fails", "cut": "is cut off", "reboot": "is rebooted", "shutdown": "is shut down"}
+_NODE_FAILURES = {
+    FailureKind.NODE: "fails",
+    FailureKind.CUT: "is cut off",
+    FailureKind.REBOOT: "is rebooted",
+    FailureKind.SHUTDOWN: "is shut down",
+}
 
 
 class GuestsWithResult(Struct, frozen=True):
@@ -142,31 +148,27 @@ def _failed_node(scenario: Scenario) -> str:
     """Return the node of a scenario that consists of one failure of a node, and otherwise an empty string."""
     if len(scenario.fail) != 1:
         return ""
-    kind, _, subject = scenario.fail[0].partition(":")
-    return subject if kind in _NODE_FAILURES else ""
+    failure = read_failure(scenario.fail[0])
+    return failure.node if failure.kind in _NODE_FAILURES else ""
 
 
 def failure_clause(scenario: Scenario) -> str:
     """Return the failures as they follow "if", such as `pve2 fails and link 0 fails`."""
-    return join_names([_clause_of(failure) for failure in scenario.fail], None)
+    return join_names([_clause_of(read_failure(failure)) for failure in scenario.fail], None)
 
 
 def failure_label(scenario: Scenario) -> str:
     """Return the failures as a heading. The name of a node keeps its case."""
-    starts_with_node = any(failure.partition(":")[0] in _NODE_FAILURES for failure in scenario.fail[:1])
+    starts_with_node = any(read_failure(failure).kind in _NODE_FAILURES for failure in scenario.fail[:1])
     return failure_clause(scenario) if starts_with_node else capitalize(failure_clause(scenario))
 
 
-def _clause_of(failure: str) -> str:
-    kind, _, subject = failure.partition(":")
-    if kind in _NODE_FAILURES:
-        return f"{subject} {_NODE_FAILURES[kind]}"
-    if kind == "qdevice":
-        return "the QDevice fails"
-    if kind == "link" and "@" in subject:
-        link, _, node = subject.partition("@")
-        return f"link {link} fails on {node}"
-    return f"{kind} {subject} fails"
+def _clause_of(failure: Failure) -> str:
+    if failure.kind in _NODE_FAILURES:
+        return f"{failure.node} {_NODE_FAILURES[failure.kind]}"
+    if failure.kind is FailureKind.LINK:
+        return f"link {failure.link} fails on {failure.node}" if failure.node else f"link {failure.link} fails"
+    return "the QDevice fails" if failure.kind is FailureKind.QDEVICE else f"storage {failure.storage} fails"
 
 
 def severity_label(scenario: Scenario) -> str:

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from whatif_clusters import STORAGE_CFG, SampleCluster
 
 from pveforensics.whatif.connectivity import ConnectivityDoubtKind, StorageLossCause
-from pveforensics.whatif.failures import parse_failures
+from pveforensics.whatif.failures import parse_failures, read_failure
 from pveforensics.whatif.partitions import partition_cluster
 
 ON_LINK_0 = "10.0.10.5"
@@ -163,3 +163,8 @@ def test_ceph_on_the_nodes_survives_the_loss_of_one_node_and_is_open_after_two(b
     assert (losses(one_cut), one_cut.doubts) == ({("a", "ceph"): StorageLossCause.CEPH_MONITORS}, ())
     (doubt,) = play(state, "cut:a reboot:b").doubts
     assert (doubt.kind, doubt.nodes) == (ConnectivityDoubtKind.CEPH_ON_NODES, ("a", "b"))
+
+
+def test_a_failure_is_read_back_from_its_notation(build):
+    notations = ("node:a", "cut:b", "shutdown:a", "link:0", "link:0@b", "qdevice")
+    assert tuple(map(read_failure, notations)) == parse_failures(build("ab", qdevice="ffsplit"), notations)
