@@ -80,9 +80,9 @@ def run_examples(pack: RulePack, mine: RulePack | None = None) -> list[ExampleRe
     plain = _with_plain_outcomes(pack)
     results += [_run_example(rule, example, plain) for rule in rules for example in rule.examples]
     for procedure in chosen.procedures:
-        results += [_run_repair_example(procedure.id, example, plain) for example in procedure.examples]
+        results += [_run_template_example(procedure.id, example, plain) for example in procedure.examples]
     for story in chosen.stories:
-        results += [_run_story_example(story.id, example, plain) for example in story.examples]
+        results += [_run_template_example(story.id, example, plain) for example in story.examples]
     return results
 
 
@@ -94,13 +94,17 @@ def _test_chosen_signatures(chosen: Sequence[Signature], pack: RulePack) -> list
     return results + _test_signatures(shadowed, [entry for entry in pack.signatures if entry.id not in shadowing])
 
 
-def _run_story_example(story: str, example: StoryExample, pack: RulePack) -> ExampleResult:
+def _run_template_example(template: str, example: RepairExample | StoryExample, pack: RulePack) -> ExampleResult:
+    """Return the result of running an example of a repair or a story through the pipeline."""
     try:
         case = case_of_example(example, pack)
     except Exception as error:  # noqa: BLE001 - An exception in any stage is reported as a failed example.
-        return ExampleResult(story, example.name, ok=False, message=f"{type(error).__name__}: {error}")
-    message = compare_narrative(example, case)
-    return ExampleResult(story, example.name, not message, message)
+        return ExampleResult(template, example.name, ok=False, message=f"{type(error).__name__}: {error}")
+    if isinstance(example, StoryExample):
+        message = compare_narrative(example, case)
+    else:
+        message = compare_repairs(template, example, case.repairs)
+    return ExampleResult(template, example.name, not message, message)
 
 
 def compare_narrative(example: StoryExample, case: Case) -> str:
@@ -113,15 +117,6 @@ def compare_narrative(example: StoryExample, case: Case) -> str:
             return f"expected '{phrase}' in this order; got {text or 'no narrative'}"
         remaining = remaining.partition(phrase)[2]
     return next((f"expected no '{phrase}'; got {text}" for phrase in example.never if phrase in text), "")
-
-
-def _run_repair_example(procedure: str, example: RepairExample, pack: RulePack) -> ExampleResult:
-    try:
-        repairs = case_of_example(example, pack).repairs
-    except Exception as error:  # noqa: BLE001 - An exception in any stage is reported as a failed example.
-        return ExampleResult(procedure, example.name, ok=False, message=f"{type(error).__name__}: {error}")
-    message = compare_repairs(procedure, example, repairs)
-    return ExampleResult(procedure, example.name, not message, message)
 
 
 def compare_repairs(procedure: str, example: RepairExample, repairs: Sequence[Repair]) -> str:
