@@ -1,4 +1,4 @@
-"""Checks stories and repairs: the names that they read, that commands can be typed, and that checks have two outcomes."""
+"""Checks the names that stories and repairs read, and that a repair can be typed and has checks with two outcomes."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -14,8 +14,8 @@ if TYPE_CHECKING:
     from pveforensics.bundle.progress import ShowBytes
     from pveforensics.fleet.progress import RunProgress, ShowProgress
 ERASE_LINE = "\r\x1b[K"
-REDRAW_S = 0.1
-BAR_COLUMNS = 20
+_REDRAW_S = 0.1
+_BAR_COLUMNS = 20
 _LINE_EVERY_S = 30
 
 
@@ -73,7 +73,7 @@ class _ProgressLine:
         from rich.text import Text
 
         now = time.monotonic()
-        if not at_once and now - self._drawn_at < REDRAW_S:
+        if not at_once and now - self._drawn_at < _REDRAW_S:
             return
         self._drawn_at = now
         label = "".join(char if char.isprintable() else "?" for char in self._label)
@@ -89,10 +89,10 @@ class _ProgressLine:
 
         if not self._total:
             return []
-        bar = ProgressBar(self._total, self._done, width=BAR_COLUMNS)
+        bar = ProgressBar(self._total, self._done, width=_BAR_COLUMNS)
         pieces = [(segment.text, str(segment.style or "")) for segment in self._console.render(bar)]
         columns = sum(len(text) for text, _ in pieces)
-        return [*pieces, (" " * (BAR_COLUMNS + 1 - columns), "")]
+        return [*pieces, (" " * (_BAR_COLUMNS + 1 - columns), "")]
 
     def _amount(self) -> str:
         """Return the bytes read, such as ` 25%  4 MiB of 16 MiB`."""
@@ -123,7 +123,7 @@ def show_run_progress(*, quiet: bool) -> Iterator["ShowProgress"]:
     def show(progress: "RunProgress") -> None:
         nonlocal shown_at
         is_new_bar = is_terminal and progress.done in (0, progress.total)
-        if is_new_bar or time.monotonic() - shown_at >= (REDRAW_S if is_terminal else _LINE_EVERY_S):
+        if is_new_bar or time.monotonic() - shown_at >= (_REDRAW_S if is_terminal else _LINE_EVERY_S):
             shown_at = time.monotonic()
             write_status(_draw_bar(progress) if is_terminal else f"pveforensics: {describe_progress(progress)}\n")
 
@@ -157,6 +157,6 @@ def _describe_estimate(shortest_s: float, longest_s: float) -> str:
 
 
 def _draw_bar(progress: "RunProgress") -> str:
-    filled = BAR_COLUMNS * progress.done // progress.total
-    line = f"[{'#' * filled:{BAR_COLUMNS}}] {describe_progress(progress)}"
+    filled = _BAR_COLUMNS * progress.done // progress.total
+    line = f"[{'#' * filled:{_BAR_COLUMNS}}] {describe_progress(progress)}"
     return ERASE_LINE + line[: shutil.get_terminal_size().columns - 1]  # A line that wraps could not be erased.

@@ -1,4 +1,4 @@
-"""The work of a worker process: identifying a bundle, analyzing it or taking its JSON report, and rendering its page."""
+"""The work of a worker process: identifying a bundle, analyzing it or reading its report, and rendering its page."""
 
 import errno
 import functools

@@ -1,4 +1,4 @@
-"""Turns the rows of all cases into what people and scripts read: the tables, the reports, fleet.json and the overview."""
+"""Turns the rows of all cases into what people and scripts read: tables, reports, fleet.json and the overview."""
 
 import hashlib
 import shutil

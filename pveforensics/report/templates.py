@@ -1,4 +1,4 @@
-"""Sets up Jinja, and loads templates from their compiled form in the wheel where it is current.
+"""Sets up Jinja with its filters, and loads templates from their compiled form in the wheel where it is current.
 
 The build imports this module to compile the templates, so it must not import the stages of an analysis.
 """

@@ -1,4 +1,4 @@
-"""The data directory with its lock, its access key and one directory for each case. A rename is the only transaction."""
+"""The data directory with its lock, its access key and a directory for each case. A rename is the only transaction."""
 
 import asyncio
 import datetime

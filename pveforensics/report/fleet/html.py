@@ -1,4 +1,4 @@
-"""The overview of a fleet: a single page that is readable without JavaScript, and the summary that its button copies."""
+"""The overview of a fleet: one page that is readable without JavaScript, and the summary that its button copies."""
 
 from msgspec import Struct
 

@@ -1,4 +1,4 @@
-"""Reads from a finished run the fate of each touched guest, and the nodes that lack memory. HA does not consider memory."""
+"""Reads from a finished run the fate of each touched guest, and the nodes that lack memory, which HA ignores."""
 
 from collections.abc import Iterable, Iterator, Mapping
 

@@ -1,4 +1,4 @@
-"""The rounds of the HA stack: the master decides (Manager.pm), and the nodes carry it out (LRM.pm).
+"""The rounds of the HA stack and their times: the master decides (Manager.pm), and the nodes carry it out (LRM.pm).
 
 Only the resources that a scenario touches take part, together with those that rules relate to them.
 """
@@ -20,6 +20,7 @@ WATCHDOG_S = 60
 ROUND_S = 10
 """The master and the nodes each act once in this time."""
 
+# This is the time from a failure until HA orders a start. The boot of the guest comes on top.
 DELAY_S = {
     # The lock of the lost node expires after 120 seconds.
     RecoveryDelay.NODE_LOST: 125,
