@@ -34,11 +34,11 @@ from pveforensics.common.masking import collect_secrets, mask_texts
 from pveforensics.errors import InputError
 from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.acceptance.accepted import AcceptEntry, accept_findings
+from pveforensics.findings.checks import report_unknown_names
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.findings.errors.unexplained import account_for_errors, drop_lines_of_successful_tasks
 from pveforensics.findings.fence_timing import add_fence_timing
-from pveforensics.findings.idle_rules import report_unknown_names
 from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.history.nodes.metric_samples import load_snapshots
 from pveforensics.history.outages import with_findings
@@ -53,8 +53,8 @@ from pveforensics.incidents.earlier_failures import (
 from pveforensics.incidents.impact.downtime_rows import add_downtimes
 from pveforensics.incidents.impact.guest_outages import add_guest_outages, restore_outages
 from pveforensics.incidents.linking import order_incidents
-from pveforensics.incidents.requirements import add_requirements
-from pveforensics.incidents.wall_clock import find_wall_clock
+from pveforensics.incidents.linking.requirements import add_requirements
+from pveforensics.incidents.log_context import find_wall_clock
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Case, Event, Facts, Finding, History, Options, Timeline, Verdicts

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import TypeAlias
 
-from pveforensics.findings.fact_templates import conditions_hold, fill_placeholders, resolve_optional, write_names
+from pveforensics.findings.matched_facts import conditions_hold, fill_placeholders, resolve_optional, write_names
 from pveforensics.findings.remedies import as_argument
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model.wording import name_guests

@@ -18,7 +18,7 @@ from pveforensics.advice.plan.risks import risks_of_step
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.states.context import Need
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.fact_templates import MOST_NAMED
+from pveforensics.findings.matched_facts import MOST_NAMED
 from pveforensics.model import RepairStep, StepRole
 from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.model.wording import name_guests, sort_names

@@ -14,10 +14,10 @@ from pveforensics.findings.context import describe_missing_input
 from pveforensics.findings.index import CannotTell, FactIndex
 from pveforensics.findings.rule_run import RuleRun
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import POSSIBLE, Check, Facts, Finding, Outcome, Snapshot, join_names
+from pveforensics.model import POSSIBLE, Check, Facts, Finding, Outcome, Snapshot, Verdicts, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.resources import read_table
-from pveforensics.rulepack import clauses
+from pveforensics.rulepack import RulePack, clauses
 from pveforensics.rulepack.clauses import Clause, Rule
 from pveforensics.rulepack.errors import look_up_error
 
@@ -35,6 +35,9 @@ _COMMON_FIRST_WORD = LazyPattern(r"(?:the|an?|no|nothing|there|how|it|its) ")
 COMPONENT_SIGNS = read_table(__file__, "components.toml")
 
 _TYPE_COLUMNS = {"storage_cfg": "_type", "pvesm_status": "type", "mounts": "type", "df": "type"}
+_NAMES_SOMETHING_UNKNOWN = (
+    "The rule names something that this version does not know. Run `pveforensics rules lint` on its rule pack"
+)
 
 
 def write_checks(
@@ -452,3 +455,20 @@ def _has_sign(dump: Snapshot, sign: str) -> bool:
     """Return whether a dump is of the kind in a sign. For `kind.column`, some row must also have a value there."""
     kind, _, column = sign.partition(".")
     return dump.kind == kind and (not column or any(row.get(column) for row in dump.rows))
+
+
+def report_unknown_names(verdicts: Verdicts, pack: RulePack) -> Verdicts:
+    """Add a note for each unknown name. Such a rule keeps its findings, but its silence is no passed check."""
+    if not pack.unknown_names:
+        return verdicts
+    found = {finding.rule for finding in verdicts.findings}
+    idle = {each.entry for each in pack.unknown_names} - found
+    checks = [
+        *(check for check in verdicts.checks if check.rule not in idle),
+        *(
+            Check(rule.id, Outcome.COULD_NOT_CHECK, _NAMES_SOMETHING_UNKNOWN, name=rule.check, class_=rule.class_)
+            for rule in pack.rules
+            if rule.id in idle
+        ),
+    ]
+    return replace(verdicts, checks=tuple(checks), notes=(*verdicts.notes, *map(str, pack.unknown_names)))

@@ -13,7 +13,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.findings.logged_fields import find_logged_fields
-from pveforensics.findings.older_fields import OlderFields
+from pveforensics.findings.older_rules import OlderFields
 from pveforensics.findings.pve_versions import name_ha_restriction
 from pveforensics.model import NO_FIELDS, Coverage, Event, Evidence, Facts, Interval, Snapshot
 from pveforensics.model.subjects import HasSubject

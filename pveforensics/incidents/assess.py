@@ -1,10 +1,11 @@
 """Makes every decision about each incident, before any sentence is written."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.fences import find_fence_facts
 from pveforensics.incidents.causes.revealing_edits import confirm_changes, find_revealing_edit
 from pveforensics.incidents.causes.root_cause import decide_cause, find_later_fault, find_node_loss, find_risks
@@ -24,6 +25,7 @@ from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import find_response
 from pveforensics.incidents.status import status_of_incident
 from pveforensics.model import Case, Criticality, Ending, Finding, FindingRole, ImpactRow, IncidentCategory, Status
+from pveforensics.model.changes import ChangeRole
 from pveforensics.timebase import Instant
 
 _ROLES_OF_CLASSES = {"planned_shutdown": "planned", "guest_stopped": "planned", "evidence_gap": "evidence_gap"}
@@ -57,6 +59,21 @@ def findings_of_outages(case: Case) -> set[str]:
     outages = (incident for incident in assess_case(case).incidents if incident.is_outage)
     serious = (outage for outage in outages if not is_management_outage(outage.view, outage.impact, outage.guests))
     return {finding.id for outage in serious for finding in outage.view.findings}
+
+
+def list_relevant_changes(
+    index: CaseIndex, incidents: Sequence[AssessedIncident]
+) -> Iterator[tuple[str, CandidateChange]]:
+    """Yield each change with the ID of its incident, by rank. The causes of risks, which have no record, come last."""
+    for incident in sorted(incidents, key=lambda incident: incident.rank):
+        yield from ((incident.id, candidate) for candidate in incident.changes)
+    assessed = {finding.id for incident in incidents for finding in incident.view.findings}
+    risks = {need.finding: need.incident for need in index.case.requirements if need.finding and need.incident}
+    for risk in index.look_up(key for key in risks if key not in assessed):
+        # A guest that nobody starts needs no repair.
+        if risk.criticality not in (Criticality.INFO, Criticality.LOW):
+            candidates = index.changes.candidates_for((), [risk])
+            yield from ((risks[risk.id], candidate) for candidate in candidates if candidate.role is ChangeRole.CAUSE)
 
 
 def assess_incident(

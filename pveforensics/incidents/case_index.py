@@ -21,27 +21,12 @@ from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
 from pveforensics.incidents.failures import is_failure, role_of_requirement
 from pveforensics.incidents.impact.disk_losses import DiskLoss, find_disk_losses
 from pveforensics.incidents.impact.involvement import Involvement, find_involvements
+from pveforensics.incidents.log_context import find_wall_clock
 from pveforensics.incidents.recovery import is_over
 from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSeries
-from pveforensics.incidents.wall_clock import find_wall_clock
 from pveforensics.index.sorted_times import SortedTimes
-from pveforensics.model import (
-    Case,
-    Ending,
-    Event,
-    Evidence,
-    Finding,
-    GuestOutage,
-    Incident,
-    Interval,
-    working_things,
-)
-from pveforensics.model.outages import (
-    Aspect,
-    Capability,
-    Outages,
-    SeenIn,
-)
+from pveforensics.model import Case, Ending, Event, Evidence, Finding, GuestOutage, Incident, Interval, working_things
+from pveforensics.model.outages import Aspect, Capability, Outages, SeenIn
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _SAME_TIME_US = 3 * SECOND // 2

@@ -7,10 +7,10 @@ from typing import NamedTuple
 
 from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
 from pveforensics.history.jobs.tasks import tasks_of_node
-from pveforensics.incidents.background_errors import NEAR_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import REQUIREMENT_RULE, is_failure
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.selection import NEAR_US
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Finding, Status

@@ -1,10 +1,10 @@
-"""What a sentence may know about the bundle, in addition to the record of its incident."""
+"""What a sentence may know about the bundle besides the record of its incident, such as its time zone."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Protocol
 
-from pveforensics.model import Evidence, Finding, NodeInfo, WallClock
-from pveforensics.timebase import Instant
+from pveforensics.model import Evidence, Finding, NodeInfo, WallClock, read_year_sources
+from pveforensics.timebase import Instant, find_main_zone
 
 
 class LogContext(Protocol):
@@ -36,3 +36,13 @@ class LogContext(Protocol):
 
     def has_rejoined_at_once(self, finding: Finding) -> bool:
         """Return whether a lost node joined again too soon for the outage to have a duration."""
+
+
+def find_wall_clock(nodes: Sequence[NodeInfo]) -> WallClock:
+    """Return the time zone of most nodes that have logs, or UTC if the bundle shows none."""
+    seen = [node for node in nodes if node.in_bundle] or nodes
+    zone = find_main_zone(node.timezone for node in seen)
+    years = [main for node in seen for main in read_year_sources(node.year_sources, node.year_basis)[:1]]
+    is_year_assumed = bool(years) and all(source.is_assumed for source in years)
+    name = "UTC" if zone is None or zone in ("Etc/UTC", "Etc/GMT") else zone
+    return WallClock(name, assumed=bool(seen) and zone is None, year_assumed=is_year_assumed)

@@ -1,12 +1,17 @@
-"""The findings that can lead a report although they are no failures."""
+"""What can lead a report although it is no failure: a requested stop, a risk, or a restart of the network."""
 
 from collections.abc import Sequence
+from operator import itemgetter
+from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.errors.relevance import STARTUP_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
-from pveforensics.model import Criticality, Finding, FindingKind
-from pveforensics.timebase import HOUR
+from pveforensics.incidents.selection import NEAR_US
+from pveforensics.model import Criticality, Evidence, Finding, FindingKind
+from pveforensics.model.actions import NETWORKING
+from pveforensics.timebase import HOUR, Instant, parse_moment
 
 _MAINTENANCE_ROUND_US = 4 * HOUR
 """Planned shutdowns this close together are reported as one round."""
@@ -65,3 +70,35 @@ def is_same_round(one: Finding, other: Finding) -> bool:
     if one.start is None or other.start is None:
         return one.start is other.start
     return abs(one.start.us - other.start.us) <= _MAINTENANCE_ROUND_US
+
+
+class NetworkRestart(NamedTuple):
+    """A restart with the guests that ran through it. It recreates the bridges without their ports, and logs no error."""
+
+    at: Instant
+    node: str
+    guests: list[str]
+    evidence: tuple[Evidence, ...]
+
+
+def find_network_restart(index: CaseIndex) -> NetworkRestart | None:
+    """Return the last restart close to the end of the logs or to `--at`, unless its guests were restarted too."""
+    requested = index.case.options.at
+    until = Instant(parse_moment(requested).us + NEAR_US) if requested else index.end
+    if until is None:
+        return None
+    # A reload keeps the ports, and does not start the unit again.
+    starts = (event for node in index.nodes for event in index.events(node, "service.started"))
+    dated = ((start.at, start) for start in starts if start.at and start.fields.get("unit") == NETWORKING)
+    recent = [(at, start) for at, start in dated if 0 <= until.us - at.us <= HOUR]
+    for at, start in sorted(recent, key=itemgetter(0), reverse=True):
+        is_boot = index.returns_of(start.node).any_between(at.us - STARTUP_US, at.us)
+        if not is_boot and (guests := _guests_running_through(index, start.node, at, until)):
+            return NetworkRestart(at, start.node, guests, start.evidence[:1])
+    return None
+
+
+def _guests_running_through(index: CaseIndex, node: str, start: Instant, end: Instant) -> list[str]:
+    local = (record for record in index.guests.values() if record.node_at(start) == node)
+    running = (record.guest for record in local if record.was_running_at(start))
+    return [guest for guest in running if not index.series(f"guest:{guest}", "down").starts.touching(start.us, end.us)]

@@ -60,7 +60,9 @@ from pveforensics.model.findings import (
     Outcome,
     Reason,
     RuledOut,
+    RuleMatch,
     RuleTraits,
+    StepMatch,
     Verdicts,
     describe_finding,
 )
@@ -104,7 +106,6 @@ from pveforensics.model.incidents import (
     RequirementRow,
     Status,
 )
-from pveforensics.model.matches import RuleMatch, StepMatch
 from pveforensics.model.summary import (
     BackupPeriod,
     CauseBasis,

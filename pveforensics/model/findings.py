@@ -3,24 +3,15 @@
 import enum
 import functools
 import textwrap
+from collections.abc import Mapping
 
 from msgspec import Struct
 
 from pveforensics.common.masking import mask_secrets
-from pveforensics.model.advice import (
-    AdvisedStep,
-    Remedy,
-)
-from pveforensics.model.basics import (
-    Criticality,
-    content_id,
-)
-from pveforensics.model.evidence import (
-    Event,
-    Evidence,
-)
+from pveforensics.model.advice import AdvisedStep, Remedy
+from pveforensics.model.basics import NO_FIELDS, Criticality, content_id
+from pveforensics.model.evidence import Event, Evidence
 from pveforensics.model.incidents import RequirementRow
-from pveforensics.model.matches import RuleMatch
 from pveforensics.model.outages import Observation
 from pveforensics.model.subjects import HasSubject
 from pveforensics.timebase import Instant
@@ -166,6 +157,36 @@ class EarlierSighting(Struct, frozen=True):
 
     at: Instant
     requirements: tuple[RequirementRow, ...] = ()
+
+
+class StepMatch(Struct, HasSubject, frozen=True, gc=False):
+    """The event, state or command output that one step of a rule matched. Only a state has a `subject`."""
+
+    node: str = ""
+    start: Instant | None = None
+    end: Instant | None = None
+    fields: Mapping[str, str] = NO_FIELDS
+    evidence: tuple[Evidence, ...] = ()
+    subject: str = ""
+
+
+class RuleMatch(Struct, frozen=True, gc=False):
+    """One time that a rule held, with the matches of its steps by name. A merged finding has several.
+
+    Stories and repairs read these instead of searching the history again.
+    """
+
+    steps: Mapping[str, StepMatch]
+    guests: tuple[str, ...] = ()
+
+    @property
+    def first(self) -> StepMatch:
+        """The match of the first step, which is what the rule is about."""
+        return next(iter(self.steps.values()))
+
+    def __hash__(self) -> int:
+        # Findings are hashable, although the fields of a match are not.
+        return hash((self.first.node, self.guests))
 
 
 NODE_ENDING_CLASSES = frozenset({"fencing", "unclean_boot", "kernel_crash", "node_lost"})

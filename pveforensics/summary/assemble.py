@@ -16,21 +16,18 @@ from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.case.incident_lookup import MOST_IN_FULL
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.assess import Assessment, assess_case
-from pveforensics.incidents.background_errors import mark_background_errors
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import settle_causes
 from pveforensics.incidents.causes.fences import add_mechanisms
 from pveforensics.incidents.failures import failure_time, is_failure, is_risk
 from pveforensics.incidents.impact.downtime_rows import rows_of_planned_stops
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
-from pveforensics.incidents.incident_view import (
-    view_alone,
-)
+from pveforensics.incidents.incident_view import view_alone
 from pveforensics.incidents.long_standing import findings_of_trouble, has_new_error
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, Standing
-from pveforensics.incidents.selection import find_requested
+from pveforensics.incidents.selection import find_requested, mark_background_errors
 from pveforensics.incidents.status import overall_status, rests_on_partial_export
 from pveforensics.model import (
     AdvisedStep,
@@ -54,26 +51,20 @@ from pveforensics.summary.accepted_findings import (
 )
 from pveforensics.summary.cause import describe_root_cause
 from pveforensics.summary.gaps import add_gaps
-from pveforensics.summary.headline import find_stated_facts, plain_text, write_headline
-from pveforensics.summary.headline_names import add_guest_names
+from pveforensics.summary.headline import StatedFacts, add_guest_names, find_stated_facts, plain_text, write_headline
 from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
+from pveforensics.summary.key_facts import describe_needed_collection, describe_scope
 from pveforensics.summary.long_standing import NOTHING_NEW, defer_steps, write_own_headline
 from pveforensics.summary.other_problems import describe_selection, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
 from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes, mark_relevant_changes
 from pveforensics.summary.requested_time import describe_requested_time
-from pveforensics.summary.scope import describe_needed_collection, describe_scope
-from pveforensics.summary.stated import StatedFacts
 from pveforensics.summary.status_line import write_brief_status, write_status_line
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.timeline_rows import write_timeline
 from pveforensics.summary.times import TimePhrases
-from pveforensics.summary.without_failure import (
-    Opening,
-    admit_accepted_failures,
-    open_without_failure,
-)
+from pveforensics.summary.without_failure import Opening, admit_accepted_failures, open_without_failure
 from pveforensics.timebase import Instant
 
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Sequence[AssessedIncident]], Opening]

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.incidents.causes.certainty import doubt_about
@@ -22,23 +23,12 @@ from pveforensics.incidents.linking.grouping import daemon_family
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
-from pveforensics.model import (
-    CONFIRMED,
-    LIKELY,
-    Course,
-    Criticality,
-    Ending,
-    Finding,
-    ImpactRow,
-    Phrase,
-    join_names,
-)
-from pveforensics.model.wording import list_guests, list_nodes, name_guests
+from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, Finding, ImpactRow, Phrase, join_names
+from pveforensics.model.wording import guest_label, list_guests, list_nodes, local_time, name_guests, zone_words
 from pveforensics.rulepack.reasons import is_shortened_command
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, rows_of_worst_effect
 from pveforensics.summary.recent_changes import headline_sentences
-from pveforensics.summary.stated import StatedFacts, stated_by_failures
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
@@ -53,6 +43,37 @@ _SAME_SPAN_US = 15 * SECOND
 
 _SENTENCE_END = re.compile(r"(?<!\bvs)(?<!\be\.g)(?<!\bi\.e)\. (?=[A-Z])")
 _BEFORE_REASON = re.compile(r"\b(?:because(?! of\b):?|[Cc]ause(?:d by)?:)[\s…]+")
+# Code, quotations and parentheses come first, so that a guest inside them stays as it is.
+_GUEST = re.compile(r"`[^`]*`|“[^”]*”|\([^()]*\)|\b(?P<type>VM|CT) (?P<vmid>\d+)(?![\w'-])(?P<remark> \()?")
+
+
+class StatedFacts(Struct, frozen=True):
+    """What the top of the first screen says about the end of the logs, so that the status need not repeat it.
+
+    These are the IDs of the failures said to persist, the guests said to be unavailable, and the nodes said to be absent.
+    """
+
+    findings: frozenset[str] = frozenset()
+    guests: frozenset[str] = frozenset()
+    nodes: frozenset[str] = frozenset()
+
+    def __or__(self, other: "StatedFacts") -> "StatedFacts":
+        return StatedFacts(self.findings | other.findings, self.guests | other.guests, self.nodes | other.nodes)
+
+
+def stated_by_failures(failures: Iterable[Finding]) -> StatedFacts:
+    """Return what a sentence states if it says that these failures persist."""
+    findings: set[str] = set()
+    guests: set[str] = set()
+    nodes: set[str] = set()
+    for failure in failures:
+        findings.add(failure.id)
+        stops_guests = failure.impact.effect in ("down", "hung") or failure.class_ == "guest_stopped"
+        if stops_guests and failure.headline.about == "guests":
+            guests.update(failure.guests)
+        if failure.headline.node_state or failure.class_ == "node_lost":
+            nodes.update(failure.nodes)
+    return StatedFacts(frozenset(findings), frozenset(guests), frozenset(nodes))
 
 
 def plain_text(sentence: Iterable[Phrase]) -> str:
@@ -605,3 +626,37 @@ def _other_second_sentences(
     # A consequence that names one node would be read as that of the whole group.
     if headline.consequence and all(other.headline.consequence == headline.consequence for other in view.group):
         yield Phrase(f" {as_sentence(headline.consequence)}")
+
+
+def add_guest_names(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
+    """Return the headline with `VM 105 (web)` for the first mention of each guest, if that displaces nothing."""
+    named = _insert_names(logs, incident, headline)
+    options = (named, _with_local_zone(logs, incident, named))
+    return next((option for option in options if count_headline_words(option) <= MOST_WORDS), headline)
+
+
+def _insert_names(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
+    # A stored report has names only in its impact rows.
+    names = {row.guest: row.name for row in incident.impact}
+    mentioned: set[str] = set()
+
+    def label(found: re.Match[str]) -> str:
+        if not found["type"]:
+            return found[0]
+        guest = f"{found['type'].lower()}:{found['vmid']}"
+        needs_name = guest not in mentioned and not found["remark"]
+        mentioned.add(guest)
+        name = names.get(guest) or logs.name_of_guest(guest)
+        repeats_id = name.replace(" ", "").lower() == guest.replace(":", "")
+        return guest_label(guest, name) if needs_name and not repeats_id else found[0]
+
+    return tuple(replace(phrase, text=_GUEST.sub(label, phrase.text)) for phrase in headline)
+
+
+def _with_local_zone(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
+    """Return the headline with the name of the time zone in place of the time in UTC, which saves a word."""
+    zones = {zone_words(local_time(moment, logs.clock)) for moment in (incident.at, logs.end) if moment}
+    if len(zones) != 1:
+        return headline
+    zone = zones.pop()
+    return tuple(replace(phrase, text=f" {zone}") if phrase.quiet else phrase for phrase in headline)

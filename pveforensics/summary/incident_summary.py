@@ -6,20 +6,18 @@ from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import (
-    Finding,
-    ImpactLevel,
-    IncidentSummary,
-    NarrativeSentence,
-    Status,
-)
+from pveforensics.model import Finding, ImpactLevel, IncidentSummary, NarrativeSentence, Status
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
-from pveforensics.summary.headline import plain_text
-from pveforensics.summary.headline_names import add_guest_names
-from pveforensics.summary.impact import describe_backup_coverage, describe_impact
-from pveforensics.summary.impact_unproven import describe_unproven_effects, describe_web_outage, describe_without_guests
+from pveforensics.summary.headline import add_guest_names, plain_text
+from pveforensics.summary.impact import (
+    describe_backup_coverage,
+    describe_impact,
+    describe_unproven_effects,
+    describe_web_outage,
+    describe_without_guests,
+)
 from pveforensics.summary.long_standing import write_own_headline
 from pveforensics.summary.response import add_response
 from pveforensics.summary.times import TimePhrases

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.advice.purposes import assign_purposes
 from pveforensics.case import schema
 from pveforensics.case.document import replace_downtimes, replace_periods, replace_summary
 from pveforensics.case.restore import restore_case, restore_summary
@@ -15,11 +16,15 @@ from pveforensics.findings.course import ending_of_state
 from pveforensics.findings.older_rules import derive_missing_keys
 from pveforensics.history.nodes.last_period import add_last_periods
 from pveforensics.history.nodes.node_periods import join_periods
+from pveforensics.incidents.assess import assess_incident
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime_rows import add_downtimes
 from pveforensics.incidents.impact.guest_outages import restore_outages
-from pveforensics.incidents.impact.impact_level import ImpactRating
+from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
+from pveforensics.incidents.incident_view import view_alone, view_incidents
+from pveforensics.incidents.long_standing import mark_long_standing
+from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import mark_stored_starts
 from pveforensics.model import (
@@ -38,11 +43,16 @@ from pveforensics.model import (
     NodePeriod,
     NodeState,
     PeriodBasis,
+    Purpose,
     Remedy,
+    Status,
 )
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import add_summary, choose_opening, write_first_screen
-from pveforensics.summary.older_summaries import assess_stored_incidents, extend_summary
+from pveforensics.summary.gaps import add_gaps
+from pveforensics.summary.incident_summary import summarize_incident
+from pveforensics.summary.other_problems import list_other_problems
+from pveforensics.summary.overview import add_overview
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.times import TimePhrases
 from pveforensics.timebase import SECOND, Instant, Meaning
@@ -60,6 +70,8 @@ _MEANING_OF_BASIS = {"ha_state": Meaning.DETECTED, "node_end": Meaning.LAST_LINE
 
 _EXAMPLE_ADDRESS = re.compile(r"\b(?:192\.0\.2|198\.51\.100|203\.0\.113)\.\d")
 _IMPERATIVES = ("Look ", "See ", "Check ", "Compare ", "Ask ", "Run ")
+_DECISIONS = ("headline", "cause", "category", "rank")
+_DESCRIPTIONS = ("impact_level", "impact_reason", "chart_label", "narrative")
 
 
 def complete_document(document: schema.Document) -> schema.Document:
@@ -311,3 +323,66 @@ def _as_instruction(remedy: Remedy, finding: Finding) -> Remedy:
     command = "" if _EXAMPLE_ADDRESS.search(remedy.command) else remedy.command
     only_node = finding.nodes[0] if len(finding.nodes) == 1 and command else ""
     return replace(remedy, text=text, command=command, node=remedy.node or only_node)
+
+
+def extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
+    """Return a restored case, which has the summary of an earlier release, with the keys that it lacks.
+
+    The stored headline, status and impact stay as they are, and the new keys are derived from them, so that they agree.
+    """
+    index = CaseIndex(without_accepted(case))
+    times = TimePhrases(index.clock, index.start, index.end)
+    incidents = _with_stored_leader(assess_stored_incidents(index), case.summary.incident)
+    lead = next((incident for incident in incidents if incident.id == case.summary.incident), None)
+    missing = _DECISIONS if has_impact_levels else (*_DECISIONS, *_DESCRIPTIONS)
+    entries = {stored.incident: stored for stored in case.summary.incidents}
+    for incident in incidents:
+        derived = summarize_incident(index, incident, times, Storyteller().write_narrative(index, incident))
+        entries[incident.id] = replace(entries[incident.id], **{key: getattr(derived, key) for key in missing})
+    # The headline of a report with several incidents may count them, so it is not that of its leader alone.
+    if lead is not None and len(entries) == 1:
+        entries[lead.id] = replace(entries[lead.id], headline=case.summary.headline)
+    others = list_other_problems(incidents, lead, entries)
+    summary = replace(case.summary, incidents=tuple(entries.values()), other_problems=others)
+    if has_impact_levels:
+        return replace(case, summary=summary)
+    if lead is not None:
+        rating = lead.rating
+        summary = replace(summary, narrative=add_gaps(index, lead, entries[lead.id].narrative))
+    else:
+        findings = [index.findings[key] for key in summary.findings if key in index.findings]
+        rating = rate_impact(index, findings, (), summary.status)
+    summary = replace(summary, impact_level=rating.level, impact_reason=rating.reason)
+    return replace(case, summary=add_overview(index, summary, incidents), steps=tuple(_with_purposes(case)))
+
+
+def assess_stored_incidents(index: CaseIndex) -> list[AssessedIncident]:
+    """Return the record of each listed incident, with its stored status and impact."""
+    views = {view.incident.id: view for view in view_incidents(index)}
+    impacts = group_by_key((row.incident, row) for row in index.case.impact)
+    incidents = []
+    for stored in index.case.summary.incidents:
+        view = views.get(stored.incident)
+        if view is None and stored.head in index.findings:  # A risk or a near miss belongs to no incident.
+            view = view_alone([index.findings[stored.head]])
+        if view is not None and view.incident.id == stored.incident:
+            impact = impacts.get(stored.incident, [])
+            incidents.append(assess_incident(index, view, stored.status, impact))
+    return rank_incidents(index, mark_long_standing(index, incidents))
+
+
+def _with_stored_leader(incidents: Sequence[AssessedIncident], leader: str | None) -> list[AssessedIncident]:
+    """Return the incidents with the first rank for the one that the stored headline describes."""
+    ordered = sorted(incidents, key=lambda incident: (incident.id != leader, incident.rank))
+    ranks = {incident: rank for rank, incident in enumerate(ordered, 1)}
+    return [replace(incident, rank=ranks[incident]) for incident in incidents]
+
+
+def _with_purposes(case: Case) -> Sequence[AdvisedStep]:
+    """Return the steps with their purposes. Unless the failure is over, the immediate ones stay together and in order."""
+    findings = {finding.id: finding for finding in case.findings}
+    ongoing = set(case.at_end.ongoing)
+    steps = assign_purposes(case.steps, findings, case.at_end, lambda _step, finding: finding.id in ongoing)
+    if case.summary.status not in (Status.ONGOING, Status.UNKNOWN):
+        return steps
+    return [replace(step, purpose=Purpose.NOW) if step.immediate else step for step in steps]

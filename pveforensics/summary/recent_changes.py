@@ -6,10 +6,10 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.assess import list_relevant_changes
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.change_reach import terms_in
-from pveforensics.incidents.causes.relevant_changes import list_relevant_changes
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Change, KeyFact, Phrase, join_names

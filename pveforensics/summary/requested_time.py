@@ -4,11 +4,10 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.errors.error_messages import ErrorMessage
-from pveforensics.incidents.background_errors import NEAR_US, is_new_at_requested_time
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.leads import is_deliberate
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.selection import distance_us
+from pveforensics.incidents.selection import NEAR_US, distance_us, is_new_at_requested_time
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.metrics.stops import MetricStop, find_stops
 from pveforensics.model import KeyFact, cite_sample, join_names

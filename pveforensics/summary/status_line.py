@@ -1,7 +1,7 @@
 """The status line: what is wrong at the end of the logs, then what is known to work, then what is unknown."""
 
-from collections import defaultdict
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -26,18 +26,14 @@ from pveforensics.model import (
     NodeAtEnd,
     NodeState,
     Status,
+    join_names,
 )
 from pveforensics.model.backups import UNSAVED_STATES
-from pveforensics.model.wording import count_words, list_guests, list_nodes, start_with_nodes
+from pveforensics.model.wording import count_words, list_guests, list_nodes, sort_names, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
-from pveforensics.summary.impact_unproven import describe_unproven_effects
-from pveforensics.summary.last_messages import (
-    describe_repetition,
-    recurs_until_end,
-    seconds_of_silence,
-)
-from pveforensics.summary.stated import StatedFacts
-from pveforensics.summary.status_totals import count_running_guests, has_regained_quorum, list_failed_units
+from pveforensics.summary.headline import StatedFacts
+from pveforensics.summary.impact import describe_unproven_effects
+from pveforensics.summary.last_messages import describe_repetition, recurs_until_end, seconds_of_silence
 from pveforensics.timebase import duration_words
 
 _MOST_FAILURES = 2
@@ -80,6 +76,12 @@ _UNDATED = "The bundle has no system log that dates the state of the nodes."
 _NO_STATE = "The state of the nodes is unknown."
 
 _Patterns = dict[str, tuple[str, str]]
+_RULES_OF_FAILED_UNITS = ("base-service-failed", "daemon-crashed", "daemon-start-limit")
+_UNIT_BEHIND_RULE = {"lrm-dead": "pve-ha-lrm"}
+"""The findings that add nothing once this unit of their node is listed as failed."""
+_FEWEST_LISTED_UNITS = 3
+_MOST_LISTED_UNITS = 8
+_FEWEST_COUNTED_GUESTS = 3
 
 
 def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Finding]) -> tuple[str, str]:
@@ -131,7 +133,7 @@ def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: Sta
         failure for failure in index.look_up(at_end.ongoing) if not _is_shown_by_states(failure, index.case.at_end)
     ]
     known = [failure for failure in ongoing if failure.id in stated.findings]
-    units, others = list_failed_units([failure for failure in ongoing if failure.id not in stated.findings])
+    units, others = _list_failed_units([failure for failure in ongoing if failure.id not in stated.findings])
     failures = _group_failures(_without_jobs_of(known, others), leading)
     described = [known, *failures[:_MOST_FAILURES]]
     at_end = _without_described_guests(at_end, described)
@@ -157,10 +159,10 @@ def _describe_totals(
     states = {guest.guest: guest.state for guest in index.case.at_end.guests}
     explained = {guest for guest, state in states.items() if state is GuestState.DOWN}
     explained.update(guest for guest in stated.guests if states.get(guest) is GuestState.STOPPED)
-    guests = "" if is_misleading else count_running_guests(index, explained, has_undecided=has_undecided)
+    guests = "" if is_misleading else _count_running_guests(index, explained, has_undecided=has_undecided)
     if not guests:
         return []
-    if has_regained_quorum(index, at_end, leading):
+    if _has_regained_quorum(index, at_end, leading):
         return [f"The cluster has quorum, and {guests}."]
     nodes = list(_node_sentences(at_end, _GOOD_NODES, index.count_nodes()))
     return [f"{nodes[0].removesuffix('.')}, and {guests}."] if len(nodes) == 1 else [*nodes, as_sentence(guests)]
@@ -444,3 +446,66 @@ def _guests_by_node(by_node: Mapping[str, Sequence[str]]) -> Iterator[str]:
 def _name_guests(guests: Sequence[str]) -> str:
     """Return the names or their number. A bare number would read as the total of the cluster or the node."""
     return list_guests(guests, _MOST_NAMES) if len(guests) <= _MOST_NAMES else f"{len(guests):,} affected guests"
+
+
+def _list_failed_units(failures: Sequence[Finding]) -> tuple[str, list[Finding]]:
+    """Return a sentence on the nodes with the longest list of failed units, and the failures that it leaves out."""
+    failed = (failure for failure in failures if failure.rule in _RULES_OF_FAILED_UNITS)
+    by_node = group_by_key((node, _unit_of(failure)) for failure in failed for node in failure.nodes)
+    units = max((sort_names(names) for names in by_node.values()), key=len, default=[])
+    if len(units) < _FEWEST_LISTED_UNITS:
+        return "", list(failures)
+    nodes = {node for node, names in by_node.items() if sort_names(names) == units}
+    others = [failure for failure in failures if _unit_of(failure) not in units or not nodes.issuperset(failure.nodes)]
+    return f"On {list_nodes(nodes)}, {join_names(units, _MOST_LISTED_UNITS)} are not running.", others
+
+
+def _unit_of(failure: Finding) -> str:
+    """Return the unit whose failure a finding amounts to, such as `ceph-osd@1`, or an empty string."""
+    if failure.rule not in _RULES_OF_FAILED_UNITS:
+        return _UNIT_BEHIND_RULE.get(failure.rule, "")
+    return failure.subject_name
+
+
+def _has_regained_quorum(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> bool:
+    """Return whether quorum was lost, and later command output shows every node of the cluster with quorum."""
+    lost = max((loss.start for loss in leading if loss.class_ == "quorum_loss" and loss.start), default=None)
+    online = [node.name for node in at_end.nodes if node.state is NodeState.ONLINE]
+    if lost is None or not 1 < len(online) == index.count_nodes():
+        return False
+    outputs = (index.working.get(f"quorum@{name}") for name in online)
+    return all(output and output.start and output.start > lost for output in outputs)
+
+
+def _find_all_guests(index: CaseIndex) -> set[str]:
+    """Return the guests of the whole cluster, or none if the bundle may have those of only some nodes."""
+    existing = [record for record in index.guests.values() if record.configured_on or record.listings]
+    hosts = {record.configured_on for record in existing} - {""}
+    if len(hosts) != index.size.nodes:
+        return set()
+    return {record.guest for record in existing if not record.is_template}
+
+
+def _count_running_guests(index: CaseIndex, explained: Collection[str], *, has_undecided: bool) -> str:
+    """Return a clause such as `7 of 8 guests are running`, where the others are the `explained` guests.
+
+    Any other stopped guest is left out, because it would read as a larger outage. The result is empty if the state of
+    a guest is unknown. With `has_undecided`, nothing shows how many were running before.
+    """
+    guests = _find_all_guests(index)
+    if len(guests) < _FEWEST_COUNTED_GUESTS or not guests.issuperset(explained):
+        return ""
+    states = {guest: find_state_of_guest(index, guest).state for guest in guests}
+    unexplained = Counter(state for guest, state in states.items() if guest not in explained)
+    if unexplained.keys() - {GuestState.RUNNING, GuestState.STOPPED}:
+        return ""
+    running = unexplained[GuestState.RUNNING]
+    if running == len(guests):
+        return f"all {running:,} guests are running"
+    if not running:
+        return "no guest is running"
+    verb = "is" if running == 1 else "are"
+    if not explained or has_undecided:
+        return f"{count_words(running, 'guest')} {verb} running"
+    counted = "active guests" if unexplained[GuestState.STOPPED] else "guests"
+    return f"{running:,} of {running + len(explained):,} {counted} {verb} running"

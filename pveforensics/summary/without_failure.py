@@ -9,13 +9,12 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
-from pveforensics.incidents.background_errors import is_new_at_requested_time
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import is_same_failure
-from pveforensics.incidents.network_restarts import find_network_restart
-from pveforensics.incidents.notable import is_same_round
+from pveforensics.incidents.notable import find_network_restart, is_same_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.selection import is_new_at_requested_time
 from pveforensics.incidents.status import find_missing_nodes, is_anything_checked
 from pveforensics.model import (
     Case,
@@ -32,13 +31,7 @@ from pveforensics.model import (
 from pveforensics.model.scope import CheckedArea
 from pveforensics.model.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
 from pveforensics.summary.clauses import as_sentence, describe
-from pveforensics.summary.headline import (
-    MOST_WORDS,
-    count_headline_words,
-    quote_within,
-    state_failure,
-    write_headline,
-)
+from pveforensics.summary.headline import MOST_WORDS, count_headline_words, quote_within, state_failure, write_headline
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import DAY, Instant, duration_words, parse_moment
 

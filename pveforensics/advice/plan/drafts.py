@@ -7,7 +7,7 @@ from pveforensics.advice.plan.effects import PlannedStep
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.fact_templates import MOST_NAMED
+from pveforensics.findings.matched_facts import MOST_NAMED
 from pveforensics.model import Repair, RepairStage, content_id
 from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.model.wording import list_nodes, name_guests, sort_names

@@ -4,8 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.advice.placeholders import Fact, fill_text
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.findings.fact_templates import conditions_hold
-from pveforensics.findings.matched_facts import list_facts
+from pveforensics.findings.matched_facts import conditions_hold, list_facts
 from pveforensics.model import Finding, RuleMatch
 from pveforensics.model.wording import sort_names
 from pveforensics.rulepack.procedures import GuestStarts, Procedure

@@ -10,8 +10,8 @@ from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.checks.validity import find_missing, resources_in
 from pveforensics.common.grouping import group_by_key
 from pveforensics.diagnosis.guests.corrections import find_dependent_limit
+from pveforensics.incidents.assess import list_relevant_changes
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
-from pveforensics.incidents.causes.relevant_changes import list_relevant_changes
 from pveforensics.model import Change
 from pveforensics.model.changes import SECTION_KEY, ChangeRole, ValueSource
 from pveforensics.model.dependencies import ResourceKind

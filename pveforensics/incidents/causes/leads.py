@@ -9,12 +9,12 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
 from pveforensics.findings.errors.relevance import STARTUP_US
-from pveforensics.incidents.background_errors import NEAR_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.failed_objects import find_objects, first_of_last_burst, is_stated_by
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, nodes_of
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.selection import NEAR_US
 from pveforensics.model import LIKELY, CauseBasis, Finding
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Login, Verb
 from pveforensics.model.changes import REWRITTEN_FILES, ChangeRole

@@ -21,7 +21,7 @@ from pveforensics.incidents.impact.guest_surroundings import (
     may_block_any_guest,
 )
 from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS
-from pveforensics.incidents.linking.impact import backups_by_guest, last_backups, lasting_losses
+from pveforensics.incidents.impact.last_backups import backups_by_guest, last_backups, lasting_losses
 from pveforensics.incidents.requested_stops import RequestedStops
 from pveforensics.model import (
     NODE_ENDING_CLASSES,

@@ -6,8 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.findings.time_order import time_order
 from pveforensics.history.outages import outages_of
-from pveforensics.incidents.linking.context import surrounding_findings
-from pveforensics.incidents.linking.grouping import group_findings
+from pveforensics.incidents.linking.grouping import group_findings, surrounding_findings
 from pveforensics.incidents.linking.in_effect import CausePeriods, ResumedProblems
 from pveforensics.incidents.linking.links import drop_implied_links, find_links, related_pairs
 from pveforensics.incidents.linking.order import count_recurrences, make_incident

@@ -7,16 +7,17 @@ from functools import cache, partial
 from itertools import pairwise, product
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.resources import are_unrelated
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.linking.attempts import pair_attempts
 from pveforensics.incidents.linking.in_effect import CausePeriods
-from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK
+from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, is_active_between, time_of_findings
 from pveforensics.incidents.linking.separation import join_findings
 from pveforensics.model import Criticality, Ending, Finding
 from pveforensics.model.dependencies import Dependencies
-from pveforensics.timebase import DAY, SECOND
+from pveforensics.timebase import DAY, MINUTE, SECOND
 
 OUTAGE_S = 120.0  # The kernel, pvestatd and other nodes report one storage outage up to this many seconds apart.
 SAME_TIME_S = 5.0  # Findings whose lines adjoin are one failure if they begin at most this far apart.
@@ -28,6 +29,7 @@ STORAGE_CLASSES = ("storage_failure", "hardware_error", "task_failure")
 
 NO_FAILURES = ("misconfiguration", "evidence_gap", "planned_shutdown")
 """The classes that join an incident only through a link."""
+_MARGIN_US = MINUTE  # An informational finding can belong to an incident that is at most this far from it.
 
 
 def group_findings(
@@ -240,3 +242,48 @@ def _undated_on_same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str,
         if is_undated and finding.class_ in STORAGE_CLASSES and finding.criticality is not Criticality.INFO:
             for key in product(finding.nodes or ("",), (*finding.storages, *finding.devices)):
                 yield first.setdefault(key, finding).id, finding.id
+
+
+def surrounding_findings(incidents: Sequence[Sequence[Finding]], loose: Iterable[Finding]) -> list[list[Finding]]:
+    """Return for each incident the `loose` findings that bear on it beyond a mere overlap. Each goes to one at most."""
+    attached: list[list[Finding]] = [[] for _ in incidents]
+    spans = [span_of_times(*time_of_findings(group)) for group in incidents]
+    by_time = SpanIndex(range(len(incidents)), lambda position: spans[position])
+    for notice in loose:
+        if notice.start is None:
+            continue
+        first_us, last_us = start_us(notice), end_us(notice)
+        for position in by_time.touching(first_us - _MARGIN_US, last_us + _MARGIN_US):
+            group = incidents[position]
+            if any(_bears_on(notice, failure) for failure in group) and is_active_between(group, first_us, last_us):
+                attached[position].append(notice)
+                break
+    return attached
+
+
+def _bears_on(notice: Finding, failure: Finding) -> bool:
+    """Return whether an informational finding says something about a failure at about its time."""
+    if notice.class_ == "planned_shutdown":
+        return _withheld_vote(notice, failure) or _bounds_failure(notice, failure)
+    if set(notice.nodes).isdisjoint(failure.nodes):
+        return False
+    if notice.class_ == "evidence_gap":
+        return True
+    if notice.guests or notice.storages:
+        return not {*notice.guests, *notice.storages}.isdisjoint((*failure.guests, *failure.storages))
+    return failure.class_ == notice.class_ or failure.is_node_end
+
+
+def _withheld_vote(shutdown: Finding, failure: Finding) -> bool:
+    """Return whether quorum was lost while the vote of a node was missing because of its shutdown."""
+    return failure.class_ == "quorum_loss" and start_us(shutdown) <= start_us(failure) <= end_us(shutdown)
+
+
+def _bounds_failure(shutdown: Finding, failure: Finding) -> bool:
+    """Return whether a failure of a node began or ended as that node shut down or booted again."""
+    if set(shutdown.nodes).isdisjoint(failure.nodes):
+        return False
+    if failure.class_ == "planned_shutdown":  # It is the reason for this shutdown, such as an empty UPS.
+        return True
+    edges = filter(None, (failure.start, failure.end))
+    return any(start_us(shutdown) <= edge.us <= end_us(shutdown) + _MARGIN_US for edge in edges)

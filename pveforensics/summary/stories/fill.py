@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from pveforensics.findings.fact_templates import conditions_hold, fill_placeholders, resolve_optional, write_names
+from pveforensics.findings.matched_facts import conditions_hold, fill_placeholders, resolve_optional, write_names
 from pveforensics.model import Evidence, NarrativeRole
 from pveforensics.rulepack.procedures import FACT, Conditional, ConditionalText
 from pveforensics.rulepack.stories import SentenceTemplate, StoryTemplate

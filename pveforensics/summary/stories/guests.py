@@ -11,8 +11,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, join_names
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, sort_names
 from pveforensics.summary.impact import describe_impact, group_by_outcome
-from pveforensics.summary.stories.general import stated_reason
-from pveforensics.summary.stories.recovery import time_of_last
+from pveforensics.summary.stories.general import stated_reason, time_of_last
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import SECOND, Instant, Meaning

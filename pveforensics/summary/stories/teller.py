@@ -20,9 +20,8 @@ from pveforensics.summary.stories import background, plot
 from pveforensics.summary.stories.context import StoryContext
 from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
-from pveforensics.summary.stories.general import GeneralForm
+from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return
 from pveforensics.summary.stories.guests import GuestPart, StartSettings
-from pveforensics.summary.stories.recovery import describe_end, describe_return
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
 
 _LABELED_ROLES = (NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN)

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.authoring.lint import lint_pack
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.cli.notices import warn_about_pack
-from pveforensics.findings.older_fields import OlderFields
+from pveforensics.findings.older_rules import OlderFields
 from pveforensics.model import Cluster, Event, Evidence, Facts, History, Interval, Outcome
 from pveforensics.rulepack import _load_with_shipped, load_pack
 from pveforensics.rulepack.clauses import EventClause, all_clauses

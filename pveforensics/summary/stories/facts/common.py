@@ -9,8 +9,7 @@ from pveforensics.model.wording import sort_names
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
-from pveforensics.summary.stories.general import QUOTED_WORDS, describe_reason
-from pveforensics.summary.stories.recovery import describe_end, time_of_last
+from pveforensics.summary.stories.general import QUOTED_WORDS, describe_end, describe_reason, time_of_last
 
 FACTS = {
     "failure": "The clause of the rule, with the time of the failure.",

@@ -3,7 +3,7 @@
 import pytest
 
 from pveforensics.history.jobs.good_backups import find_good_backups
-from pveforensics.incidents.linking.impact import backups_by_guest, last_backups
+from pveforensics.incidents.impact.last_backups import backups_by_guest, last_backups
 from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Event, Evidence, Finding, GoodBackup, GuestImpact, Incident, Snapshot, Timeline
 from pveforensics.sources.documents import read_document

@@ -5,14 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import (
-    NODE_ENDING_CLASSES,
-    Finding,
-    GoodBackup,
-    History,
-    Incident,
-    LastBackup,
-)
+from pveforensics.model import NODE_ENDING_CLASSES, Finding, GoodBackup, History, Incident, LastBackup
 from pveforensics.timebase import Instant
 
 NOTICED_S = 60.0  # Its peers report the loss of a node at most this long after its last sign of life.
