@@ -9,9 +9,10 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.case.withdrawn_advice import note_for_repair, write_note
+from pveforensics.common.grouping import only_name
 from pveforensics.findings.counting import choose_head, kind_of_rule
-from pveforensics.findings.subjects import subject_from_lists
-from pveforensics.model import FindingKind
+from pveforensics.findings.subjects import CLUSTER
+from pveforensics.model import Finding, FindingKind
 from pveforensics.model.basics import SEVERITY_RANKS
 from pveforensics.resources import read_table
 from pveforensics.rulepack import load_pack
@@ -30,6 +31,18 @@ def add_missing_keys(document: schema.Document, *, has_kinds: bool) -> schema.Do
         for each in document.incidents
     ]
     return replace(document, findings=findings, incidents=incidents)
+
+
+def subject_from_lists(finding: Finding | schema.Finding) -> str:
+    """Return the subject of a finding in a JSON report that has none, as far as its lists show it."""
+    node = only_name(finding.nodes)
+    if len(finding.jobs) == 1:
+        return f"job:{finding.jobs[0]}"
+    if len(finding.storages) == 1:
+        return f"storage:{finding.storages[0]}@{node}".removesuffix("@")
+    if len(finding.guests) == 1:
+        return f"guest:{finding.guests[0]}"
+    return f"node:{node}" if node else CLUSTER
 
 
 def _kind_of_finding(finding: schema.Finding) -> FindingKind:

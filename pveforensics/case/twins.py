@@ -11,8 +11,8 @@ from msgspec.structs import replace
 from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.case.cited_lines import CitedLines
+from pveforensics.case.older_reports import subject_from_lists
 from pveforensics.common.masking import mask_fields, mask_secrets, mask_texts
-from pveforensics.findings.subjects import subject_from_lists
 from pveforensics.timebase import Instant, Meaning
 
 _WITHOUT_CHANGE = frozenset({type(None), int, bool})

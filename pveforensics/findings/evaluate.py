@@ -1,13 +1,14 @@
 """Evaluates a clause on the facts. The result is Holds with evidence, DoesNotHold, or CannotTell with a reason."""
 
 import math
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from itertools import chain, islice
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.conditions import UNKNOWN, Passes, check_fields, fill_tests
 from pveforensics.findings.context import (
     CLEAR,
@@ -368,9 +369,8 @@ def _evaluate_absence(clause: clauses.AbsenceClause, _: TimeWindow, context: Rul
 
 def _evaluate_threshold(clause: clauses.ThresholdClause, window: TimeWindow, context: RuleContext) -> Result:
     """Return Holds with one match for each series of events on one node that reaches the threshold."""
-    alike: dict[tuple[str, str], list[FactMatch]] = defaultdict(list)
-    for match in _find_events(clause.inner, window, context):
-        alike[match.node, match.whole_fields.get(clause.for_each, "")].append(match)
+    events = _find_events(clause.inner, window, context)
+    alike = group_by_key(((match.node, match.whole_fields.get(clause.for_each, "")), match) for match in events)
     runs = [run for matches in alike.values() for run in _find_runs(matches, clause, context.facts)]
     if runs:
         return Holds(tuple(sorted(runs, key=start_us)))

@@ -12,6 +12,7 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.logged_fields import find_logged_fields
 from pveforensics.findings.older_rules import OlderFields
 from pveforensics.findings.pve_versions import name_ha_restriction
@@ -303,12 +304,9 @@ class FactIndex:
 
 def _find_cut_settings(settings: Iterable[Interval]) -> dict[str, set[str]]:
     """Return the nodes with a cut configuration file, by the sections that it has."""
-    nodes: dict[str, set[str]] = defaultdict(set)
-    for setting in settings:
-        if "is_cut" in setting.fields:
-            key = setting.setting_key
-            nodes[key.partition(".")[0]].add(setting.node)
-    return nodes
+    cut = (setting for setting in settings if "is_cut" in setting.fields)
+    by_section = group_by_key((setting.setting_key.partition(".")[0], setting.node) for setting in cut)
+    return {section: set(nodes) for section, nodes in by_section.items()}
 
 
 def _find_nodes_with_full_log(coverage: Iterable[Coverage]) -> frozenset[str]:
@@ -340,9 +338,7 @@ def _covered_by_full_logs(facts: Facts) -> Iterator[tuple[str, Instant, Instant]
 
 def _merge_spans_by_name(rows: Iterable[tuple[str, Instant, Instant]]) -> dict[str, list[tuple[float, float]]]:
     """Return the sorted periods of each name in microseconds, with adjacent ones merged."""
-    spans: dict[str, list[tuple[Instant, Instant]]] = defaultdict(list)
-    for name, start, end in rows:
-        spans[name].append((start, end))
+    spans = group_by_key((name, (start, end)) for name, start, end in rows)
     return {
         name: [(start.us, end.us) for start, end in merge_spans(each, _TOUCHING_US)] for name, each in spans.items()
     }

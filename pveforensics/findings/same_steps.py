@@ -5,6 +5,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, S
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import AdvisedStep, Finding, join_names
 from pveforensics.model.wording import sort_names
@@ -75,10 +76,7 @@ def _join_checks(group: Sequence[AdvisedStep], by_id: Mapping[str, Finding]) -> 
 
 
 def _group_by(steps: Iterable[AdvisedStep], key: Callable[[AdvisedStep], Hashable]) -> list[list[AdvisedStep]]:
-    groups: dict[Hashable, list[AdvisedStep]] = {}
-    for step in steps:
-        groups.setdefault(key(step), []).append(step)
-    return list(groups.values())
+    return list(group_by_key((key(step), step) for step in steps).values())
 
 
 def _join_findings(step: AdvisedStep, group: Iterable[AdvisedStep]) -> AdvisedStep:

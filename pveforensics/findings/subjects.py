@@ -5,9 +5,7 @@ A subject has no time, PID or count, so it is the same when a fault recurs in a 
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Protocol
 
-from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Finding
@@ -62,19 +60,6 @@ _TITLE_FIELD = LazyPattern(r"\{(?P<step>\w+)\.fields\.(?P<field>\w+)")
 _GUEST = LazyPattern(r"(?:(?:vm|ct):)?(?P<vmid>\d+)", re.IGNORECASE)
 
 
-class NamedObjects(Protocol):
-    """The lists of a finding, in the model or in a JSON report."""
-
-    @property
-    def nodes(self) -> Sequence[str]: ...  # noqa: D102
-    @property
-    def guests(self) -> Sequence[str]: ...  # noqa: D102
-    @property
-    def storages(self) -> Sequence[str]: ...  # noqa: D102
-    @property
-    def jobs(self) -> Sequence[str]: ...  # noqa: D102
-
-
 def subject_of_match(rule: Rule, finding: Finding, bound: Mapping[str, FactMatch], containers: frozenset[str]) -> str:
     """Return the subject of a finding before it is merged. `containers` has the VMIDs that belong to containers.
 
@@ -111,18 +96,6 @@ def subject_of_group(members: Sequence[Finding]) -> str:
 def subjects_of_members(members: Sequence[Finding]) -> tuple[str, ...]:
     """Return everything that merged findings are about, each subject once."""
     return tuple(dict.fromkeys(subject for member in members for subject in member.member_subjects))
-
-
-def subject_from_lists(finding: NamedObjects) -> str:
-    """Return the subject of a finding in a JSON report that has none, as far as its lists show it."""
-    node = only_name(finding.nodes)
-    if len(finding.jobs) == 1:
-        return f"job:{finding.jobs[0]}"
-    if len(finding.storages) == 1:
-        return _on_node(f"storage:{finding.storages[0]}", node)
-    if len(finding.guests) == 1:
-        return f"guest:{finding.guests[0]}"
-    return f"node:{node}" if node else CLUSTER
 
 
 def guests_in_state(primary: FactMatch) -> tuple[str, ...]:

@@ -20,7 +20,6 @@ from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
 from pveforensics.incidents.failures import is_failure, role_of_requirement
 from pveforensics.incidents.impact.disk_losses import DiskLoss, find_disk_losses
-from pveforensics.incidents.impact.involvement import Involvement, find_involvements
 from pveforensics.incidents.log_context import find_wall_clock
 from pveforensics.incidents.recovery import is_over
 from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSeries
@@ -205,13 +204,24 @@ class CaseIndex:
         """Return the incident that has the finding with this id."""
         return next(iter(self._incidents.get(finding or "", ())), None)
 
-    def involvement(self, incident: str, guest: str) -> Involvement:
-        """Return what the incident with this id records about a guest."""
-        return self._involvements.get((incident, guest)) or Involvement()
+    def failures_in(self, incident: str, guest: str) -> Sequence[Finding]:
+        """Return the failures that name a guest in the incident with this id."""
+        return self._failures_by_incident.get((incident, guest), ())
 
     @cached_property
-    def _involvements(self) -> Mapping[tuple[str, str], Involvement]:
-        return find_involvements(self.case, self.findings)
+    def _failures_by_incident(self) -> Mapping[tuple[str, str], Sequence[Finding]]:
+        return group_by_key(
+            ((incident.id, guest), failure)
+            for incident in self.case.incidents
+            for failure in filter(is_failure, self.findings_of(incident))
+            for guest in failure.guests
+        )
+
+    @cached_property
+    def last_backups(self) -> Mapping[tuple[str, str], Instant | None]:
+        """The time of the last backup before an incident, by incident id and guest."""
+        backups = ((incident.id, backup) for incident in self.case.incidents for backup in incident.backups)
+        return {(incident, backup.guest): backup.at for incident, backup in backups if backup.age_s is not None}
 
     @cached_property
     def guests(self) -> Mapping[str, GuestRecord]:
@@ -273,8 +283,8 @@ class CaseIndex:
 
     def has_recovered(self, finding: Finding) -> bool:
         """Return whether there is positive evidence that a failure is over."""
-        is_dated = finding.start is not None or finding.end is not None
-        return is_over(finding, self.outages, self.case.at_end, None if is_dated else self.time_of_node_end(finding))
+        dated_at = self.time_of_node_end(finding) if finding.is_undated else None
+        return is_over(finding, self.outages, self.case.at_end, dated_at)
 
     def returns_of(self, node: str) -> SortedTimes:
         """Return when a node booted or rejoined."""

@@ -4,13 +4,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from pveforensics.model import ImpactRow
-from pveforensics.timebase import (
-    Instant,
-    Meaning,
-    duration_words,
-    lower_bound_words,
-    upper_bound_words,
-)
+from pveforensics.timebase import Instant, Meaning, duration_words, lower_bound_words, upper_bound_words
 
 _DETECTION_S = 15
 """Peers form a new membership within this time after a node has gone down."""
@@ -105,3 +99,8 @@ def joint_duration(rows: Sequence[ImpactRow]) -> str:
     if has_estimate or "at_most" in bounds:
         return ""
     return bounded_duration(min(seconds), "at_least")
+
+
+def joint_data_age(rows: Sequence[ImpactRow]) -> str:
+    """Return the greatest age of the data with which these guests restarted, such as `up to 15 min`."""
+    return bounded_duration(max(row.data_age_s or 0 for row in rows), "at_most")

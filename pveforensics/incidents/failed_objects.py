@@ -68,9 +68,9 @@ Obstruction = Action | WaitingProcess | ErrorMessage
 
 def find_objects(failure: Finding) -> list[FailedObject]:
     """Return what failed. The guests of a failed node, unit or storage only suffer from that."""
-    kind, _, name = failure.subject.rsplit("@", 1)[0].partition(":")
+    kind = failure.subject_kind
     if kind in (ResourceKind.SERVICE, ResourceKind.STORAGE, ResourceKind.JOB):
-        return [FailedObject(ResourceKind(kind), name)]
+        return [FailedObject(ResourceKind(kind), failure.subject_name)]
     is_of_guests = kind == ResourceKind.GUEST or failure.class_ in ("task_failure", "stuck_lock")
     return [FailedObject(ResourceKind.GUEST, guest) for guest in failure.guests[:_MOST_OBJECTS] if is_of_guests]
 

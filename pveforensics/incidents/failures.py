@@ -1,8 +1,8 @@
 """Which findings are failures, and when each one happened."""
 
 from collections.abc import Sequence
-from typing import Protocol
 
+from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Finding, Interval
 from pveforensics.timebase import Instant
@@ -13,40 +13,12 @@ _NEEDED_BY_WEB_INTERFACE = ("web@", "service:pveproxy@", "service:pvedaemon@", "
 _WEB_FUNCTIONS = ("function:web_interface@", "function:remote_access@")
 
 
-class Classified(Protocol):
-    """A finding of a case or of a JSON report."""
-
-    @property
-    def class_(self) -> str:
-        """The class of its rule."""
-
-    @property
-    def criticality(self) -> str:
-        """Its severity."""
-
-    @property
-    def course(self) -> str:
-        """How it develops over time."""
-
-    @property
-    def reading(self) -> bool:
-        """Whether it is a mere measurement."""
-
-    @property
-    def start(self) -> object:
-        """Its start, or None."""
-
-    @property
-    def end(self) -> object:
-        """Its end, or None."""
-
-
-def is_problem(finding: Classified) -> bool:
+def is_problem(finding: Finding | schema.Finding) -> bool:
     """Return whether a finding can lead an incident: it is a failure, or a guest that HA could not recover."""
     return finding.class_ not in HARMLESS_CLASSES and finding.criticality != Criticality.INFO
 
 
-def is_risk(finding: Classified) -> bool:
+def is_risk(finding: Finding | schema.Finding) -> bool:
     """Return whether a finding describes a configuration or a load that could cause or prolong an outage."""
     if finding.reading:
         return True
@@ -56,7 +28,7 @@ def is_risk(finding: Classified) -> bool:
     return finding.class_ == "misconfiguration"
 
 
-def is_failure(finding: Classified) -> bool:
+def is_failure(finding: Finding | schema.Finding) -> bool:
     """Return whether something went wrong. Planned work, missing evidence, a risk and a near miss do not count."""
     return is_problem(finding) and not is_risk(finding)
 

@@ -34,7 +34,7 @@ def view_undated_errors(index: CaseIndex, others: Sequence[IncidentView]) -> lis
 
 def _is_undated_error(finding: Finding) -> bool:
     is_error = finding.class_ == "misconfiguration" and finding.kind is FindingKind.EVENT
-    return is_error and not finding.start and not finding.end and _is_notable(finding)
+    return is_error and finding.is_undated and _is_notable(finding)
 
 
 def view_notable_finding(index: CaseIndex) -> IncidentView | None:

@@ -7,22 +7,9 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bounded_duration, duration_between
 from pveforensics.incidents.failures import interrupts_web_interface, is_failure
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import (
-    Course,
-    Criticality,
-    Ending,
-    FailureHarm,
-    Finding,
-    GuestOutage,
-    ImpactRow,
-)
-from pveforensics.model.outages import (
-    Aspect,
-    Capability,
-    Outage,
-    SeenIn,
-)
-from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
+from pveforensics.model import Course, Criticality, Ending, FailureHarm, Finding, GuestOutage, ImpactRow
+from pveforensics.model.outages import Aspect, Capability, Outage, SeenIn
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning, merge_spans
 
 _LONGEST_RETRY_US = 30 * MINUTE
 """A failed replication, which is the slowest to do so, is retried within this time."""
@@ -49,19 +36,16 @@ def outages_of_incident(index: CaseIndex, view: IncidentView) -> list[Outage]:
 
 def is_outage(view: IncidentView, impact: Sequence[ImpactRow]) -> bool:
     """Return whether a guest, a node, quorum, the web interface or the storage of guests was lost."""
-    return any(map(_was_harmed, impact)) or any(map(is_loss, filter(is_failure, view.findings)))
+    return any(row.has_known_effect for row in impact) or any(map(is_loss, filter(is_failure, view.findings)))
 
 
 def is_management_outage(view: IncidentView, impact: Sequence[ImpactRow], downtimes: Sequence[GuestOutage]) -> bool:
     """Return whether an outage took nothing down but the web interface, or guests that a user restarted to repair it."""
     restarted = {down.guest for down in downtimes if down.is_repair}
     restarted -= {down.guest for down in downtimes if not down.is_repair and not down.planned}
-    has_lost_guest = any(row.effect != "down" or row.guest not in restarted for row in filter(_was_harmed, impact))
+    harmed = (row for row in impact if row.has_known_effect)
+    has_lost_guest = any(row.effect != "down" or row.guest not in restarted for row in harmed)
     return not has_lost_guest and not any(map(_is_loss_for_guests, filter(is_failure, view.findings)))
-
-
-def _was_harmed(row: ImpactRow) -> bool:
-    return row.effect != "unknown" or row.restart == "doubled"
 
 
 def is_loss(failure: Finding) -> bool:
@@ -77,10 +61,8 @@ def _is_loss_for_guests(failure: Finding) -> bool:
         return failure.class_ != "kernel_crash" or failure.rule == "kernel-panicked"
     if failure.class_ not in ("quorum_loss", "storage_failure") or failure.course is not Course.OUTAGE:
         return False
-    start, end = failure.start, failure.end
-    is_brief = (
-        failure.ending is Ending.RECOVERY and start is not None and end is not None and end.us - start.us < MINUTE
-    )
+    is_short = bool(failure.start and failure.end and failure.end.us - failure.start.us < MINUTE)
+    is_brief = failure.ending is Ending.RECOVERY and is_short
     return failure.criticality.rank >= Criticality.HIGH.rank and not is_brief
 
 
@@ -132,13 +114,7 @@ def length_of_failure(index: CaseIndex, view: IncidentView) -> OutageLength | No
         if failure.start is None or recovery is None:
             return None
         spans.append((failure.start, recovery))
-    periods: list[tuple[Instant, Instant]] = []
-    for start, end in sorted(spans):
-        if periods and start <= periods[-1][1]:
-            periods[-1] = (periods[-1][0], max(periods[-1][1], end))
-        else:
-            periods.append((start, end))
-    start, end = max(periods, key=lambda period: period[1].us - period[0].us)
+    start, end = max(merge_spans(spans), key=lambda period: period[1].us - period[0].us)
     return OutageLength(end.seconds_since(start), duration_between(start, end))
 
 

@@ -215,7 +215,7 @@ def _failed_move(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | Non
 def _failed_start_after_boot(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
     """Return the first failed start of a guest after the reboot for which it was stopped."""
     stopped = stop.down_from
-    for failure in find_obstacles(index, index.record_of(stop.guest), stop.interval, (naming,)):
+    for failure in find_obstacles(index, stop, (naming,)):
         if stopped is None or failure.start is None or not has_failed_to_start(failure):
             continue
         boots = index.node_series(stop.node_before).boots.touching(stopped.us, failure.start.us)

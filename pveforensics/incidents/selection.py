@@ -45,7 +45,7 @@ def distance_us(incident: AssessedIncident, moment: Instant) -> int:
 
 def distance_to_outage_us(outage: GuestOutage, moment: Instant) -> int:
     """Return how far a time is from the outage of a guest, or 0 if the guest was down then."""
-    first = outage.down_from or outage.down_to
+    first = outage.first_known
     if first is None:
         return FOREVER_US
     return _distance_to_span_us(first.us, outage.down_to.us if outage.down_to else FOREVER_US, moment)

@@ -265,6 +265,11 @@ class Finding(Struct, HasSubject, frozen=True, dict=True):
         """Whether the finding reports that a node went down."""
         return self.class_ in NODE_ENDING_CLASSES
 
+    @property
+    def is_undated(self) -> bool:
+        """Whether neither its start nor its end is known."""
+        return self.start is None and self.end is None
+
     def __repr__(self) -> str:
         return describe_finding(self.rule, self.criticality, self.title)
 

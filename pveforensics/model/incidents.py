@@ -6,17 +6,9 @@ from collections.abc import Mapping
 
 from msgspec import Struct, field
 
-from pveforensics.model.basics import (
-    NO_FIELDS,
-    content_id,
-)
-from pveforensics.model.evidence import (
-    Evidence,
-    Interval,
-)
-from pveforensics.model.history import (
-    NodeState,
-)
+from pveforensics.model.basics import NO_FIELDS, content_id
+from pveforensics.model.evidence import Evidence, Interval
+from pveforensics.model.history import NodeState
 from pveforensics.timebase import Instant
 
 
@@ -39,6 +31,11 @@ class GuestImpact(Struct, frozen=True):
     node_before: str = ""
     node_after: str = ""
     planned: bool | None = None
+
+    @property
+    def first_known(self) -> Instant | None:
+        """The start of the downtime, or its end if only that is known."""
+        return self.down_from or self.down_to
 
 
 class LastBackup(Struct, frozen=True):
@@ -78,6 +75,16 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
     """When a planned downtime became an outage, because the guest could not start."""
     is_repair: bool = False
     """True if the guest or its node was restarted in order to end the failure in `caused_by`."""
+
+    @property
+    def may_have_been_off(self) -> bool:
+        """Whether nothing shows that the guest was running before."""
+        return self.interval.fields.get("presumed") == "yes"
+
+    @property
+    def recovered_to(self) -> str:
+        """The node to which HA recovered the guest, or an empty string."""
+        return self.interval.fields.get("recovered_to", "")
 
 
 class Incident(Struct, frozen=True, dict=True):
@@ -247,6 +254,11 @@ class ImpactRow(Struct, frozen=True):
     def affected_s(self) -> float:
         """The duration without the uptime within it, or 0 if it is unknown."""
         return (self.duration_s or 0) - self.uptime_s
+
+    @property
+    def has_known_effect(self) -> bool:
+        """Whether it says what happened to the guest. A second instance does, whatever it did to the disks."""
+        return self.effect != "unknown" or self.restart == "doubled"
 
 
 class RequirementRow(Struct, frozen=True):

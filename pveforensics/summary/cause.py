@@ -16,7 +16,6 @@ from pveforensics.summary.headline import quote_error
 from pveforensics.summary.recent_changes import name_candidate_cause, name_cause_briefly, name_revealed_cause
 
 _UNDETERMINED_REASON = "The underlying reason was not determined."
-_QUOTED_WORDS = 30
 _AS_CAUSE = {"likely": "the likely cause", "possible": "a possible cause"}
 
 
@@ -120,7 +119,7 @@ def _unexplained_failure(head: Finding) -> CauseWords:
 
 def _quote(finding: Finding) -> str:
     detail = finding.headline.detail
-    return f"The log states: {quote_error(detail, _QUOTED_WORDS)}." if detail else ""
+    return f"The log states: {quote_error(detail)}." if detail else ""
 
 
 def _qualify(statement: str, confidence: float) -> str:

@@ -39,9 +39,10 @@ def write_clause(group: Sequence[Finding], tense: Tense, logs: LogContext) -> st
     return start_with_nodes(name_guests(clause))
 
 
-def describe(group: Sequence[Finding], logs: LogContext) -> str:
-    """Return what happened as a past-tense clause, or the title where the rule has no headline."""
-    return write_clause(group, "past", logs) or title_of(group[0])
+def describe(group: Sequence[Finding], logs: LogContext, *, is_state: bool = False) -> str:
+    """Return a clause in the past tense, or for a state in the present if its rule has one, or else the title."""
+    state = write_clause(group, "present", logs) if is_state else ""
+    return state or write_clause(group, "past", logs) or title_of(group[0])
 
 
 def title_of(finding: Finding) -> str:

@@ -92,7 +92,7 @@ def quote_within(text: str, most_words: int) -> str:
     return f"“{' '.join(parts[:most_words])}{'…' if len(parts) > most_words else ''}”"
 
 
-def quote_error(text: str, most_words: int) -> str:
+def quote_error(text: str, most_words: int = MOST_WORDS) -> str:
     """Return an error in quotation marks. One that is too long is quoted from the last reason that it gives."""
     *wrappers, reason = _BEFORE_REASON.split(text)
     is_too_long = len(text.split()) > most_words
@@ -411,12 +411,12 @@ def _guests_on_storage(incident: AssessedIncident) -> Iterator[Phrase]:
 def _sibling_daemons(view: IncidentView) -> Iterator[Phrase]:
     """Yield the other OSDs, or instances of a unit, that failed like the one in the first sentence."""
     head = view.head
-    family = daemon_family(head.subject)
+    family = daemon_family(head)
     if not family or head.headline.about != "thing":
         return
     named = {finding.subject for finding in view.group}
     others = (finding for finding in view.problems if finding.rule == head.rule and finding.subject not in named)
-    names = {other.subject: other.headline.subject for other in others if daemon_family(other.subject) == family}
+    names = {other.subject: other.headline.subject for other in others if daemon_family(other) == family}
     if names:
         yield Phrase(f" The same happened to {join_names(list(names.values()), 3)}.", strong=True)
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import bounded_duration, joint_duration
+from pveforensics.incidents.durations import joint_data_age, joint_duration
 from pveforensics.incidents.failures import interrupts_web_interface, is_failure, nodes_of
 from pveforensics.incidents.impact.impact_rows import are_operations
 from pveforensics.incidents.record import AssessedIncident
@@ -85,7 +85,7 @@ def _describe_outcome(rows: Sequence[ImpactRow], subject: str) -> str:
         nodes=list_nodes(row.recovered_to for row in rows),
         state="unavailable" if any(row.lost_network_first for row in rows) else "down",
         duration=_joint_duration(rows),
-        age=_joint_age(rows),
+        age=joint_data_age(rows),
         reason=_joint_reason(rows),
     )
 
@@ -156,11 +156,6 @@ def _joint_reason(rows: Sequence[ImpactRow]) -> str:
     return f" because {singular if len(rows) == 1 else plural}"
 
 
-def _joint_age(rows: Sequence[ImpactRow]) -> str:
-    """Return the greatest age of the data with which these guests restarted, such as `up to 15 min`."""
-    return bounded_duration(max(row.data_age_s or 0 for row in rows), "at_most")
-
-
 def describe_planned_downtime(rows: Sequence[ImpactRow]) -> str:
     """Return sentences on the guests that planned shutdowns stopped, or nothing."""
     sentences = []
@@ -179,7 +174,7 @@ def _subject(rows: Sequence[ImpactRow]) -> str:
 
 def describe_unproven_effects(rows: Sequence[ImpactRow]) -> Iterator[str]:
     """Yield sentences on the guests whose rows have no effect. Doubt is left for failures that can stop a guest."""
-    unproven = (row for row in rows if row.effect == "unknown" and row.restart != "doubled")
+    unproven = (row for row in rows if not row.has_known_effect)
     by_outcome = group_by_key((_unproven_outcome(row), row.guest) for row in unproven)
     for outcome, (singular, plural) in _UNPROVEN.items():
         if named := by_outcome.get(outcome):

@@ -9,7 +9,7 @@ from pveforensics.incidents.status import is_anything_checked
 from pveforensics.model import CONFIRMED, Course, Criticality, Finding, KeyFact, Outcome, join_names
 from pveforensics.model.scope import CheckedArea, CheckedScope, NetworkModel
 from pveforensics.model.wording import count_words
-from pveforensics.summary.clauses import as_sentence, describe, title_of, write_clause
+from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps
 
 _LONGEST_EXCERPT = 10
@@ -83,8 +83,7 @@ def describe_confidence(index: CaseIndex, view: IncidentView | None) -> KeyFact:
     # If a line states the failure, the confidence of its rule is only about what that line means.
     answer = f"{confidence_word(CONFIRMED if head.headline.logged else head.confidence).capitalize()}:"
     is_state = not index.is_from_logs(head) and head.end is None
-    present = write_clause(view.group, "present", index) if is_state else ""
-    statement = as_sentence(present or describe(view.group, index))
+    statement = as_sentence(describe(view.group, index, is_state=is_state))
     return KeyFact("confidence", answer, statement, (head.id,))
 
 

@@ -43,7 +43,7 @@ def _is_undated_failure(incident: AssessedIncident) -> bool:
     """Return whether something went wrong at an unknown time, so that it may be as recent as the leading incident."""
     head = incident.view.head
     is_logged_error = head.class_ == "misconfiguration" and head.kind is FindingKind.EVENT
-    is_undated = incident.at is None and head.start is None and head.end is None
+    is_undated = incident.at is None and head.is_undated
     return is_undated and incident.status is not Status.RECOVERED and (incident.has_failed or is_logged_error)
 
 

@@ -159,9 +159,7 @@ def _title(index: CaseIndex, incident: AssessedIncident) -> str:
     """Return the name of a row. It begins with the loss of a node if that is what took the guests down."""
     view = incident.view
     is_web_down = view.head in incident.ongoing and interrupts_web_interface(view.head)
-    is_present = is_web_down or not incident.is_outage
-    state = write_clause(view.group, "present", index) if is_present else ""
-    failure = state or describe(view.group, index)
+    failure = describe(view.group, index, is_state=is_web_down or not incident.is_outage)
     if losses := incident.node_loss:
         failure = f"{describe(losses, index)}, and {in_mid_sentence(failure, index.nodes)}"
     elif remaining := _remaining_failure(index, incident):

@@ -28,6 +28,7 @@ from pveforensics.model.wording import (
 )
 from pveforensics.summary.clauses import as_sentence, describe, write_clause
 from pveforensics.summary.last_messages import is_logged_again
+from pveforensics.summary.stories.statements import lines_of
 from pveforensics.summary.times import timeline_time
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
 
@@ -333,10 +334,6 @@ def _group_simultaneous(
     return groups
 
 
-def _lines_of(group: Sequence[Finding]) -> list[Evidence]:
-    return [line for finding in group for line in (*finding.proof, *finding.evidence)]
-
-
 def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
     """Return the entry for the start of a group of equal findings.
 
@@ -345,15 +342,15 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     first = group[0]
     if index.fence_by_peers(first):
         return _loss_entry(index, at, group, priority)
-    lines = index.lines_at(at, _lines_of(group))
+    lines = index.lines_at(at, lines_of(group))
     is_node_end = first.is_node_end and first.course is Course.EVENT
     if is_node_end and at.meaning is not Meaning.ITSELF:
         lines = _last_line_first(index, group, lines) or _peer_lines_at(index, first, at)
     is_state = at.meaning is Meaning.OUTPUT
-    clause = (write_clause(group, "present", index) if is_state else "") or describe(group, index)
+    clause = describe(group, index, is_state=is_state)
     text = clause if is_state else _with_time_of_start(clause, at, group)
     why = _why_start_is_inferred(first, at, has_line=bool(lines))
-    evidence = tuple(dict.fromkeys((*lines, *_lines_of(group)))) if why or not lines else lines
+    evidence = tuple(dict.fromkeys((*lines, *lines_of(group)))) if why or not lines else lines
     return _Entry(
         at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end, clause=clause
     )
@@ -399,16 +396,16 @@ def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priorit
         clause = start_with_nodes(f"{names} had been lost")
         text = clause + timeline_time(at)
         why = "The loss itself is not in the logs."
-        return _Entry(at, text, group[0], tuple(_lines_of(group)), priority, nodes, why=why, clause=clause)
+        return _Entry(at, text, group[0], tuple(lines_of(group)), priority, nodes, why=why, clause=clause)
     # If the loss of its links has a row of its own, this one is about the later change of the membership.
     recent = index.dated_findings.touching(at.us - MINUTE, at.us)
     link_losses = (loss for loss in recent if loss.class_ == "network_failure" and loss.nodes == nodes)
     has_own_row = any(loss.start and 0 <= at.us - loss.start.us <= MINUTE for loss in link_losses)
     text = start_with_nodes(f"{names} {'dropped out of the cluster' if has_own_row else 'became unreachable'}")
     text += _spread_words(filter(None, map(failure_time, group)))
-    lines = index.lines_at(at, _lines_of(group)) or _peer_lines_at(index, group[0], at)
+    lines = index.lines_at(at, lines_of(group)) or _peer_lines_at(index, group[0], at)
     why = "" if lines else _APPROXIMATE
-    return _Entry(at, text, group[0], lines or tuple(_lines_of(group)), priority, nodes, why=why)
+    return _Entry(at, text, group[0], lines or tuple(lines_of(group)), priority, nodes, why=why)
 
 
 def _spread_words(moments: Iterable[Instant]) -> str:
@@ -457,7 +454,7 @@ def _lines_of_end(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> tu
     messages about restored corosync links are used.
     """
     first = group[0]
-    lines = index.lines_at(at, reversed(_lines_of(group)))
+    lines = index.lines_at(at, reversed(lines_of(group)))
     if first.ending is not Ending.RECOVERY:
         return lines
     if first.class_ == "node_lost":

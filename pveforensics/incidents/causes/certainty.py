@@ -9,13 +9,13 @@
 - A cause that only restates its finding, such as a network failure for a hung NIC, is not shown.
 """
 
-from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failures import confidence_word
 from pveforensics.model import CONFIRMED, LIKELY, POSSIBLE, Case, Cause, Finding
 from pveforensics.resources import read_table
@@ -98,7 +98,7 @@ def _own_limit(cause: Cause, finding: Finding) -> float:
     if not is_claimed(cause.cause, cause.confidence, finding.class_):
         return finding.confidence
     # Without a time, nothing shows that another error coincided with the failure.
-    is_undated_guess = finding.start is None and finding.end is None and confidence_word(cause.confidence) == "likely"
+    is_undated_guess = finding.is_undated and confidence_word(cause.confidence) == "likely"
     if is_undated_guess or not _is_supported(cause):
         return min(finding.confidence, ONLY_POSSIBLE)
     return finding.confidence
@@ -106,10 +106,7 @@ def _own_limit(cause: Cause, finding: Finding) -> float:
 
 def _agree(members: Sequence[Finding]) -> list[Finding]:
     """Return the findings of one incident with one confidence word for each cause, and none also ruled out."""
-    claims: dict[str, list[float]] = defaultdict(list)
-    for finding in members:
-        for cause in claimed_causes(finding):
-            claims[cause.cause].append(cause.confidence)
+    claims = group_by_key((cause.cause, cause.confidence) for finding in members for cause in claimed_causes(finding))
     levels = {}
     for name, values in claims.items():
         limit = _limit_from_cause_findings(name, members)

@@ -41,7 +41,7 @@ def _with_network_loss(index: CaseIndex, row: ImpactRow, outage: GuestOutage) ->
     since = incident.start if incident else None
     if loss is None or loss.start is None or since is None or loss.start.us < since.us:
         return row
-    is_unproven = outage.presumed or outage.interval.fields.get("presumed") == "yes"
+    is_unproven = outage.presumed or outage.may_have_been_off
     if is_unproven or index.record_of(outage.guest).node_at(loss.start) != outage.node_before:
         return row
     is_likely = is_loss_inferred(loss)
@@ -69,10 +69,10 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
         restarted_by=_restarted_by(last),
     )
     row = _with_preserved_data(index, row, outages)
-    row = _with_end(index, row, last.interval)
+    row = _with_end(index, row, last)
     has_gaps = len(outages) > 1 and row.end is not None
     first = outages[0] if has_gaps else last
-    row = replace(row, presumed=first.presumed and not _has_failed_over(index, first.interval))
+    row = replace(row, presumed=first.presumed and not _has_failed_over(index, first))
     row = _with_start_of(index, row, first, has_gaps=has_gaps)
     row = _with_bound(row, has_gaps=has_gaps)
     if has_gaps and row.start is not None:
@@ -88,7 +88,7 @@ def _with_start_of(index: CaseIndex, row: ImpactRow, first: GuestOutage, *, has_
         return replace(row, start=first.unplanned_from)
     if row.ongoing and first.presumed:
         return _with_presumed_start(index, row, first.interval)
-    return _with_start(index.look_up(first.ended_by), row, first.interval, has_gaps=has_gaps)
+    return _with_start(index.look_up(first.ended_by), row, first, has_gaps=has_gaps)
 
 
 def _restarted_by(outage: GuestOutage) -> str:
@@ -101,14 +101,14 @@ def is_presumably_down(index: CaseIndex, guest: str) -> bool:
     return any(last.presumed and last.down_to is None and not last.planned for last in index.outages_of(guest)[-1:])
 
 
-def has_node_survived(index: CaseIndex, down: Interval) -> bool:
+def has_node_survived(index: CaseIndex, outage: GuestOutage) -> bool:
     """Return whether the node from which HA recovered a guest kept logging without a reboot until after that restart.
 
     The guest may then have kept running there.
     """
-    node = index.node_series(down.fields.get("node_before", ""))
-    start, end = down.start, down.end
-    if start is None or end is None or not down.fields.get("recovered_to"):
+    node = index.node_series(outage.node_before)
+    start, end = outage.interval.start, outage.interval.end
+    if start is None or end is None or not outage.recovered_to:
         return False
     earliest = start.plus(-_FENCE_TAKES_S)
     boots = node.boots.touching(earliest.us, end.us)
@@ -116,10 +116,10 @@ def has_node_survived(index: CaseIndex, down: Interval) -> bool:
     return not has_ended and any(end.us <= last.us for _, last in node.coverage.around(start))
 
 
-def _has_failed_over(index: CaseIndex, down: Interval) -> bool:
+def _has_failed_over(index: CaseIndex, outage: GuestOutage) -> bool:
     """Return whether HA fenced the node of a guest and restarted the guest, and the node's log does not contradict it."""
-    is_restarted = down.end is not None and bool(down.fields.get("recovered_to"))
-    return is_restarted and not has_node_survived(index, down)
+    is_restarted = outage.interval.end is not None and bool(outage.recovered_to)
+    return is_restarted and not has_node_survived(index, outage)
 
 
 def _with_preserved_data(index: CaseIndex, row: ImpactRow, outages: Sequence[GuestOutage]) -> ImpactRow:
@@ -138,12 +138,13 @@ def _with_preserved_data(index: CaseIndex, row: ImpactRow, outages: Sequence[Gue
     )
 
 
-def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
+def _with_end(index: CaseIndex, row: ImpactRow, outage: GuestOutage) -> ImpactRow:
     """Add the end of the downtime. HA's order to start a guest is its end only if something shows the guest running.
 
     Without an end, the row is marked as ongoing if the guest is known to be down. Otherwise, its restart is `unknown`
     if the logs of other nodes are missing, and `not_logged` if they are not.
     """
+    down = outage.interval
     state = index.guests_at_end[row.guest].state if row.guest in index.guests_at_end else None
     is_latest = down in index.intervals(down.subject, "down")[-1:]
     basis = down.fields.get("end_basis", "")
@@ -157,7 +158,7 @@ def _with_end(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
         return replace(row, ongoing=True)
     if down.fields.get("unseen_on"):
         return replace(row, restart="unknown")
-    return replace(row, restart="not_logged", recovered_to=down.fields.get("recovered_to", ""))
+    return replace(row, restart="not_logged", recovered_to=outage.recovered_to)
 
 
 def _with_presumed_start(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
@@ -171,16 +172,16 @@ def _with_presumed_start(index: CaseIndex, row: ImpactRow, down: Interval) -> Im
     return replace(row, start=latest, start_bound="latest") if latest.us < index.end.us else row
 
 
-def _with_start(findings: Sequence[Finding], row: ImpactRow, down: Interval, *, has_gaps: bool) -> ImpactRow:
+def _with_start(findings: Sequence[Finding], row: ImpactRow, outage: GuestOutage, *, has_gaps: bool) -> ImpactRow:
     """Return the impact row with the start of the downtime, and with the `start_bound` that follows from its meaning.
 
     `lag_s` is how much longer the guest may have kept running. `has_gaps` means that the row joins several downtimes.
     """
-    start = down.start
+    start = outage.interval.start
     if start is None:
         return row
-    lag_s = int(down.fields.get("lag_s") or 0)
-    is_presumed = down.fields.get("presumed") == "yes"
+    lag_s = int(outage.interval.fields.get("lag_s") or 0)
+    is_presumed = outage.may_have_been_off
     if start.meaning is Meaning.ITSELF and not is_presumed:
         return replace(row, start=start)
     if lag_s and row.end is None and start.meaning is not Meaning.FENCE_ORDER:
@@ -230,7 +231,7 @@ def _describe_effect(row: ImpactRow, outages: Sequence[GuestOutage], first: Gues
         effect = f"Stopped by {first.actor}" if first.actor else "Stopped on request"
     else:
         effect = "Presumably down" if row.presumed else "Down"
-    caveat = " (its state before the outage is unknown)" if first.interval.fields.get("presumed") == "yes" else ""
+    caveat = " (its state before the outage is unknown)" if first.may_have_been_off else ""
     return effect + _describe_restart(row, outages[-1].node_after) + caveat
 
 

@@ -150,9 +150,9 @@ def _spans_of_recorded(outages: Sequence[GuestOutage], rows: Sequence[DowntimeRo
             yield _Span(start, outage.interval.end, start_bound, row.end_bound if row.end else "earliest")
 
 
-def _failures_behind(index: CaseIndex, row: ImpactRow) -> list[Finding]:
+def _failures_behind(index: CaseIndex, row: ImpactRow) -> Sequence[Finding]:
     """Return the failures of a row's incident that have its effect on its guest."""
-    naming = index.involvement(row.incident, row.guest).failures
+    naming = index.failures_in(row.incident, row.guest)
     return [finding for finding in naming if finding.impact.effect == row.effect] or naming
 
 

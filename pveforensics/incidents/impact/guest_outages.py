@@ -187,7 +187,7 @@ class _OutageFinder:
             incident=incident.id if incident else "",
             caused_by=cause.id if cause else None,
             ended_by=tuple(end.id for end in ends),
-            presumed=_is_presumed([*ends, *during], outage.interval),
+            presumed=_is_presumed([*ends, *during], outage),
         )
 
     def _incident_of(self, cause: Finding | None) -> Incident | None:
@@ -200,7 +200,7 @@ class _OutageFinder:
 
     def _quorum_loss_before_fence(self, outage: GuestOutage) -> Finding | None:
         """Return the loss of quorum that made HA give up the node of a guest, if no finding reports that node's end."""
-        moment = outage.down_from or outage.down_to
+        moment = outage.first_known
         if moment is None or outage.state in (*_OWN_ENDS, "error"):
             return None
         near = self._quorum_losses.around(moment, round(_RECOVERY_S * SECOND))
@@ -214,9 +214,8 @@ class _OutageFinder:
         awaits_start = not outage.planned or (is_with_node and outage.down_to is None)
         if not awaits_start:
             return outage
-        record = self._index.record_of(outage.guest)
-        obstacles = list(find_obstacles(self._index, record, outage.interval, (naming, self._blockers)))
-        delays = (obstacle for obstacle in obstacles if has_delayed_start(obstacle, outage.interval))
+        obstacles = list(find_obstacles(self._index, outage, (naming, self._blockers)))
+        delays = (obstacle for obstacle in obstacles if has_delayed_start(obstacle, outage))
         prolonged_by = tuple(delay.id for delay in delays if not self._has_led_to(delay, outage))
         return replace(outage, obstacles=tuple(obstacle.id for obstacle in obstacles), prolonged_by=prolonged_by)
 
@@ -245,7 +244,7 @@ class _OutageFinder:
 
     def _failures_at_start(self, outage: GuestOutage, naming: SpanIndex[Finding]) -> list[Finding]:
         """Return the failures that name a guest and began with its downtime. Any dated one fits an undated downtime."""
-        moment = outage.down_from or outage.down_to
+        moment = outage.first_known
         near = naming.around(moment, _SAME_END_US) if moment else self._index.failures_naming(outage.guest)
         return [failure for failure in near if failure.start and _distance_s(failure, outage) <= _SAME_END_S]
 
@@ -259,16 +258,15 @@ def _can_be_fatal(finding: Finding, *, is_killed: bool) -> bool:
     return is_failure(finding) and (finding.impact.effect == "down" or (is_killed and finding.class_ == _OUT_OF_MEMORY))
 
 
-def _is_presumed(findings: Sequence[Finding], down: Interval) -> bool:
+def _is_presumed(findings: Sequence[Finding], outage: GuestOutage) -> bool:
     """Return whether neither a line shows the guest end or fail to start, nor a finding a fence, crash or unclean boot."""
-    state = down.fields.get("state")
-    is_end_logged = state in _OWN_ENDS
-    if is_end_logged or not down.fields.get("lag_s"):
+    is_end_logged = outage.state in _OWN_ENDS
+    if is_end_logged or not outage.interval.fields.get("lag_s"):
         return False
     if any(finding.is_node_end and finding.class_ != "node_lost" for finding in findings):
         return False
-    start = f"running:{down.guest}"
-    return state != "error" or not any(start in finding.needs_working for finding in findings)
+    start = f"running:{outage.guest}"
+    return outage.state != "error" or not any(start in finding.needs_working for finding in findings)
 
 
 def _kept_down_by(outage: GuestOutage, during: Sequence[Finding]) -> Finding | None:
@@ -279,7 +277,7 @@ def _kept_down_by(outage: GuestOutage, during: Sequence[Finding]) -> Finding | N
 
 def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
     """Return the latest failure that was affecting a guest when it went down. A job that keeps failing does not."""
-    moment = outage.down_from or outage.down_to
+    moment = outage.first_known
     if moment is None:
         return None
     by_ha = [
@@ -308,7 +306,7 @@ def _node_ends(
 
     A fence or crash says more than the loss that the peers report, and comes first.
     """
-    moment = outage.down_from or outage.down_to
+    moment = outage.first_known
     if moment is None:
         return []
     classes = _classes_of_node_ends(index, outage)
@@ -350,7 +348,7 @@ def _is_on_node(finding: Finding, outage: GuestOutage) -> bool:
 
 def _coincides(finding: Finding, outage: GuestOutage) -> bool:
     """Return whether a downtime began during a finding or within the time that a fence or shutdown takes."""
-    begin, moment = finding.start or finding.end, outage.down_from or outage.down_to
+    begin, moment = finding.start or finding.end, outage.first_known
     if begin is None or moment is None or (outage.down_to and outage.down_to.us < begin.us):
         return False
     # A node stops its guests before it shuts down, and is reported lost some time after its last sign of life.
@@ -365,7 +363,7 @@ def _coincides(finding: Finding, outage: GuestOutage) -> bool:
 
 
 def _distance_s(finding: Finding, outage: GuestOutage) -> float:
-    begin, moment = finding.start or finding.end, outage.down_from or outage.down_to
+    begin, moment = finding.start or finding.end, outage.first_known
     return abs(begin.seconds_since(moment)) if begin and moment else 0.0
 
 

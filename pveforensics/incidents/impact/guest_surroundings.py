@@ -9,7 +9,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.impact.exposed_guests import find_node_outages
 from pveforensics.incidents.linking.links import reach_all
-from pveforensics.model import Course, Criticality, Finding, Interval
+from pveforensics.model import Course, Criticality, Finding, GuestOutage
 from pveforensics.setup.service_table import ServiceRole, units_with
 from pveforensics.timebase import Instant
 
@@ -32,21 +32,21 @@ def may_block_any_guest(failure: Finding) -> bool:
 
 
 def find_obstacles(
-    index: CaseIndex, record: GuestRecord, down: Interval, candidates: Iterable[SpanIndex[Finding]]
+    index: CaseIndex, outage: GuestOutage, candidates: Iterable[SpanIndex[Finding]]
 ) -> Iterator[Finding]:
     """Yield the failures among the candidates that name the guest or prevent a start on its nodes during a downtime."""
-    nodes = {down.fields.get("node_before"), down.fields.get("node_after")}
-    needs_master = down.fields.get("state") in _STATES_THAT_NEED_THE_MASTER
-    period = open_span(down.start, down.end)
+    nodes = {outage.node_before, outage.node_after}
+    needs_master = outage.state in _STATES_THAT_NEED_THE_MASTER
+    period = open_span(outage.down_from, outage.down_to)
     near = {failure.id: failure for failures in candidates for failure in failures.touching(*period)}
     failures = index.in_order(near.values())
-    during = [finding for finding in failures if overlaps(down, finding.start, _last_known_time(index, finding))]
-    if needs_master and _leaves_no_majority(index, during, down):
+    during = [each for each in failures if overlaps(outage.interval, each.start, _last_known_time(index, each))]
+    if needs_master and _leaves_no_majority(index, during, outage):
         nodes.update(index.nodes)
     for finding in during:
         if finding.guests:
-            is_obstacle = record.guest in finding.guests
-        elif not _can_concern_start(finding, down):
+            is_obstacle = outage.guest in finding.guests
+        elif not _can_concern_start(finding, outage.stays_down):
             is_obstacle = False
         elif _is_about_ha_master(finding):
             is_obstacle = needs_master or not nodes.isdisjoint(finding.nodes)
@@ -56,22 +56,20 @@ def find_obstacles(
             yield finding
 
 
-def _can_concern_start(failure: Finding, down: Interval) -> bool:
-    """Return False if nothing was going to start the guest, or if HA failed and is not what starts it."""
-    reason = down.fields.get("stays_down")
+def _can_concern_start(failure: Finding, reason: str) -> bool:
+    """Return False if, by the reason why a guest stays down, nothing was going to start it or HA does not start it."""
     is_about_ha = failure.class_ == "ha_failure" or failure.subject.startswith("service:pve-ha-")
     return reason != "no_onboot" and not (is_about_ha and reason == "start_at_boot_failed")
 
 
-def has_delayed_start(obstacle: Finding, down: Interval) -> bool:
+def has_delayed_start(obstacle: Finding, outage: GuestOutage) -> bool:
     """Return whether an obstacle can have delayed the restart, unlike the failures that led to the downtime."""
     if obstacle.guests:
         return has_failed_to_start(obstacle)
-    node_before = down.fields.get("node_before", "")
-    if obstacle.nodes != (node_before,):
+    if obstacle.nodes != (outage.node_before,):
         return True
-    began_later = obstacle.start is not None and down.start is not None and obstacle.start.us > down.start.us
-    return began_later and down.fields.get("node_after", "") in ("", node_before)
+    began_later = bool(obstacle.start and outage.down_from and obstacle.start.us > outage.down_from.us)
+    return began_later and outage.node_after in ("", outage.node_before)
 
 
 def has_failed_to_start(failure: Finding) -> bool:
@@ -79,11 +77,11 @@ def has_failed_to_start(failure: Finding) -> bool:
     return is_failed_start(failure) or failure.rule == "bulk-action-failed-for-guest"
 
 
-def _leaves_no_majority(index: CaseIndex, failures: Sequence[Finding], down: Interval) -> bool:
+def _leaves_no_majority(index: CaseIndex, failures: Sequence[Finding], outage: GuestOutage) -> bool:
     """Return whether so many nodes were lost or without quorum that none could be the HA master."""
     losses = (failure for failure in failures if failure.class_ == "quorum_loss")
-    without_quorum = {node for loss in losses for node in loss.nodes} - {down.fields.get("node_before")}
-    return bool(without_quorum) and 2 * (len(without_quorum) + 1) >= index.size_at(down.start).nodes
+    without_quorum = {node for loss in losses for node in loss.nodes} - {outage.node_before}
+    return bool(without_quorum) and 2 * (len(without_quorum) + 1) >= index.size_at(outage.down_from).nodes
 
 
 def _is_about_ha_master(finding: Finding) -> bool:

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import bounded_duration, duration_of, joint_duration
+from pveforensics.incidents.durations import duration_of, joint_data_age, joint_duration
 from pveforensics.incidents.failures import is_failure, is_risk
 from pveforensics.model import Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
 from pveforensics.model.wording import count_words
@@ -122,8 +122,7 @@ def _is_quorum_lost_everywhere(index: CaseIndex) -> bool:
 def _lost_writes(rows: Sequence[ImpactRow]) -> str:
     """Return a sentence on the guests that were started from an older replica, or nothing."""
     if aged := [row for row in rows if row.data_age_s]:
-        age = bounded_duration(max(row.data_age_s or 0 for row in aged), "at_most")
-        return f"{_count_guests(aged, 'was', 'were')} restarted with data that was {age} old."
+        return f"{_count_guests(aged, 'was', 'were')} restarted with data that was {joint_data_age(aged)} old."
     if lost := [row for row in rows if row.effect == "data_lost"]:
         return f"{_count_guests(lost, 'lost', 'lost')} data."
     return ""

@@ -138,8 +138,8 @@ def _observe(index: CaseIndex, guest: str, failures: Sequence[Finding], *, is_sp
 
 def complete_row(index: CaseIndex, row: ImpactRow) -> ImpactRow:
     """Return a row with the name and last backup of its guest and with its duration."""
-    backups = (backup.at for backup in index.involvement(row.incident, row.guest).backups if backup.age_s is not None)
-    row = replace(row, name=row.name or index.record_of(row.guest).name, last_backup=next(backups, None))
+    last_backup = index.last_backups.get((row.incident, row.guest))
+    row = replace(row, name=row.name or index.record_of(row.guest).name, last_backup=last_backup)
     row = replace(row, lacks_backup_job=row.guest in index.guests_without_backup_job)
     if labels := index.case.history.guest_labels.get(row.guest):
         row = replace(row, pool=labels.pool, tags=labels.tags)

@@ -1,7 +1,6 @@
 """Finds the last backup of each guest before an incident."""
 
 from bisect import bisect_right
-from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
@@ -14,10 +13,7 @@ _SHOW_LOSS_OF_NODE = NODE_ENDING_CLASSES | {"quorum_loss"}
 
 def backups_by_guest(backups: Iterable[GoodBackup]) -> Mapping[str, Sequence[GoodBackup]]:
     """Return the backups of each guest by VMID, sorted by time."""
-    by_guest: dict[str, list[GoodBackup]] = defaultdict(list)
-    for backup in sorted(backups, key=lambda each: each.at.us):
-        by_guest[backup.vmid].append(backup)
-    return by_guest
+    return group_by_key((backup.vmid, backup) for backup in sorted(backups, key=lambda backup: backup.at.us))
 
 
 def lasting_losses(history: History) -> list[tuple[Instant, list[str]]]:

@@ -1,9 +1,9 @@
 """Groups findings into incidents, each with its root cause, its causal links and its trigger."""
 
-from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import time_order
 from pveforensics.history.outages import outages_of
 from pveforensics.incidents.linking.grouping import group_findings, surrounding_findings
@@ -50,9 +50,7 @@ def _make_incidents(
     settled = {frozenset((link.cause, link.effect)) for link in known.links}
     links = [*(link for link in links if frozenset((link.cause, link.effect)) not in settled), *known.links]
     related += known.related
-    links_to: dict[str, list[Link]] = defaultdict(list)
-    for link in links:
-        links_to[link.effect].append(link)
+    links_to = group_by_key((link.effect, link) for link in links)
 
     groups: list[list[Finding]] = []
     loose: list[Finding] = []

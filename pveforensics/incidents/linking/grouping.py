@@ -90,20 +90,16 @@ def _choose_partners(finding: Finding, neighbors: Sequence[Finding]) -> Sequence
 
 def _cited_lines(failures: Sequence[Finding]) -> dict[str, list[tuple[int, int]]]:
     """Return for each file the sorted numbers of its cited lines, each with the index of the finding that cites it."""
-    cited: dict[str, list[tuple[int, int]]] = defaultdict(list)
-    for index, finding in enumerate(failures):
-        for line in finding.evidence:
-            cited[line.path].append((line.line, index))
-    for rows in cited.values():
-        rows.sort()
-    return cited
+    lines = ((line, index) for index, finding in enumerate(failures) for line in finding.evidence)
+    by_path = group_by_key((line.path, (line.line, index)) for line, index in lines)
+    return {path: sorted(rows) for path, rows in by_path.items()}
 
 
 def _is_status(finding: Finding) -> bool:
     """Return whether a finding comes from command output, in which adjoining lines have nothing to do with each other."""
     is_requirement = any("needs" in match.first.fields for match in finding.facts)
     has_status = bool(CLASSES.get(finding.class_, {}).get("has_status"))
-    return finding.start is None and finding.end is None and (has_status or is_requirement)
+    return finding.is_undated and (has_status or is_requirement)
 
 
 def _neighbors(
@@ -188,7 +184,7 @@ def _of_sibling_daemons(failures: Sequence[Finding]) -> Iterator[tuple[str, str]
     """Yield pairs of ids of the OSDs, or instances of one unit, that failed alike and together."""
     latest: dict[tuple[str, str], Finding] = {}
     for finding in failures:
-        family = daemon_family(finding.subject)
+        family = daemon_family(finding)
         if not family:
             continue
         before = latest.get((finding.rule, family), finding)
@@ -197,12 +193,12 @@ def _of_sibling_daemons(failures: Sequence[Finding]) -> Iterator[tuple[str, str]
         latest[finding.rule, family] = finding
 
 
-def daemon_family(subject: str) -> str:
+def daemon_family(finding: Finding) -> str:
     """Return what the subjects of equal daemons share, such as `service:ceph-osd`, or an empty string."""
-    if subject.startswith("osd:"):
+    if finding.is_about("osd"):
         return "osd"
-    is_instance = subject.startswith("service:") and subject.count("@") > 1
-    return subject.partition("@")[0] if is_instance else ""
+    template, is_instance, _ = finding.subject_name.partition("@")
+    return f"service:{template}" if is_instance and finding.is_about("service") else ""
 
 
 def _on_several_nodes(findings: Sequence[Finding]) -> Iterator[tuple[str, str]]:
@@ -238,7 +234,7 @@ def _undated_on_same_storage(findings: Sequence[Finding]) -> Iterator[tuple[str,
     """Yield pairs of undated findings about one storage or device. Names such as `sdb` are unique only per node."""
     first: dict[tuple[str, str], Finding] = {}
     for finding in findings:
-        is_undated = finding.start is None and finding.end is None
+        is_undated = finding.is_undated
         if is_undated and finding.class_ in STORAGE_CLASSES and finding.criticality is not Criticality.INFO:
             for key in product(finding.nodes or ("",), (*finding.storages, *finding.devices)):
                 yield first.setdefault(key, finding).id, finding.id

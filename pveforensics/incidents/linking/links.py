@@ -17,17 +17,7 @@ from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.guests.guest_changes import DOWN
 from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
-from pveforensics.model import (
-    POSSIBLE,
-    Course,
-    Criticality,
-    Ending,
-    Evidence,
-    Finding,
-    History,
-    Interval,
-    Link,
-)
+from pveforensics.model import POSSIBLE, Course, Criticality, Ending, Evidence, Finding, History, Interval, Link
 from pveforensics.model.dependencies import Dependencies
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
@@ -312,10 +302,8 @@ def _statuses(findings: Sequence[Finding], leads: CausalPath) -> list[Finding]:
 
 def _links_by_lines(findings: Sequence[Finding]) -> Iterator[Link]:
     """Yield a link to each failed task from the failures that its own lines state. This needs no timestamps."""
-    tasks_at: dict[tuple[str, int], list[Finding]] = defaultdict(list)
-    for task in (each for each in findings if each.class_ == "task_failure"):
-        for line in task.proof:
-            tasks_at[line.path, line.line].append(task)
+    tasks = (finding for finding in findings if finding.class_ == "task_failure")
+    tasks_at = group_by_key(((line.path, line.line), task) for task in tasks for line in task.proof)
     endings = _undated_task_endings(findings)
     for cause in filter(_can_fail_task, findings):
         for line in cause.proof:
@@ -618,9 +606,7 @@ def reach_all(findings: Iterable[str], ways: Mapping[str, Iterable[str]]) -> set
 
 def drop_implied_links(links: Sequence[Link]) -> list[Link]:
     """Return one link for each pair, without those that a chain of other links implies."""
-    causes_of: dict[str, set[str]] = defaultdict(set)
-    for link in links:
-        causes_of[link.effect].add(link.cause)
+    causes_of = group_by_key((link.effect, link.cause) for link in links)
     indirect_causes: dict[str, set[str]] = {}
     for effect, causes in causes_of.items():
         indirect_causes[effect] = {far for near in causes for far in reach(near, causes_of) - {near}}

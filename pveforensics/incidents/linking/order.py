@@ -1,17 +1,17 @@
 """Describes one incident: its root cause, its trigger, the order of its findings, its title and its recurrence."""
 
 import math
-from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.raw_lines import shown_line
 from pveforensics.findings.counting import choose_head
 from pveforensics.findings.time_order import start_us, time_order
 from pveforensics.incidents.linking.links import reach, time_of_findings
 from pveforensics.model import Criticality, Finding, Incident, Link
-from pveforensics.timebase import SECOND, Instant, ordinal_word
+from pveforensics.timebase import SECOND, ordinal_word
 
 LASTING = ("misconfiguration", "resource_exhaustion", "hardware_error")
 """Findings of these classes are standing conditions. They cause an incident only when something triggers it."""
@@ -27,11 +27,8 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
 
     `context` has the findings that merely overlap it, and `links` has the links within the group.
     """
-    causes: dict[str, set[str]] = defaultdict(set)
-    effects: dict[str, set[str]] = defaultdict(set)
-    for link in links:
-        causes[link.effect].add(link.cause)
-        effects[link.cause].add(link.effect)
+    causes = group_by_key((link.effect, link.cause) for link in links)
+    effects = group_by_key((link.cause, link.effect) for link in links)
     by_id = {finding.id: finding for finding in group}
 
     def consequences(name: str) -> list[Finding]:
@@ -77,12 +74,13 @@ def _choose_root_cause(free: Sequence[Finding], consequences_of: Mapping[str, Se
     return min(free, key=key)
 
 
-def _causal_order(group: Sequence[Finding], causes: Mapping[str, set[str]], root: Finding) -> list[Finding]:
+def _causal_order(group: Sequence[Finding], causes: Mapping[str, Sequence[str]], root: Finding) -> list[Finding]:
     """Return the findings with the root first and each one after its causes, but otherwise in order of time."""
     waiting = sorted(group, key=lambda each: (each is not root, *time_order(each)))
     placed: dict[str, Finding] = {}
     while waiting:
-        finding = waiting.pop(next(k for k, each in enumerate(waiting) if causes.get(each.id, set()) <= placed.keys()))
+        ready = (position for position, each in enumerate(waiting) if placed.keys() >= set(causes.get(each.id, ())))
+        finding = waiting.pop(next(ready))
         placed[finding.id] = finding
     return list(placed.values())
 
@@ -157,10 +155,11 @@ def count_recurrences(
 
     Undated incidents are not counted.
     """
-    alike: dict[object, list[tuple[Instant, str]]] = defaultdict(list)
-    for incident in incidents:
-        if incident.start is not None:
-            alike[_fingerprint(incident, by_id, members)].append((incident.start, incident.id))
+    alike = group_by_key(
+        (_fingerprint(incident, by_id, members), (incident.start, incident.id))
+        for incident in incidents
+        if incident.start
+    )
     phrases: dict[str, str] = {}
     for times in (sorted(times) for times in alike.values() if len(times) > 1):
         seconds = times[-1][0].seconds_since(times[0][0])

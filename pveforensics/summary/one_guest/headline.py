@@ -102,7 +102,7 @@ class GuestHeadline:
         ] and row.end is None
         is_unproven = is_only_lost or (row.ongoing and row.presumed)
         is_unproven = is_unproven or self._may_have_kept_running(outage)
-        presumably = " presumably" if is_unproven or outage.interval.fields.get("presumed") == "yes" else ""
+        presumably = " presumably" if is_unproven or outage.may_have_been_off else ""
         state = "unavailable" if row.lost_network_first else "down"
         if row.start is None:
             return (Phrase(f"{self._label} was{presumably} down", strong=True), *self._until(row))
@@ -122,7 +122,7 @@ class GuestHeadline:
         """Return whether only HA's records show a downtime, and the log of the guest's node shows no reset."""
         is_only_reported = all(cause.class_ == "node_lost" for cause in self._index.look_up(outage.ended_by))
         is_by_ha = outage.state in ("fence", "recovery")
-        return is_by_ha and is_only_reported and has_node_survived(self._index, outage.interval)
+        return is_by_ha and is_only_reported and has_node_survived(self._index, outage)
 
     def _until(self, row: ImpactRow) -> Sentence:
         return self._times.before(row.end) if row.end else ()

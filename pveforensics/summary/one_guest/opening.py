@@ -13,17 +13,9 @@ from pveforensics.incidents.incident_view import IncidentView, is_same_failure
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import distance_to_outage_us, distance_us, find_incident_at
-from pveforensics.model import (
-    Finding,
-    GuestAtEnd,
-    GuestOutage,
-    GuestState,
-    ImpactRow,
-    Status,
-    StoryRow,
-)
+from pveforensics.model import Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Status, StoryRow
 from pveforensics.model.wording import guest_label
-from pveforensics.summary.clauses import as_sentence, title_of, write_clause
+from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.one_guest.headline import GuestHeadline, name_requester
 from pveforensics.summary.one_guest.mentions import number_of, numbers_in_event
 from pveforensics.summary.times import TimePhrases
@@ -69,7 +61,7 @@ class GuestOpener:
         effects = select_other_effects(
             self._index, self._outages, [row for incident in incidents for row in incident.impact]
         )
-        with_effect = {row.incident for row in effects if _has_known_effect(row)}
+        with_effect = {row.incident for row in effects if row.has_known_effect}
         affected = self._choose([incident for incident in incidents if incident.id in with_effect])
         selection = ""
         if affected is not None and (outage is None or self._outranks(affected, outage)):
@@ -157,7 +149,7 @@ class GuestOpener:
         for obstacle in self._index.look_up(outage.prolonged_by):
             is_delay = obstacle not in view.findings
             if is_delay and obstacle.start and (lines := self._index.lines_at(obstacle.start, obstacle.evidence)):
-                text = as_sentence(write_clause([obstacle], "past", self._index) or title_of(obstacle))
+                text = as_sentence(describe([obstacle], self._index))
                 yield StoryRow(obstacle.start, view.incident.id, "", text, obstacle.nodes, evidence=lines[:1])
 
     def _timeline_rows(self, outage: GuestOutage) -> Iterator[StoryRow]:
@@ -179,11 +171,6 @@ class GuestOpener:
             if at is not None and (lines := self._index.lines_at(at, outage.interval.evidence)):
                 text = f"{guest_label(self._guest)} {verb}{f' on {node}' if node else ''}."
                 yield StoryRow(at, "", "", text, (node,) if node else (), (self._guest,), evidence=lines[:1])
-
-
-def _has_known_effect(row: ImpactRow) -> bool:
-    """Return whether a row says what happened to the guest. A second instance does, whatever it did to the disks."""
-    return row.effect != "unknown" or row.restart == "doubled"
 
 
 def _failures_that_may_stop(view: IncidentView, headline: GuestHeadline) -> list[Finding]:

@@ -57,6 +57,11 @@ class StoryContext(Struct, frozen=True):
         return head if head in self.group else self.group[0]
 
     @property
+    def only_node(self) -> str:
+        """The node of the story, or an empty string if it has several, which one node's figures do not describe."""
+        return only_name({node for finding in self.group for node in finding.nodes})
+
+    @property
     def configuration(self) -> Configuration:
         """The configuration as it was collected, for sentences about the present."""
         return configuration_of_view(self.view)
@@ -92,6 +97,13 @@ class StoryContext(Struct, frozen=True):
         wanted = set(rules_or_classes)
         return [finding for finding in self.incident.view.findings if wanted & {finding.rule, finding.class_}]
 
+    def cited_events(self, *kinds: str) -> list[Event]:
+        """Return the events of these kinds that the findings of the story cite, in order of time."""
+        cited = (event for finding in self.group for event in self.index.events_cited_by(finding))
+        return sorted(
+            (event for event in cited if event.kind in kinds), key=lambda event: event.at.us if event.at else 0
+        )
+
     def fact_of(self, findings: Sequence[Finding], value: FactValue = True) -> StoryFact | None:
         """Return a fact that stands for these findings, with their lines and their first time."""
         if not findings:
@@ -112,21 +124,9 @@ class StoryContext(Struct, frozen=True):
         return StoryFact(list_nodes(names, self.index.count_nodes(self.finding.start)), count=len(names))
 
 
-def cited_events(context: StoryContext, findings: Iterable[Finding], *kinds: str) -> list[Event]:
-    """Return the events of these kinds that the findings cite, in order of time."""
-    events = (event for finding in findings for event in context.index.events_cited_by(finding))
-    return sorted((event for event in events if event.kind in kinds), key=lambda event: event.at.us if event.at else 0)
-
-
 def first_event(events: Iterable[Event], field: str = "") -> StoryFact | None:
     """Return the time and lines of the first event, with the value of one of its fields if that is named."""
     event = next(iter(events), None)
     if event is None:
         return None
     return StoryFact(event.fields.get(field, "") if field else True, event.evidence, event.at)
-
-
-def only_node(context: StoryContext) -> str:
-    """Return the node of the story, or an empty string if it has several, which one node's figures do not describe."""
-    nodes = {node for finding in context.group for node in finding.nodes}
-    return only_name(nodes)

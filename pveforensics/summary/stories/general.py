@@ -21,7 +21,6 @@ from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
-QUOTED_WORDS = 30
 _LEAD_UP_US = 5 * MINUTE
 
 _Group = Sequence[Finding]
@@ -123,7 +122,7 @@ class GeneralForm:
     def _clause_of(self, group: _Group, at: Instant | None) -> str:
         """Return what happened. A state that only undated output or a setting shows is in the present tense."""
         is_state = at is None and not any(map(self._logs.is_from_logs, group))
-        clause = (write_clause(group, "present", self._logs) if is_state else "") or describe(group, self._logs)
+        clause = describe(group, self._logs, is_state=is_state)
         if doubt_about(group[0]):
             word = "likely" if group[0].confidence >= LIKELY else "possible"
             return f"It is {word} that {in_mid_sentence(clause, self._logs.nodes)}"
@@ -151,7 +150,7 @@ class GeneralForm:
         is_aftermath = bool(headline.because) and finding.class_ == "service_failure"
         is_repetition = repeats_error(describe([finding], self._logs), headline.detail)
         if headline.detail and not is_aftermath and not is_repetition:
-            text = f"The log states: {quote_error(headline.detail, QUOTED_WORDS)}."
+            text = f"The log states: {quote_error(headline.detail)}."
             yield Statement(NarrativeRole.TRIGGER, text, lines, link="The log states")
 
     def _about_fence(self, texts: Sequence[str], role: NarrativeRole) -> Iterator[Statement]:

@@ -5,12 +5,12 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import bounded_duration, joint_duration
+from pveforensics.incidents.durations import joint_data_age, joint_duration
 from pveforensics.incidents.failures import failure_time
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, join_names
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, sort_names
-from pveforensics.summary.impact import describe_impact, group_by_outcome
+from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
 from pveforensics.summary.stories.general import stated_reason, time_of_last
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import sentence_time
@@ -23,14 +23,8 @@ _PAUSE_BETWEEN_WAVES_US = 90 * SECOND
 _FAILED_STARTS = ("start-fails", "guest-start-failed")
 
 _STAYS_DOWN = {
-    "no_onboot": (
-        "{} stayed down because it is not set to start at boot.",
-        "{} stayed down because they are not set to start at boot.",
-    ),
-    "start_at_boot_failed": (
-        "{} stayed down because its start at boot failed.",
-        "{} stayed down because their start at boot failed.",
-    ),
+    reason: (f"{{}} stayed down because {singular}.", f"{{}} stayed down because {plural}.")
+    for reason, (singular, plural) in REASONS_TO_STAY_DOWN.items()
 }
 _STAYS_DOWN_WITHOUT_HA = {
     "no_onboot": (
@@ -73,7 +67,7 @@ class GuestPart:
         self._incident = incident
         self._settings = settings
         self._outages = {outage.guest: outage for outage in incident.guests}
-        known = [row for row in incident.impact if row.effect != "unknown" or row.restart == "doubled"]
+        known = [row for row in incident.impact if row.has_known_effect]
         self._restarted = sorted(filter(_is_restarted, known), key=_end_us)
         self._others = [row for row in known if not _is_restarted(row)]
         self.failed_starts = _find_failed_starts(incident, self._restarted, covered)
@@ -150,7 +144,7 @@ class GuestPart:
 
     def _was_recovered_by_ha(self, row: ImpactRow) -> bool:
         outage = self._outages.get(row.guest)
-        return outage is not None and bool(outage.interval.fields.get("recovered_to"))
+        return outage is not None and bool(outage.recovered_to)
 
     def _destination(self, rows: _Rows) -> str:
         """Return words such as ` on beta` if all of these guests came back on other nodes."""
@@ -226,7 +220,7 @@ def _describe_old_data(rows: _Rows) -> str:
     outdated = [row for row in rows if row.data_age_s]
     if not outdated:
         return ""
-    age = bounded_duration(max(row.data_age_s or 0 for row in outdated), "at_most")
+    age = joint_data_age(outdated)
     if len(outdated) < len(rows):
         return f" The data of {list_guests(row.guest for row in outdated)} was {age} old."
     return f" {'Its' if len(rows) == 1 else 'Their'} data was {age} old."

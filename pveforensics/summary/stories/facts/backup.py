@@ -1,11 +1,8 @@
 """The facts of a failed backup."""
 
-from collections.abc import Mapping, Sequence
-
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import group_by_key
-from pveforensics.model import GoodBackup
+from pveforensics.incidents.impact.last_backups import backups_by_guest
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
@@ -29,11 +26,8 @@ def find_facts(context: StoryContext) -> StoryFacts:
 
 
 def _find_other_backups(context: StoryContext, guest: str) -> StoryFacts:
-    def index_by_guest() -> Mapping[str, Sequence[GoodBackup]]:
-        ordered = sorted(context.index.case.history.backups, key=lambda backup: backup.at)
-        return group_by_key((backup.vmid, backup) for backup in ordered)
-
-    backups = context.view.remember(_find_other_backups, index_by_guest).get(guest.partition(":")[2])
+    by_vmid = context.view.remember(backups_by_guest, lambda: backups_by_guest(context.index.case.history.backups))
+    backups = by_vmid.get(guest.partition(":")[2])
     failed = max(filter(None, (finding.end or finding.start for finding in context.group)), default=None)
     if not backups or failed is None:
         return {}

@@ -2,7 +2,7 @@
 
 from pveforensics.history.storage.ceph_settings import find_low_full_ratio
 from pveforensics.index.evidence import line_of_field, lines_of_rows
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, cited_events
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "stopped": "The daemons that were stopped on request, with the time of the last request.",
@@ -16,7 +16,7 @@ FACTS = {
 def find_facts(context: StoryContext) -> StoryFacts:
     """Return what led to the state, and how the pools are configured."""
     health = context.fields_of("health")
-    stops = cited_events(context, context.group, "service.stopped")
+    stops = context.cited_events("service.stopped")
     status = find_low_full_ratio(context.view)
     return {
         "stopped": StoryFact(health.get("stopped", ""), stops[-1].evidence, stops[-1].at) if stops else None,

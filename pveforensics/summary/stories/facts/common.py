@@ -9,7 +9,7 @@ from pveforensics.model.wording import sort_names
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
-from pveforensics.summary.stories.general import QUOTED_WORDS, describe_end, describe_reason, time_of_last
+from pveforensics.summary.stories.general import describe_end, describe_reason, time_of_last
 
 FACTS = {
     "failure": "The clause of the rule, with the time of the failure.",
@@ -46,7 +46,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "devices": sort_names(device for member in group for device in member.devices),
         "because": finding.headline.because,
         "reason": describe_reason(incident, group),
-        "error": quote_error(detail, QUOTED_WORDS) if detail else None,
+        "error": quote_error(detail) if detail else None,
         "cause": next((cause.cause for cause in claimed_causes(finding)), None),
         "is_main": incident.view.head in group,
         "is_first": incident.cause.finding in group,

@@ -1,6 +1,6 @@
 """The facts of a disk with I/O errors, and of the file system on it."""
 
-from pveforensics.summary.stories.context import StoryContext, StoryFacts, cited_events, first_event
+from pveforensics.summary.stories.context import StoryContext, StoryFacts, first_event
 
 FACTS = {
     "operation": "`READ` or `WRITE`, for the first request that failed.",
@@ -13,9 +13,9 @@ def find_facts(context: StoryContext) -> StoryFacts:
     """Return the facts of a single disk or file system."""
     if len(context.group) > 1 or len(context.finding.devices) > 1:
         return {}
-    errors = cited_events(context, context.group, "disk_io_error")
+    errors = context.cited_events("disk_io_error")
     return {
         "operation": first_event(errors, "op"),
         "sector": first_event(errors, "sector"),
-        "read_only": first_event(cited_events(context, context.group, "filesystem_readonly")),
+        "read_only": first_event(context.cited_events("filesystem_readonly")),
     }

@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from pveforensics.model import Finding, Interval, join_names
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
-from pveforensics.summary.stories.general import QUOTED_WORDS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 FACTS = {
@@ -70,7 +69,7 @@ def _find_first_start(context: StoryContext, guest: str, start: Instant) -> Stor
     return {
         "retry_failed": StoryFact(last.node, last.evidence, retried) if last.node != first.node else None,
         "start_failed": StoryFact(first.node, first.evidence, at, failures),
-        "start_error": quote_error(error, QUOTED_WORDS) if error else None,
+        "start_error": quote_error(error) if error else None,
     }
 
 

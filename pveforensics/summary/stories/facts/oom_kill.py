@@ -2,7 +2,7 @@
 
 from pveforensics.bundle.limits import KIB, size_words
 from pveforensics.index.evidence import line_of_field, whole_number
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, cited_events, only_node
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "memory": "The size of the node's memory.",
@@ -19,7 +19,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
 
 
 def _describe_node(context: StoryContext) -> StoryFacts:
-    node = only_node(context)
+    node = context.only_node
     listings = context.view.snapshots_of(node, "meminfo") if node else ()
     if not listings:
         return {}
@@ -31,7 +31,7 @@ def _describe_node(context: StoryContext) -> StoryFacts:
 
 
 def _describe_kill(context: StoryContext) -> StoryFacts:
-    kills = cited_events(context, context.group, "oom_kill")
+    kills = context.cited_events("oom_kill")
     if len({kill.fields.get("pid") for kill in kills}) != 1:
         return {}
     shortage = context.fields_of("kill")

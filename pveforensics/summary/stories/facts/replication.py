@@ -1,7 +1,7 @@
 """The facts of a replication job that cannot update its replica."""
 
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, cited_events, first_event
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, first_event
 
 FACTS = {
     "job": "The ID of the job.",
@@ -19,7 +19,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
     return {
         "job": job_id,
         "target": _find_target(context, job_id),
-        "volumes": first_event(cited_events(context, context.group, "replication.divergence"), "volids"),
+        "volumes": first_event(context.cited_events("replication.divergence"), "volids"),
     }
 
 

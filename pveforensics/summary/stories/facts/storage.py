@@ -3,7 +3,7 @@
 from pveforensics.bundle.limits import KIB, size_words
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, cited_events, first_event
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, first_event
 
 FACTS = {
     "type": "The type of the storage, such as `nfs` or `zfspool`.",
@@ -27,7 +27,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
     return {
         "type": storage.type if storage else outage.get("kind"),
         "server": StoryFact(storage.servers, distinct_lines(storage.evidence)) if storage else None,
-        "silent_server": first_event(cited_events(context, context.group, "storage.nfs_down"), "server"),
+        "silent_server": first_event(context.cited_events("storage.nfs_down"), "server"),
         "other_storages": _find_other_storages(context, outage.get("other_storages", "")),
         **_measure(context, name),
     }

@@ -13,9 +13,7 @@ from pveforensics.summary.stories.context import (
     StoryContext,
     StoryFact,
     StoryFacts,
-    cited_events,
     first_event,
-    only_node,
 )
 
 FACTS = {
@@ -43,10 +41,10 @@ class _ThinVolume(NamedTuple):
 
 def find_facts(context: StoryContext) -> StoryFacts:
     """Return the facts. The listings describe the failure only while it lasts, because the repair changes the sizes."""
-    node = only_node(context)
+    node = context.only_node
     if not node or len(context.group) > 1:
         return {}
-    switches = cited_events(context, context.group, "storage.thin_full")
+    switches = context.cited_events("storage.thin_full")
     times = {
         "queued": first_event(event for event in switches if event.fields.get("mode") == "queue IO"),
         "rejected": first_event(event for event in switches if event.fields.get("mode") == "error IO"),
