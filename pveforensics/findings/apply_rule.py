@@ -210,11 +210,7 @@ def _subjects(kind: str, templates: Sequence[str], context: RuleContext) -> tupl
     They come from the subjects of the matches (`vm:100` for `guest:vm:100@pve1`) and from the rule's templates, each of
     which can give several names separated by spaces.
     """
-    own = (
-        match.subject.removeprefix(f"{kind}:")
-        for match in context.bound.values()
-        if match.subject.startswith(f"{kind}:")
-    )
+    own = (match.subject_name for match in context.bound.values() if match.is_about(kind))
     named = (word for value in map(context.sentence_words().value, templates) if value for word in value.split())
     return tuple(dict.fromkeys(each.partition("@")[0] for each in (*own, *named)))
 
@@ -236,12 +232,10 @@ def _confidence(rule: Rule, primary: FactMatch, run: RuleRun, context: RuleConte
     for each in rule.confidence_when:
         if isinstance(evaluate(each.clause, context), Holds):
             confidence += each.weight
-            remarks.append(
-                f"{'Raises confidence' if each.weight > 0 else 'Lowers confidence'}: {context.sentence_words().fill(each.because)}."
-            )
-    highest_confidence = (
-        1.0 if rule.confidence == 1.0 else 0.99
-    )  # Only a finding that is true by definition is certain.
+            effect = "Raises" if each.weight > 0 else "Lowers"
+            remarks.append(f"{effect} confidence: {context.sentence_words().fill(each.because)}.")
+    # Only a finding that is true by definition is certain.
+    highest_confidence = 1.0 if rule.confidence == 1.0 else 0.99
     return round(min(max(confidence, 0.01), highest_confidence), 2), tuple(remarks)
 
 

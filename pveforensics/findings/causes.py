@@ -12,14 +12,7 @@ from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.losses import was_repaired_before
 from pveforensics.model import CONFIRMED, NO_FIELDS, Cause, Evidence, Reason, RuledOut
-from pveforensics.rulepack.clauses import (
-    AbsenceClause,
-    AllClause,
-    AnyClause,
-    Clause,
-    Hypothesis,
-    ReasonedClause,
-)
+from pveforensics.rulepack.clauses import AbsenceClause, AllClause, AnyClause, Clause, Hypothesis, ReasonedClause
 
 RULED_OUT_BELOW = 0.05  # Only a hypothesis less probable than this can be ruled out by a reason against it.
 DISPROVING_WEIGHT = 2.0  # A lighter reason is a hint: it lowers the probability, but rules nothing out.
@@ -72,9 +65,8 @@ def weigh_hypotheses(hypotheses: Sequence[Hypothesis], context: RuleContext) -> 
         speaks_for = tuple(reason for _, reason in support)
         objections = list(_reasons_that_hold(hypothesis.against, context))
         against = tuple(reason for _, reason in objections)
-        log_odds = (
-            hypothesis.prior + sum(reason.weight for reason in speaks_for) - sum(reason.weight for reason in against)
-        )
+        log_odds = hypothesis.prior + sum(reason.weight for reason in speaks_for)
+        log_odds -= sum(reason.weight for reason in against)
         _, proof = next(_reasons_that_hold(hypothesis.excluded_by, context), (None, None))
         excluded = RuledOut(hypothesis.cause, proof.text, proof.evidence) if proof else None
         is_stated = any(each.stated for each, _ in support)

@@ -63,11 +63,9 @@ def write_checks(
     rows += [Check(rule.id, Outcome.COULD_NOT_CHECK, _capitalize(reasons[node]), node) for node in unchecked]
     if rows:
         return rows
-    reason = (
-        "This check needs more information than could be read from the bundle"
-        if index.nodes
-        else "No log of any node was identified"
-    )
+    if not index.nodes:
+        return [Check(rule.id, Outcome.COULD_NOT_CHECK, "No log of any node was identified")]
+    reason = "This check needs more information than could be read from the bundle"
     return [Check(rule.id, Outcome.COULD_NOT_CHECK, reason)]
 
 
@@ -280,7 +278,8 @@ def _pass_where_provable(rule: Rule, nodes: Sequence[str], index: FactIndex) -> 
         return [], unproven
     passed = Check(rule.id, Outcome.CLEAR, _clear_reason(proven, clause, index))
     # If peers would have logged the fault, the log of one node also clears the nodes without a log.
-    return [passed], {} if _is_seen_by_peers(clause) else unproven
+    is_seen_by_peers = isinstance(clause, clauses.StateClause) and clause.seen_by_peers
+    return [passed], {} if is_seen_by_peers else unproven
 
 
 def _missing_second_input(rule: Rule, index: FactIndex) -> str:
@@ -329,12 +328,9 @@ def _find_answer(rule: Rule, node: str, findings: Sequence[Finding], rules: Mapp
     Next to such a finding, "could not check" would seem to deny it. The `findings` are those of the rule's class.
     They must also have its component, unless they are about the end of a boot.
     """
-    if (
-        not findings
-        or not _has_check_or_component(rule)
-        or rule.class_ in _TABLES["independent_classes"]
-        or not _needs_log(rule.find[0].clause)
-    ):
+    if not findings or not _has_check_or_component(rule):
+        return None
+    if rule.class_ in _TABLES["independent_classes"] or not _needs_log(rule.find[0].clause):
         return None
     others = (finding for finding in findings if finding.rule != rule.id and (not node or node in finding.nodes))
     if rule.class_ in BOOT_END_CLASSES:
@@ -388,10 +384,6 @@ def _needs_log(clause: Clause) -> bool:
     if isinstance(clause, clauses.StateClause):
         return not clause.shown_by
     return not isinstance(clause, clauses.SettingClause | clauses.SnapshotClause)
-
-
-def _is_seen_by_peers(clause: Clause) -> bool:
-    return isinstance(clause, clauses.StateClause) and clause.seen_by_peers
 
 
 @functools.lru_cache(maxsize=2**8)  # Hundreds of rules lack the same log.
@@ -463,12 +455,10 @@ def report_unknown_names(verdicts: Verdicts, pack: RulePack) -> Verdicts:
         return verdicts
     found = {finding.rule for finding in verdicts.findings}
     idle = {each.entry for each in pack.unknown_names} - found
-    checks = [
-        *(check for check in verdicts.checks if check.rule not in idle),
-        *(
-            Check(rule.id, Outcome.COULD_NOT_CHECK, _NAMES_SOMETHING_UNKNOWN, name=rule.check, class_=rule.class_)
-            for rule in pack.rules
-            if rule.id in idle
-        ),
-    ]
+    checks = [check for check in verdicts.checks if check.rule not in idle]
+    checks += (
+        Check(rule.id, Outcome.COULD_NOT_CHECK, _NAMES_SOMETHING_UNKNOWN, name=rule.check, class_=rule.class_)
+        for rule in pack.rules
+        if rule.id in idle
+    )
     return replace(verdicts, checks=tuple(checks), notes=(*verdicts.notes, *map(str, pack.unknown_names)))

@@ -44,17 +44,9 @@ def apply_rules(
         except Exception as error:
             if os.environ.get(STRICT):
                 raise
-            failed = (
-                (Check(rule.id, Outcome.COULD_NOT_CHECK, "The rule failed on this bundle"),)
-                if isinstance(rule, Rule)
-                else ()
-            )
-            by_rule.append(
-                Verdicts(
-                    checks=failed,
-                    notes=(f"The rule {rule.id} failed and was skipped: {type(error).__name__}: {error}",),
-                )
-            )
+            failed = Check(rule.id, Outcome.COULD_NOT_CHECK, "The rule failed on this bundle")
+            note = f"The rule {rule.id} failed and was skipped: {type(error).__name__}: {error}"
+            by_rule.append(Verdicts(checks=(failed,) if isinstance(rule, Rule) else (), notes=(note,)))
     findings = sort_findings(finding for each in by_rule for finding in each.findings)
     return Verdicts(
         findings=mark_starts(findings, facts),
@@ -111,9 +103,8 @@ def _explain_harmless_lines(rule: BenignRule, run: RuleRun) -> Verdicts:
     explained.sort(key=lambda match: (start_us(match), match.node))
     nodes = join_names(sort_names({match.node for match in explained} - {"", UNKNOWN_NODE}), most=None)
     times = sum(match.count for match in explained)
-    wording = SentenceWords(
-        {name: explained[0]}, {"node": nodes, "nodes": nodes, "times": str(times)}, dated=run.index.several_days
-    )
+    values = {"node": nodes, "nodes": nodes, "times": str(times)}
+    wording = SentenceWords({name: explained[0]}, values, dated=run.index.several_days)
     # The logs may have more such lines that the rule does not accept, and a state is not a number of lines.
     is_countable = isinstance(rule.step.clause, EventClause) and times > 1
     extent = [f"at least {count_words(times, 'line')}"] if is_countable else []

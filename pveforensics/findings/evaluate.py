@@ -130,9 +130,8 @@ def _find_missing_coverage(on: str, window: TimeWindow, context: RuleContext, *,
     if node is None:
         return None
     if node in index.extent:
-        return CannotTell(
-            f"the check needs log lines of {node} from before, after or between the periods provided", node
-        )
+        reason = f"the check needs log lines of {node} from before, after or between the periods provided"
+        return CannotTell(reason, node)
     return CannotTell(index.describe_missing_log(node), node)
 
 
@@ -152,9 +151,8 @@ def _find_events(
     where = fill_tests(clause.where, context.sentence_words)
 
     def passing(match: FactMatch) -> bool:
-        return check_fields(where, match.fields, match.logged) is Passes.YES and not (
-            clause.dependency and _is_unrelated(match, context)
-        )
+        has_fields = check_fields(where, match.fields, match.logged) is Passes.YES
+        return has_fields and not (clause.dependency and _is_unrelated(match, context))
 
     return _ordered(facts_of_nodes, window, where, passing, clause.pick, limit)
 
@@ -298,11 +296,8 @@ def _evaluate_state(clause: clauses.StateClause, window: TimeWindow, context: Ru
         names = " or ".join(sorted(clause.shown_by.values()))
         if not context.facts.cut_lists.isdisjoint(clause.shown_by):
             return CannotTell(f"the {names} in the bundle is truncated", context.node)
-        return (
-            CLEAR
-            if any(map(context.facts.holds, clause.shown_by))
-            else CannotTell(describe_missing_input(names), context.node)
-        )
+        is_shown = any(map(context.facts.holds, clause.shown_by))
+        return CLEAR if is_shown else CannotTell(describe_missing_input(names), context.node)
     return _not_found(clause.on, window, context, peers=clause.seen_by_peers)
 
 
@@ -448,10 +443,8 @@ def _spread_lines(match: FactMatch) -> Iterator[tuple[float, int]]:
     # The lines are divided as evenly as possible into one batch for every 30 seconds.
     batch_count = min(match.count, math.ceil(length_us / (30 * SECOND))) if length_us > 60 * SECOND else 1
     for batch in range(batch_count):
-        yield (
-            start_us(match) + length_us * batch / max(1, batch_count - 1),
-            match.count * (batch + 1) // batch_count - match.count * batch // batch_count,
-        )
+        at_us = start_us(match) + length_us * batch / max(1, batch_count - 1)
+        yield at_us, match.count * (batch + 1) // batch_count - match.count * batch // batch_count
 
 
 def _evaluate_setting(clause: clauses.SettingClause, _: TimeWindow, context: RuleContext) -> Result:
@@ -462,10 +455,8 @@ def _evaluate_setting(clause: clauses.SettingClause, _: TimeWindow, context: Rul
     With `missing`, the clause holds for the nodes that lack the key. Otherwise, it tests the stated values. If it does
     not hold and a truncated file could change that, the result is CannotTell.
     """
-    section = clause.key.partition(".")[0]
-    cut = {
-        node for node in context.facts.nodes_with_cut_settings(section) if _is_node_selected(node, clause.on, context)
-    }
+    all_cut = context.facts.nodes_with_cut_settings(clause.key.partition(".")[0])
+    cut = {node for node in all_cut if _is_node_selected(node, clause.on, context)}
     if clause.missing:
         stated = context.facts.settings.by_node(clause.key).keys()
         result = _nodes_without_key(clause, context, stated | cut)
@@ -483,11 +474,8 @@ def _test_stated_values(clause: clauses.SettingClause, context: RuleContext) -> 
 
     With `differs`, the values of the nodes are compared with each other instead.
     """
-    stated = [
-        match
-        for facts in _facts_of_kinds(context.facts.settings, (clause.key,), clause.on, context)
-        for match in facts.dated
-    ]
+    facts_of_nodes = _facts_of_kinds(context.facts.settings, (clause.key,), clause.on, context)
+    stated = [match for facts in facts_of_nodes for match in facts.dated]
     if not stated:
         return CannotTell(describe_missing_input(f"setting {clause.key}"), context.node)
     if clause.differs:

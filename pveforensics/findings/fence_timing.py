@@ -139,9 +139,8 @@ class _FenceTimer:
         else:
             formed_at = self._when_peers_lost(node, center)
             witnesses = _events_of_one_peer(timed_kinds.values(), formed_at)
-        nic_down_at = next(
-            iter(_shortly_before(formed_at, own_events, "nic_link_down", "bond_all_slaves_down", within=60.0)), None
-        )
+        nic_losses = _shortly_before(formed_at, own_events, "nic_link_down", "bond_all_slaves_down", within=60.0)
+        nic_down_at = next(iter(nic_losses), None)
 
         observer = "" if witnesses is own_events else " on another node"
         yield from self._measure_corosync(nic_down_at, formed_at, witnesses, observer)
@@ -252,16 +251,9 @@ def _events_of_one_peer(peers: Iterable[list[Sign]], new_membership_at: Instant 
 
     A peer that also logged the lost link is preferred. The result is empty if no peer logged a token warning.
     """
-    warned = [
-        timed_kinds
-        for timed_kinds in peers
-        if _shortly_before(new_membership_at, timed_kinds, "totem_token_warning", within=60.0)
-    ]
-    return max(
-        warned,
-        key=lambda timed_kinds: bool(_shortly_before(new_membership_at, timed_kinds, "knet_link_down", within=80.0)),
-        default=[],
-    )
+    warned = [peer for peer in peers if _shortly_before(new_membership_at, peer, "totem_token_warning", within=60.0)]
+    with_link = [peer for peer in warned if _shortly_before(new_membership_at, peer, "knet_link_down", within=80.0)]
+    return next(iter(with_link or warned), [])
 
 
 def _measure_watchdog(
@@ -275,9 +267,8 @@ def _measure_watchdog(
     The watchdog expires, and the node is reset shortly after. If the client of the watchdog died instead, there is only
     one step, from that message to the last line.
     """
-    stopped, how = next(
-        ((at, kind) for at, kind in own if kind in ("watchdog_expired", "watchdog_client_died")), (None, "")
-    )
+    stops = ((at, kind) for at, kind in own if kind in ("watchdog_expired", "watchdog_client_died"))
+    stopped, how = next(stops, (None, ""))
     if how == "watchdog_client_died":  # The updates stop at once, so nothing expires.
         yield _measure("Loss of the watchdog client to last log line", (0.0, DEVICE_S), stopped, last)
         return

@@ -121,11 +121,8 @@ class NodeFacts:
     def overlapping(self, start: float, end: float, *, backwards: bool = False) -> Iterator[FactMatch]:
         """Return the facts that overlap a range of microseconds, in order of their start or `backwards`."""
         places = range(bisect_left(self._latest_ends, start), bisect_right(self._starts, end))
-        return (
-            self.dated[position]
-            for position in (reversed(places) if backwards else places)
-            if self._ends[position] >= start
-        )
+        ordered = reversed(places) if backwards else places
+        return (self.dated[position] for position in ordered if self._ends[position] >= start)
 
     def has_any_between(self, start: float, end: float) -> bool:
         """Return whether any fact overlaps a range of microseconds."""
@@ -133,9 +130,8 @@ class NodeFacts:
 
     def without_time(self) -> Iterator[FactMatch]:
         """Return the facts with neither a start nor an end."""
-        return chain(
-            self.undated, (fact for fact in takewhile(lambda fact: fact.start is None, self.dated) if fact.end is None)
-        )
+        without_start = takewhile(lambda fact: fact.start is None, self.dated)
+        return chain(self.undated, (fact for fact in without_start if fact.end is None))
 
     def with_values(self, name: str, values: frozenset[str]) -> NodeFacts:
         """Return the facts in which a field has one of these values. A missing field counts as empty."""
@@ -186,11 +182,9 @@ class FactsByNode:
     def of_kind(self, key: str, nodes: Iterable[str] | None) -> list[NodeFacts]:
         """Return the facts with this key for each of the nodes that has any. `None` selects all nodes."""
         by_node = self.by_node(key)
-        return (
-            list(by_node.values())
-            if nodes is None or not by_node
-            else [by_node[node] for node in nodes if node in by_node]
-        )
+        if nodes is None or not by_node:
+            return list(by_node.values())
+        return [by_node[node] for node in nodes if node in by_node]
 
 
 class CannotTell(Struct, frozen=True):
@@ -257,13 +251,8 @@ class FactIndex:
     def configured(self, section: str) -> frozenset[str]:
         """Return the nodes that have any setting in a section."""
         if section not in self._configured:
-            nodes = (
-                node
-                for key in self.settings.keys
-                if key.startswith(section + ".")
-                for node in self.settings.by_node(key)
-            )
-            self._configured[section] = frozenset(nodes)
+            keys = (key for key in self.settings.keys if key.startswith(section + "."))
+            self._configured[section] = frozenset(node for key in keys for node in self.settings.by_node(key))
         return self._configured[section]
 
     def holds(self, source: str) -> bool:
@@ -326,13 +315,8 @@ def _covered_by_full_logs(facts: Facts) -> Iterator[tuple[str, Instant, Instant]
     logged = {each.node for each in facts.coverage if each.whole}
     yield from ((each.node, each.start, each.end) for each in facts.coverage if each.whole)
     for off in facts.history.intervals:
-        if (
-            off.state == "ended"
-            and off.fields.get("manner") == "clean"
-            and off.node in logged
-            and off.start
-            and off.end
-        ):
+        is_clean_end = off.state == "ended" and off.fields.get("manner") == "clean"
+        if is_clean_end and off.node in logged and off.start and off.end:
             yield off.node, off.start, off.end
 
 

@@ -101,9 +101,8 @@ def tell_known_fault(finding: Finding, found: FoundFault) -> Finding:
 
 def _find_version(fault: KnownFault, trouble: FactMatch, context: RuleContext) -> FoundFault | None:
     """Return the affected version. The kernel that was running takes precedence over the installed one."""
-    installed = _matches(
-        StateClause(("package.installed",), where=(("package", FieldTest("in", fault.package)),)), context
-    )
+    packages = StateClause(("package.installed",), where=(("package", FieldTest("in", fault.package)),))
+    installed = _matches(packages, context)
     if KERNEL in fault.package:
         running = _matches(_RUNNING, context)[:1]
         witnesses = (trouble, *running, *_matches(_TRACE_HEADING, context))

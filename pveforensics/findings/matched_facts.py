@@ -35,19 +35,14 @@ def read_part(matches: Sequence[StepMatch], part: str) -> MatchedValue:
     """Return what follows the name of a step in a placeholder. A value on which the matches differ is unknown."""
     kind, _, field = part.partition(".")
     if kind == "node":
-        return _agreed(match.node for match in matches)
+        return only_name({match.node for match in matches})
     if kind == "fields":
-        return _agreed(match.fields.get(field, "") for match in matches)
+        return only_name({match.fields.get(field, "") for match in matches})
     if kind == "words":
         return list(dict.fromkeys(word for match in matches for word in match.fields.get(field, "").split()))
     if kind == "end":
         return bool(matches) and all(match.end for match in matches)
     return bool(matches)
-
-
-def _agreed(values: Iterable[str]) -> str:
-    distinct = set(values)
-    return only_name(distinct)
 
 
 def list_facts(match: RuleMatch) -> Iterator[tuple[str, MatchedValue]]:

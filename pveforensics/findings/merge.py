@@ -23,10 +23,7 @@ from pveforensics.findings.stated_errors import StatedError, find_stated_error, 
 from pveforensics.findings.subjects import exclusive_thing, subject_of_group, subjects_of_members
 from pveforensics.findings.time_order import time_order
 from pveforensics.model import Course, Criticality, Ending, Finding, join_names
-from pveforensics.model.outages import (
-    RELAPSE_US,
-    Outages,
-)
+from pveforensics.model.outages import RELAPSE_US, Outages
 from pveforensics.model.wording import list_guests, sort_names
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
 from pveforensics.timebase import FOREVER_US, LONGEST_DAILY_PAUSE, SECOND, Instant, Meaning
@@ -165,9 +162,8 @@ def _merge_drafts(drafts: list[FindingDraft], rule: Rule, outages: Outages) -> l
         things = (frozenset(draft.finding.storages), draft.finding.devices, own_values)
         near = newest.setdefault((draft.bound[first].node if merge.on == "same" else "", *things), _OpenGroups())
         candidates = near.candidates(exclusive_thing(draft.finding) if merge.subjects == "same" else "")
-        group = next(
-            (candidate for candidate in candidates if _is_close_to_group(draft.finding, candidate, merge)), None
-        )
+        close = (candidate for candidate in candidates if _is_close_to_group(draft.finding, candidate, merge))
+        group = next(close, None)
         if group is None or _has_recovered_between(group.drafts[-1].finding, draft.finding, rule, outages):
             group = _FindingGroup(draft.finding.end)
             near.groups.append(group)

@@ -34,9 +34,8 @@ def are_unrelated_facts(dependencies: Dependencies, failure: FactMatch, other: F
 
 def share_a_server(dependencies: Dependencies, one: Finding, other: Finding) -> bool:
     """Return whether two findings are about different storages that a node gets from the same server."""
-    return one.subject != other.subject and not _servers_of(dependencies, one).isdisjoint(
-        _servers_of(dependencies, other)
-    )
+    is_same_storage = one.subject == other.subject
+    return not is_same_storage and bool(_servers_of(dependencies, one) & _servers_of(dependencies, other))
 
 
 def _servers_of(dependencies: Dependencies, finding: Finding) -> set[Resource]:

@@ -118,9 +118,8 @@ class RuleRun:
         key = (question_id, match.node, match.what, match.subject, match.start, match.end)
         if key not in self._answers:
             question = self.questions[question_id]
-            self._answers[key] = weigh_hypotheses(
-                question.hypotheses, self.context(match.node, {question.about.name: match})
-            )
+            context = self.context(match.node, {question.about.name: match})
+            self._answers[key] = weigh_hypotheses(question.hypotheses, context)
         return self._answers[key]
 
     def _of_question(self, question_id: str) -> FirstMatches:

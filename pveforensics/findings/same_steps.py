@@ -104,20 +104,10 @@ def _merge_across_nodes(
         text = "" if is_plain_check else name_pattern(nodes).sub("\0", remedy.text)
         finding = by_id.get(step.main_finding)
         is_risk = finding is not None and finding.class_ == "misconfiguration"
-        return (
-            None if is_risk else scope(step),
-            remedy.step,
-            bool(remedy.node),
-            remedy.command,
-            text,
-            _withheld_step(step),
-        )
+        merged_within = None if is_risk else scope(step)
+        return merged_within, remedy.step, bool(remedy.node), remedy.command, text, _withheld_step(step)
 
-    merged = []
-    for group in _group_by(steps, key):
-        nodes_by_step = [nodes_of(step) for step in group]
-        merged.append(_on_all_nodes(group, nodes_by_step))
-    return merged
+    return [_on_all_nodes(group, list(map(nodes_of, group))) for group in _group_by(steps, key)]
 
 
 def _merge_across_guests(steps: Sequence[AdvisedStep], scope: Callable[[AdvisedStep], int]) -> list[AdvisedStep]:

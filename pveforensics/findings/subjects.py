@@ -79,15 +79,14 @@ def subject_of_match(rule: Rule, finding: Finding, bound: Mapping[str, FactMatch
 
 def exclusive_thing(finding: Finding) -> str:
     """Return the thing that would be lost if a finding were merged into one about another thing, or an empty string."""
-    thing = _without_node(finding.subject)
-    return thing if thing.partition(":")[0] in _UNLISTED_THINGS else ""
+    return _without_node(finding.subject) if finding.subject_kind in _UNLISTED_THINGS else ""
 
 
 def subject_of_group(members: Sequence[Finding]) -> str:
     """Return what merged findings have in common: their subject, the same thing on several nodes, or their node."""
     subjects = {member.subject for member in members}
     things = {_without_node(subject) for subject in subjects}
-    if len(subjects) == 1 or len(things) == 1:
+    if len(things) == 1:
         return min(subjects if len(subjects) == 1 else things)
     nodes = {node for member in members for node in member.nodes[:1]}
     return f"node:{min(nodes)}" if len(nodes) == 1 else CLUSTER
@@ -168,7 +167,7 @@ def _complete_subject(thing: str, node: str, containers: frozenset[str]) -> str:
         return f"link:{'/'.join(sorted(ends))}/{number}"
     if kind == "service":
         thing = thing.removesuffix(".service")
-    return thing if kind in _THINGS_OF_THE_CLUSTER else _on_node(thing, node)
+    return f"{thing}@{node}" if node and kind not in _THINGS_OF_THE_CLUSTER else thing
 
 
 def _guest_subject(name: str, containers: frozenset[str]) -> str:
@@ -178,10 +177,6 @@ def _guest_subject(name: str, containers: frozenset[str]) -> str:
         return ""
     is_container = guest["vmid"] in containers or name.lower().startswith("ct")
     return f"guest:{'ct' if is_container else 'vm'}:{guest['vmid']}"
-
-
-def _on_node(thing: str, node: str) -> str:
-    return f"{thing}@{node}" if node else thing
 
 
 def _without_node(subject: str) -> str:

@@ -12,6 +12,7 @@ from pveforensics.history.actions.logins import index_logins
 from pveforensics.incidents.causes.change_reach import (
     PARTS,
     ConfiguredPart,
+    Footing,
     footing_of_fault,
     name_thing,
     parts_of,
@@ -162,10 +163,6 @@ class ActionReach:
         return tuple(self._full_storages) if storages is None else storages
 
     @cached_property
-    def _resources(self) -> set[Resource]:
-        return {seen.resource for failure in self._failures for seen in failure.observations}
-
-    @cached_property
     def _full_storages(self) -> set[str]:
         capabilities = (seen.capability for failure in self._failures for seen in failure.observations)
         full = {capability.name for capability in capabilities if capability.aspect is Aspect.SPACE}
@@ -189,14 +186,13 @@ class ActionReach:
         return paths | {path.rpartition("/")[0] for path in paths}
 
     @cached_property
-    def _footings(self) -> tuple[set[str], set[ConfiguredPart]]:
-        footings = [footing_of_fault(failure, self._history) for failure in self._failures]
-        things = {thing for footing in footings for thing in footing.things}
-        return things, {part for footing in footings for part in footing.parts}
+    def _footings(self) -> list[Footing]:
+        return [footing_of_fault(failure, self._history) for failure in self._failures]
 
     @cached_property
     def _things(self) -> set[str]:
-        things = self._footings[0] | {name_thing(str(resource)) for resource in self._resources}
+        things = {thing for footing in self._footings for thing in footing.things}
+        things.update(name_thing(str(seen.resource)) for failure in self._failures for seen in failure.observations)
         things.update(f"storage:{name}" for failure in self._failures for name in failure.storages)
         for service in [service for unit, service in SERVICES.items() if f"service:{unit}" in things]:
             things.update(f"service:{unit}" for unit in service.needs)
@@ -207,7 +203,8 @@ class ActionReach:
     def _parts(self) -> set[ConfiguredPart]:
         """The parts that failed. A guest needs both storage and network, so its error has to name one of them."""
         named = [thing for thing in self._things if thing.partition(":")[2] in self._terms]
-        parts = self._footings[1].union(parts_of(thing.replace("interface:", "bridge:") for thing in named))
+        parts = {part for footing in self._footings for part in footing.parts}
+        parts.update(parts_of(thing.replace("interface:", "bridge:") for thing in named))
         # Only the subject of a network failure shows whether it is one of the cluster network.
         for class_ in {failure.class_ for failure in self._failures} - {"network_failure"}:
             parts.update(parts_of((), class_))

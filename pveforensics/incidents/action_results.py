@@ -61,11 +61,8 @@ class ActionJudge:
         during = self._actions_during(disruption)
         related = [judged.action for judged in during if judged.bearing >= Bearing.NEEDED]
         attempts = [action for action in related if _is_attempt(disruption, action)]
-        failed_us = (
-            attempt.at.us
-            for attempt in attempts
-            if attempt.has_succeeded is False and attempt.resource == disruption.resource
-        )
+        own = (attempt for attempt in attempts if attempt.resource == disruption.resource)
+        failed_us = (attempt.at.us for attempt in own if attempt.has_succeeded is False)
         last_failure_us = max(disruption.last_failure_us, max(failed_us, default=0))
         ending = _find_ending(disruption, related, last_failure_us)
         vain = (attempt for attempt in attempts if _was_in_vain(disruption, attempt, ending, last_failure_us))
@@ -83,11 +80,8 @@ class ActionJudge:
         # A daemon can be at work before systemd reports its start.
         lag_us = _START_REPORT_US if disruption.resource.kind is ResourceKind.SERVICE else 0
         own = self._index.actions.on_resource(disruption.resource, first_us, last_us + lag_us)
-        others = (
-            action
-            for action in self._index.actions.on_resource(None, first_us, last_us + lag_us)
-            if action.at.us <= last_us or action.verb is Verb.START
-        )
+        general = self._index.actions.on_resource(None, first_us, last_us + lag_us)
+        others = (action for action in general if action.at.us <= last_us or action.verb is Verb.START)
         during = []
         for action in sorted(dict.fromkeys((*others, *own)), key=lambda action: action.at.us):
             # The action that brought the failure to light is no response to it.
@@ -107,9 +101,8 @@ class ActionJudge:
         if disruption.end and (disruption.is_lasting or disruption.end.meaning is not Meaning.OUTPUT):
             return disruption.end.us + disruption.end.error_us
         # Errors that were logged continually stop with the repair.
-        is_continual = (
-            not (disruption.guest or disruption.is_of_job) and disruption.last_failure_us > disruption.start_us
-        )
+        is_repeated = disruption.last_failure_us > disruption.start_us
+        is_continual = is_repeated and not (disruption.guest or disruption.is_of_job)
         reach_us = _LONGEST_REACTION_US if is_continual else _SAME_SITTING_US
         return min(disruption.end_us, disruption.last_failure_us + reach_us)
 
@@ -139,9 +132,8 @@ def _result_before(
     """Return the result of an action that did not end a disruption. Errors can continue between an edit and a restart."""
     action = judged.action
     can_prepare = ending is not None and judged.bearing >= Bearing.NEEDED
-    is_outlasted = action.at.us <= tried_until_us or (
-        not can_prepare and action.last_us + ROUNDING_US < last_failure_us
-    )
+    has_failed_since = action.last_us + ROUNDING_US < last_failure_us
+    is_outlasted = action.at.us <= tried_until_us or (has_failed_since and not can_prepare)
     # Forced votes are known only from their effect, so they always had one.
     if action.has_succeeded is False or (is_outlasted and action.verb is not Verb.FORCE):
         return ActionResult.NO_EFFECT
@@ -181,9 +173,8 @@ def _can_have_ended(disruption: Disruption, action: Action, last_failure_us: int
     if disruption.is_watched and disruption.end.us > _takes_effect_by_us(action):
         return False
     # No edit of its own configuration makes a guest run or continue.
-    needs_attempt = disruption.aspect is Aspect.RUNNING or (
-        disruption.aspect is Aspect.UNPAUSED and action.guest == disruption.guest
-    )
+    is_own_pause = disruption.aspect is Aspect.UNPAUSED and action.guest == disruption.guest
+    needs_attempt = disruption.aspect is Aspect.RUNNING or is_own_pause
     return not needs_attempt or _is_attempt(disruption, action)
 
 

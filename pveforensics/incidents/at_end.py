@@ -11,16 +11,7 @@ from pveforensics.incidents.failures import is_current_failed_start, is_failure
 from pveforensics.incidents.impact.guests_at_end import find_guests_at_end, find_nodes_of_guests
 from pveforensics.incidents.recovery import has_gone_with_its_nodes
 from pveforensics.incidents.start_times import first_seen, mark_starts
-from pveforensics.model import (
-    POSSIBLE,
-    AtEnd,
-    Case,
-    Course,
-    Finding,
-    GuestState,
-    NodeAtEnd,
-    NodeState,
-)
+from pveforensics.model import POSSIBLE, AtEnd, Case, Course, Finding, GuestState, NodeAtEnd, NodeState
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import DAY, Instant, Meaning
 
@@ -38,13 +29,8 @@ def add_state_at_end(case: Case) -> Case:
     by_name = {node.name: node for node in nodes}
     ongoing = [finding for finding in case.findings if _persists(index, finding, by_name)]
     guests = find_guests_at_end(index, nodes, ongoing)
-    at_end = AtEnd(
-        _time_of_states(index, nodes),
-        tuple(each.id for each in ongoing),
-        nodes,
-        guests,
-        guest_nodes=find_nodes_of_guests(index, guests),
-    )
+    homes = find_nodes_of_guests(index, guests)
+    at_end = AtEnd(_time_of_states(index, nodes), tuple(each.id for each in ongoing), nodes, guests, guest_nodes=homes)
     unresolved = {finding.id for finding in _events_with_lasting_effect(index, at_end)}
     findings = tuple(
         replace(each, end=None, logged_end=each.end) if each.id in unresolved else each for each in case.findings
@@ -58,17 +44,13 @@ def _state_of_node(index: CaseIndex, name: str) -> NodeAtEnd:
     """Return the last state of a node. One that was removed after it had left is neither down nor missing."""
     node = node_at_end(index.nodes[name])
     removals = index.intervals(f"node:{name}", "removed")
-    if not removals or not (node.is_unavailable or node.state is NodeState.UNKNOWN):
-        return _with_failed_login(index, node)
-    return NodeAtEnd(name, since=removals[0].start, evidence=removals[0].evidence, removed=True)
-
-
-def _with_failed_login(index: CaseIndex, node: NodeAtEnd) -> NodeAtEnd:
-    failures = index.intervals(f"node:{node.name}", "uncollected")
-    if not failures or node.is_unavailable or index.has_current_log(node.name):
+    if removals and (node.is_unavailable or node.state is NodeState.UNKNOWN):
+        return NodeAtEnd(name, since=removals[0].start, evidence=removals[0].evidence, removed=True)
+    failed_logins = index.intervals(f"node:{name}", "uncollected")
+    if not failed_logins or node.is_unavailable or index.has_current_log(name):
         return node
-    failure = failures[-1]
-    return replace(node, login_problem=failure.fields["problem"], evidence=(*node.evidence, *failure.evidence[:1]))
+    last = failed_logins[-1]
+    return replace(node, login_problem=last.fields["problem"], evidence=(*node.evidence, *last.evidence[:1]))
 
 
 def _time_of_states(index: CaseIndex, nodes: Iterable[NodeAtEnd]) -> Instant | None:

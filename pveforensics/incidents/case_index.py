@@ -296,9 +296,8 @@ class CaseIndex:
     def joins_of(self, node: str) -> SpanIndex[tuple[Instant, Evidence]]:
         """Return the times and lines of the memberships in which other nodes saw a node join."""
         if node not in self._joins:
-            self._joins[node] = SpanIndex(
-                self._find_joins(node), lambda join: span_of_times(join[0], self.time_of(join[1]))
-            )
+            joins = self._find_joins(node)
+            self._joins[node] = SpanIndex(joins, lambda join: span_of_times(join[0], self.time_of(join[1])))
         return self._joins[node]
 
     def join_lines_at(self, node: str, moment: Instant) -> tuple[Evidence, ...]:

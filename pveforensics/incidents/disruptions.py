@@ -79,12 +79,10 @@ def _without_later_incidents(outages: Sequence[Outage], failures: Sequence[Findi
     last_us = max((seen.last_us for failure in failures for seen in failure.observations), default=FOREVER_US)
     for outage in outages:
         count = bisect_right(outage.failures, last_us + HOUR, key=lambda failure: failure.at.us)
-        is_continued = 0 < count < len(outage.failures)
-        yield (
-            replace(outage, failures=(outage.failures[0], outage.failures[count - 1]), worked_again=None)
-            if is_continued
-            else outage
-        )
+        if 0 < count < len(outage.failures):
+            yield replace(outage, failures=(outage.failures[0], outage.failures[count - 1]), worked_again=None)
+        else:
+            yield outage
 
 
 def _downtimes(impact: Sequence[ImpactRow], first_sign: Instant) -> Iterator[Disruption]:

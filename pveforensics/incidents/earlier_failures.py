@@ -90,7 +90,8 @@ class _JoinedFindings:
         """Add what explained the incidents that were ongoing at an earlier collection."""
         by_id = {finding.id: finding for finding in earlier.case.findings}
         ongoing = frozenset(earlier.case.at_end.ongoing)
-        dumps = {line.path: dump for dump in earlier.snapshots for line in dump.evidence[:1] if _shows_state(dump)}
+        states = (dump for dump in earlier.snapshots if dump.kind not in ("task_log", "task_list"))
+        dumps = {line.path: dump for dump in states for line in dump.evidence[:1]}
         for incident in earlier.case.incidents:
             if not ongoing.isdisjoint(incident.findings):
                 self._add_incident(earlier, incident, [by_id[key] for key in incident.findings], dumps)
@@ -200,10 +201,6 @@ class _JoinedFindings:
             _Proof(dump.at.meant_as(Meaning.OUTPUT), dump.evidence[:1]) for dump in (*repeated, *manifests) if dump.at
         )
         return max((proof for proof in dated if proof.at > seen), key=lambda proof: proof.at.us, default=None)
-
-
-def _shows_state(dump: Snapshot) -> bool:
-    return dump.kind not in ("task_log", "task_list")
 
 
 def _is_collected_state(finding: Finding, dumps: Mapping[str, Snapshot]) -> bool:

@@ -103,9 +103,8 @@ class IncidentView:
         if task.class_ != "task_failure" or is_failed_start(task):
             return None
         starts = (start for start in self.problems if is_failed_start(start) and start.guests == task.guests)
-        return min(
-            (start for start in starts if start.start and start_us(start) < start_us(task)), key=start_us, default=None
-        )
+        earlier = (start for start in starts if start.start and start_us(start) < start_us(task))
+        return min(earlier, key=start_us, default=None)
 
     def _weigh(self, finding: Finding) -> int:
         """Return how much a finding deserves the headline, given the guests and the node outages of this incident."""

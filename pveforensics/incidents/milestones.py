@@ -163,9 +163,8 @@ class _NodeSteps:
             yield from self._rejoin_seen_by_peers()
             return
         yield from self._boot(boot.start, boot)
-        for window in self.index.series(f"node:{self.node}", "inquorate").spans.touching(
-            *open_span(boot.start, boot.end)
-        ):
+        without_quorum = self.index.series(f"node:{self.node}", "inquorate").spans
+        for window in without_quorum.touching(*open_span(boot.start, boot.end)):
             is_in_boot = window.end and window.end.us > boot.start.us and not (boot.end and window.end > boot.end)
             if is_in_boot and window.fields.get("closed_by") == ClosedBy.GAINED:
                 yield from self._milestone_at(window.end, _QUORATE, reversed(window.evidence), is_recovery=True)
@@ -191,9 +190,7 @@ class _NodeSteps:
         last = self.finding.end or self.ended
         boots = self.index.node_series(self.node).boots.around(start)
         ends = (boot.end for boot in boots if boot.next_start == start)
-        return start.us - last.us <= _FENCE_WINDOW_US or any(
-            end and end.us - last.us <= _FENCE_WINDOW_US for end in ends
-        )
+        return any(at and at.us - last.us <= _FENCE_WINDOW_US for at in (start, *ends))
 
     def _rejoin_seen_by_peers(self) -> Iterator[Milestone]:
         """Yield the node's return to the cluster, if its peers lost it at about this time and later saw it again."""

@@ -28,13 +28,9 @@ def view_undated_errors(index: CaseIndex, others: Sequence[IncidentView]) -> lis
     """Return a view of each kind of configuration error that was logged without a time, and so may be the newest."""
     viewed = {finding.id for view in others for finding in view.findings}
     remaining = (finding for finding in index.case.counted_findings if finding.id not in viewed)
-    errors = (finding for finding in remaining if _is_undated_error(finding) and index.is_from_logs(finding))
+    logged = (risk for risk in remaining if risk.class_ == "misconfiguration" and risk.kind is FindingKind.EVENT)
+    errors = (error for error in logged if error.is_undated and _is_notable(error) and index.is_from_logs(error))
     return [_view_equals(equals) for equals in group_by_key((error.rule, error) for error in errors).values()]
-
-
-def _is_undated_error(finding: Finding) -> bool:
-    is_error = finding.class_ == "misconfiguration" and finding.kind is FindingKind.EVENT
-    return is_error and finding.is_undated and _is_notable(finding)
 
 
 def view_notable_finding(index: CaseIndex) -> IncidentView | None:

@@ -37,9 +37,8 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
             latest = set(filter(_has_touched_guests, rivals))
         for incident in rivals:
             severity = incident.view.head.criticality.rank
-            priorities[incident] = Priority(
-                standing, incident in latest, _weight(incident), severity, incident.start_us
-            )
+            is_latest = incident in latest
+            priorities[incident] = Priority(standing, is_latest, _weight(incident), severity, incident.start_us)
     ordered = sorted(incidents, key=priorities.__getitem__, reverse=True)
     ranks = {incident: rank for rank, incident in enumerate(ordered, 1)}
     return [replace(incident, priority=priorities[incident], rank=ranks[incident]) for incident in incidents]
@@ -66,7 +65,8 @@ class _Situation:
         self._has_outage_today = any(failure.is_outage and self._age_us(failure) <= DAY for failure in failures)
         self._has_lasting_harm = any(failure.ongoing and _has_touched_guests(failure) for failure in failures)
         self._recoveries = SpanIndex(recovered, lambda failure: span_of_times(failure.end))
-        self._has_news = self._is_any_newer(failures, _start_of_newest_trouble_us(incidents))
+        troubles_us = (incident.long_standing.since.us for incident in incidents if incident.long_standing)
+        self._has_news = self._is_any_newer(failures, max(troubles_us, default=0))
 
     def _is_any_newer(self, failures: Sequence[AssessedIncident], trouble_us: int) -> bool:
         """Return whether a failure is news. A run that succeeds at its retry, as others did a week ago, is none."""
@@ -139,10 +139,6 @@ class _Situation:
             return self._has_outage_today or self._has_lasting_harm
         may_be_weeks_old = _onset_us(incident) is None and _can_go_unnoticed(incident)
         return self._has_outage_today and (may_be_weeks_old or _is_harmless_attempt(incident))
-
-
-def _start_of_newest_trouble_us(incidents: Sequence[AssessedIncident]) -> int:
-    return max((incident.long_standing.since.us for incident in incidents if incident.long_standing), default=0)
 
 
 def _start_of_system_logs_us(index: CaseIndex) -> int:

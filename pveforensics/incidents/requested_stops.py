@@ -45,7 +45,11 @@ class RequestedStops:
             blocker = _late_failed_start(stop, naming)
             repaired = _hang_before(stop, naming)
         else:
-            blocker = self._blocker_after_boot(stop, shutdown, naming)
+            blocker = (
+                self._missing_quorum(stop, shutdown)
+                or _failed_start_after_boot(self._index, stop, naming)
+                or self._failed_boot(stop, shutdown)
+            )
             repaired = self._failure_before_reboot(shutdown) if stop.down_to else None
         if blocker := blocker or self._failed_autostart(stop):
             was_planned = (stop.planned or shutdown is not None) and repaired is None
@@ -65,13 +69,6 @@ class RequestedStops:
         )
         headline = replace(headline, reason_elsewhere=f"{finding.nodes[0]} was {clause}")
         return replace(finding, headline=headline, severity_reason="the restart was requested")
-
-    def _blocker_after_boot(self, stop: GuestOutage, shutdown: Finding, naming: SpanIndex[Finding]) -> Finding | None:
-        return (
-            self._missing_quorum(stop, shutdown)
-            or _failed_start_after_boot(self._index, stop, naming)
-            or self._failed_boot(stop, shutdown)
-        )
 
     def _missing_quorum(self, stop: GuestOutage, shutdown: Finding) -> Finding | None:
         """Return the loss of quorum that a guest waited for. One that began long after the boot is not the reason."""
@@ -171,9 +168,7 @@ def _late_failed_start(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding
     if not stop.planned or stop.down_from is None or stop.down_to is None:
         return None
     during = naming.touching(max(stop.down_from.us, stop.down_to.us - DAY), stop.down_to.us)
-    return next(
-        (failure for failure in during if is_failed_start(failure) and _is_within(stop, start_us(failure))), None
-    )
+    return next((start for start in filter(is_failed_start, during) if _is_within(stop, start_us(start))), None)
 
 
 def _failed_backup(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

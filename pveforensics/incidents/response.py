@@ -255,9 +255,8 @@ def _attempts_after(index: CaseIndex, failure: Finding) -> Iterator[Notification
     elif _is_reported(failure):
         for at in filter(None, (failure.start, failure.end)):
             following = notifications.between(at.us - SECOND, at.us + _DELIVERY_US)
-            yield from (
-                attempt for attempt in following if attempt.node in failure.nodes and attempt.program != _HA_MANAGER
-            )
+            own = (attempt for attempt in following if attempt.node in failure.nodes)
+            yield from (attempt for attempt in own if attempt.program != _HA_MANAGER)
 
 
 def _is_reported(failure: Finding) -> bool:

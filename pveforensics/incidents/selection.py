@@ -70,15 +70,11 @@ def find_node_ends(findings: Collection[Finding], queries: Iterable[NodeEndQuery
     """
     found = []
     for query in queries:
-        ends = [finding for finding in findings if _is_selected(finding, query)]
+        on_node = (finding for finding in findings if query.node.lower() in map(str.lower, finding.nodes))
+        ends = [end for end in on_node if end.is_node_end and _time_of_end_us(end) > query.after_us]
         proven = [finding for finding in ends if finding.class_ != "node_lost"]
         found += sorted(proven or ends, key=_time_of_end_us, reverse=True)
     return found
-
-
-def _is_selected(finding: Finding, query: NodeEndQuery) -> bool:
-    is_on_node = query.node.lower() in map(str.lower, finding.nodes)
-    return finding.is_node_end and is_on_node and _time_of_end_us(finding) > query.after_us
 
 
 def _time_of_end_us(finding: Finding) -> int:

@@ -23,18 +23,14 @@ def make_annotations(case: Case, notes: Iterable[str]) -> tuple[Annotation, ...]
 
 def _incident_at(case: Case, at: Instant) -> str | None:
     """Return the nearest incident within an hour. Of equally near ones, the subject of the report comes first."""
-    near = [
-        (
-            incident.long_standing,
-            distance_us,
-            incident.incident != case.summary.incident,
-            incident.rank,
-            incident.incident,
-        )
-        for incident in case.summary.incidents
-        if incident.category != IncidentCategory.RISK and (distance_us := _distance_us(incident, at)) <= HOUR
-    ]
-    return min(near)[-1] if near else None
+
+    def nearest_first(incident: IncidentSummary) -> tuple[bool, int, bool, int, str]:
+        is_subject = incident.incident == case.summary.incident
+        return incident.long_standing, _distance_us(incident, at), not is_subject, incident.rank, incident.incident
+
+    happened = (incident for incident in case.summary.incidents if incident.category != IncidentCategory.RISK)
+    near = [incident for incident in happened if _distance_us(incident, at) <= HOUR]
+    return min(near, key=nearest_first).incident if near else None
 
 
 def _distance_us(incident: IncidentSummary, at: Instant) -> int:

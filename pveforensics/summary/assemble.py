@@ -141,9 +141,8 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     stated = _stated_above_status(index, opening, summary, incidents)
     brief = write_brief_status(news, news_status or status, leading, stated, case.impact)
     brief = f"{brief} {describe_ongoing_accepted(case)}".strip()
-    steps = choose_prevention(
-        arrange_steps(case, leading, lead.status if lead else opening.status, lead), lead, case.prevention_done
-    )
+    steps = arrange_steps(case, leading, lead.status if lead else opening.status, lead)
+    steps = choose_prevention(steps, lead, case.prevention_done)
     return replace(
         case,
         summary=replace(summary, facts=(*summary.facts, *describe_accepted(case)), news_status=news_status),
@@ -221,9 +220,8 @@ def _merge_timelines(index: CaseIndex, opening: Opening, incidents: Sequence[Ass
     in_incidents = {finding.id for incident in incidents for finding in incident.view.findings}
     if loose := [finding for finding in opening.findings if finding.id not in in_incidents]:
         view = view_alone(loose)
-        rows += [
-            replace(row, incident="") for row in write_timeline(index, view, loose[0], find_milestones(index, view))
-        ]
+        timeline = write_timeline(index, view, loose[0], find_milestones(index, view))
+        rows += (replace(row, incident="") for row in timeline)
     return tuple(sorted(rows, key=lambda row: row.at.us if row.at else 0))
 
 
@@ -296,9 +294,8 @@ def _time_of_report(index: CaseIndex, opening: Opening) -> Instant | None:
         return index.end
     if opening.incident and opening.incident.at:
         return opening.incident.at
-    moments = [failure_time(finding) or finding.end for finding in opening.findings] + [
-        row.at for row in opening.timeline
-    ]
+    moments = [failure_time(finding) or finding.end for finding in opening.findings]
+    moments += (row.at for row in opening.timeline)
     return min(filter(None, moments), default=index.end or _time_of_collection(index))
 
 
@@ -350,10 +347,7 @@ def _is_past_warning(incident: AssessedIncident) -> bool:
 
 
 def arrange_steps(
-    case: Case,
-    leading: Sequence[Finding],
-    status: Status,
-    lead: AssessedIncident | None,
+    case: Case, leading: Sequence[Finding], status: Status, lead: AssessedIncident | None
 ) -> tuple[AdvisedStep, ...]:
     """Return the steps with their purposes, given the findings and the status of what leads the report."""
     steps = [step for step in case.steps if not step.repair]

@@ -23,11 +23,7 @@ from pveforensics.model import (
     join_names,
 )
 from pveforensics.model.evidence import TIME_LIMIT
-from pveforensics.model.wording import (
-    count_words,
-    list_nodes,
-    sort_names,
-)
+from pveforensics.model.wording import count_words, list_nodes, sort_names
 
 _STORAGE_COMMANDS = ("storage", "pvesm", "df", "zpool", "zfs", "lvs", "pvs", "lsblk", "ceph", "iscsi", "multipath")
 _CLUSTER_COMMANDS = ("pvecm", "corosync", "ip-")
@@ -47,6 +43,7 @@ _DECIDING_COMMANDS = {
     "unclean_boot": ("ipmi", "dmesg"),
 }
 """By class of failure, how the names of the outputs begin that can show its cause or its end."""
+_PACEMAKER = "The logs show a Pacemaker cluster, not Proxmox VE, so actions for Proxmox VE are omitted."
 
 
 def describe_gaps(index: CaseIndex, incident: AssessedIncident | None = None) -> list[str]:
@@ -55,7 +52,8 @@ def describe_gaps(index: CaseIndex, incident: AssessedIncident | None = None) ->
     if incident is not None:
         nodes = {source.path: source.node for source in index.case.sources}
         damaged = [entry for entry in damaged if _can_matter(entry, nodes.get(entry.path, ""), incident)]
-    return [*_other_cluster_stack(index), *_missing_logs(index), *_uncollected_logs(index), *_damaged_files(damaged)]
+    other_stack = [_PACEMAKER] if is_pacemaker_cluster(index.case) else []
+    return [*other_stack, *_missing_logs(index), *_uncollected_logs(index), *_damaged_files(damaged)]
 
 
 def _can_matter(entry: NotRead, node: str, incident: AssessedIncident) -> bool:
@@ -68,17 +66,6 @@ def _can_matter(entry: NotRead, node: str, incident: AssessedIncident) -> bool:
         return False
     failures = (failure for failure in incident.view.problems if node in failure.nodes)
     return any(name.startswith(_DECIDING_COMMANDS.get(failure.class_, ())) for failure in failures)
-
-
-def lacks_logs(index: CaseIndex) -> bool:
-    """Return whether the bundle has no system log of some node."""
-    return bool(_missing_logs(index))
-
-
-def _other_cluster_stack(index: CaseIndex) -> list[str]:
-    if not is_pacemaker_cluster(index.case):
-        return []
-    return ["The logs show a Pacemaker cluster, not Proxmox VE, so actions for Proxmox VE are omitted."]
 
 
 def _missing_logs(index: CaseIndex) -> list[str]:
@@ -126,7 +113,7 @@ def _uncollected_logs(index: CaseIndex) -> list[str]:
     lack = remarks[0].reason.removeprefix(NOT_COLLECTED)
     sentences = [f"The collection on {first} reached its size limit (`--max-size`), so {lack}."]
     if others:
-        sentences.append(f"The logs of {list_nodes(sort_names(set(others)))} are incomplete for the same reason.")
+        sentences.append(f"The logs of {list_nodes(others)} are incomplete for the same reason.")
     return sentences
 
 
@@ -172,7 +159,7 @@ def add_gaps(
     """Return the narrative of the leading incident with the gaps that concern the whole bundle."""
     gaps = describe_gaps(index, lead)
     names_an_unknown = any(sentence.role is NarrativeRole.UNKNOWN for sentence in narrative)
-    if not names_an_unknown and lacks_logs(index):
+    if not names_an_unknown and _missing_logs(index):
         has_failed = any(map(is_failure, index.case.findings))
         gaps.insert(0, "Whether anything else failed at that time." if has_failed else "Whether anything has failed.")
     return (*narrative, *(NarrativeSentence(NarrativeRole.UNKNOWN, gap) for gap in gaps))

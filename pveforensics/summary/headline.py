@@ -27,7 +27,7 @@ from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, F
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, local_time, name_guests, zone_words
 from pveforensics.rulepack.reasons import is_shortened_command
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
-from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, rows_of_worst_effect
+from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
 from pveforensics.summary.recent_changes import headline_sentences
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
@@ -261,7 +261,7 @@ def find_stated_facts(
 ) -> StatedFacts:
     """Return what a headline says about the end of the logs, which depends on the parts that were chosen for it."""
     view = incident.view
-    worst_rows = rows_of_worst_effect(_rows_that_add_news(view, incident.impact))
+    worst_rows = next(iter(group_by_outcome(_rows_that_add_news(view, incident.impact))), ())
     parts: list[tuple[Iterable[Phrase], StatedFacts]] = [
         (_impact_options(view, incident.impact), _stated_by_rows(worst_rows)),
         (_blocked_guests(logs, incident), _stated_by_rows(incident.impact)),
@@ -333,16 +333,11 @@ def _state_main_failure(logs: LogContext, incident: AssessedIncident, times: Tim
     """Return the main failure with its time. An outage that is over is dated by its first sign, not by its errors."""
     view = incident.view
     if incident.restored_at and incident.at and incident.is_outage and not view.head.staggered:
-        first_sign = (
-            Phrase(describe(view.group, logs), strong=True),
-            *times.when(incident.at),
-        )
+        first_sign = (Phrase(describe(view.group, logs), strong=True), *times.when(incident.at))
         if incident.length and view.head.course is Course.FAULT and interrupts_web_interface(view.head):
             return (*first_sign, Phrase(f" for {incident.length.text}", strong=True))
-        if (
-            view.head.rule == "guest-start-failed"
-            and len(view.guests) == len({start.guests for start in view.group}) == 1
-        ):
+        is_of_one_guest = len(view.guests) == len({start.guests for start in view.group}) == 1
+        if view.head.rule == "guest-start-failed" and is_of_one_guest:
             return first_sign
     return state_failure(logs, view.group, times)
 
@@ -429,15 +424,6 @@ def _absent_nodes(incident: AssessedIncident) -> Iterator[Phrase]:
         yield Phrase(f" {list_nodes(incident.absent_nodes)} {verb} not rejoined the cluster.", strong=True)
 
 
-def _ha_failures(view: IncidentView) -> list[Finding]:
-    """Return the serious failures of HA that followed the main failure, the weightiest first."""
-    effects = {link.effect for link in view.incident.links}
-    followed = (finding for finding in view.problems if finding.id in effects and finding not in view.group)
-    serious = (finding for finding in followed if finding.criticality.rank >= Criticality.HIGH.rank)
-    failures = (finding for finding in serious if finding.class_ == "ha_failure" and not _restates(finding, view.head))
-    return sorted(failures, key=weigh_finding, reverse=True)
-
-
 def _restates(effect: Finding, head: Finding) -> bool:
     """Return whether an effect only repeats that the guests of an explained main failure are down."""
     is_same_outcome = effect.impact.effect == head.impact.effect == "down"
@@ -510,9 +496,13 @@ def _failed_start(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
 
 
 def _ha_failure(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
-    """Yield the worst thing that HA did, or failed to do, after the main failure."""
-    for failure in _ha_failures(view)[:1]:
-        group = [finding for finding in view.problems if is_same_failure(failure, finding)]
+    """Yield the worst serious thing that HA did, or failed to do, after the main failure."""
+    effects = {link.effect for link in view.incident.links}
+    followed = (finding for finding in view.problems if finding.id in effects and finding not in view.group)
+    serious = (finding for finding in followed if finding.criticality.rank >= Criticality.HIGH.rank)
+    failures = (finding for finding in serious if finding.class_ == "ha_failure" and not _restates(finding, view.head))
+    if worst := max(failures, key=weigh_finding, default=None):
+        group = [finding for finding in view.problems if is_same_failure(worst, finding)]
         yield Phrase(f" {as_sentence(describe(group, logs))}", strong=True)
 
 

@@ -63,11 +63,6 @@ def group_by_outcome(rows: Sequence[ImpactRow]) -> list[Sequence[ImpactRow]]:
     return [groups[outcome] for outcome in _SENTENCES if outcome in groups]
 
 
-def rows_of_worst_effect(rows: Sequence[ImpactRow]) -> Sequence[ImpactRow]:
-    """Return the rows that the first sentence of `describe_impact` is about."""
-    return next(iter(group_by_outcome(rows)), ())
-
-
 def describe_backup_coverage(rows: Sequence[ImpactRow]) -> list[str]:
     """Return a sentence on the harmed guests that no backup job covers, if there are any."""
     guests = {row.guest for row in rows if row.lacks_backup_job and row.effect != "unknown"}

@@ -45,10 +45,8 @@ def describe_recurrence(risks: Sequence[Finding], repeats: str) -> KeyFact | Non
 def describe_configuration_risk(index: CaseIndex, view: IncidentView | None = None) -> KeyFact | None:
     """Return the worst configuration risk. Next to the incident `view`, only one that bears on it counts."""
     in_incident = {finding.id for finding in view.findings} if view else set()
-    findings = (
-        finding for finding in index.case.counted_findings if finding.id not in in_incident and not finding.earlier
-    )
-    risks = [finding for finding in findings if is_risk(finding) and _is_notable_risk(finding, view)]
+    current = (risk for risk in filter(is_risk, index.case.counted_findings) if not risk.earlier)
+    risks = [risk for risk in current if risk.id not in in_incident and _is_notable_risk(risk, view)]
     worst = max(risks, key=lambda each: each.criticality.rank, default=None)
     if worst is None:
         return None

@@ -245,9 +245,8 @@ def _find_ending(finding: Finding, intervals: Sequence[Interval]) -> Ending:
     for interval in intervals:
         if interval.end == finding.end and not set(interval.evidence).isdisjoint(finding.evidence):
             closed_by = interval.fields.get("closed_by", "")
-            return ending_of_state(
-                interval.subject, interval.state, closed_by, has_length=interval.start != interval.end
-            )
+            has_length = interval.start != interval.end
+            return ending_of_state(interval.subject, interval.state, closed_by, has_length=has_length)
     return Ending.LAST_MESSAGE
 
 
@@ -350,8 +349,7 @@ def extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
         rating = lead.rating
         summary = replace(summary, narrative=add_gaps(index, lead, entries[lead.id].narrative))
     else:
-        findings = [index.findings[key] for key in summary.findings if key in index.findings]
-        rating = rate_impact(index, findings, (), summary.status)
+        rating = rate_impact(index, index.look_up(summary.findings), (), summary.status)
     summary = replace(summary, impact_level=rating.level, impact_reason=rating.reason)
     return replace(case, summary=add_overview(index, summary, incidents), steps=tuple(_with_purposes(case)))
 

@@ -20,7 +20,8 @@ def list_other_problems(
     current = filter(_is_current, incidents)
     others = sorted((incident for incident in current if incident is not lead), key=attrgetter("rank"))
     problems = []
-    for alike in group_by_key((_kind_of(incident), incident) for incident in others).values():
+    by_kind = group_by_key(((incident.view.head.rule, bool(incident.long_standing)), incident) for incident in others)
+    for alike in by_kind.values():
         shown = alike if len(alike) <= _MOST_OF_ONE_KIND else alike[:1]
         rest = len(alike) - len(shown)
         remark = f" The report lists {count_words(rest, 'more problem')} of this kind." if rest else ""
@@ -45,10 +46,6 @@ def _is_undated_failure(incident: AssessedIncident) -> bool:
     is_logged_error = head.class_ == "misconfiguration" and head.kind is FindingKind.EVENT
     is_undated = incident.at is None and head.is_undated
     return is_undated and incident.status is not Status.RECOVERED and (incident.has_failed or is_logged_error)
-
-
-def _kind_of(incident: AssessedIncident) -> tuple[str, bool]:
-    return incident.view.head.rule, bool(incident.long_standing)
 
 
 def describe_selection(at: str | None, lead: AssessedIncident | None) -> str:

@@ -80,9 +80,8 @@ def _with_other_downtime(summary: Summary, failures: Sequence[AssessedIncident])
 def _introduce(index: CaseIndex, outage: AssessedIncident) -> str:
     """Return a sentence on an outage that the headline is not about."""
     clause = in_mid_sentence(_title(index, outage), index.nodes)
-    when = (
-        f" on {date_words(outage.at, index.clock)} at about {time_words(outage.at, index.clock)}" if outage.at else ""
-    )
+    at = outage.at
+    when = f" on {date_words(at, index.clock)} at about {time_words(at, index.clock)}" if at else ""
     return f"In a separate outage{when} (impact: {outage.rating.level}), {clause}."
 
 
@@ -94,7 +93,8 @@ def _write_overview(index: CaseIndex, failures: Sequence[AssessedIncident]) -> O
     newest_first = sorted(filter(_has_row, failures), key=attrgetter("start_us"), reverse=True)
     # One that is ongoing is never hidden among those that are over.
     repeats = group_by_key(((incident.repeat_key, bool(incident.ongoing)), incident) for incident in newest_first)
-    groups = sorted(repeats.values(), key=_urgency, reverse=True)
+    groups = list(repeats.values())
+    groups.sort(key=lambda group: (group[0].status is Status.ONGOING, max(map(_harm, group))), reverse=True)
     return Overview(
         rows=tuple(_row(index, group) for group in groups),
         newest=outages[-1].id,
@@ -103,18 +103,13 @@ def _write_overview(index: CaseIndex, failures: Sequence[AssessedIncident]) -> O
 
 
 def _has_row(incident: AssessedIncident) -> bool:
-    return incident.is_outage or _is_ongoing_news(incident)
-
-
-def _is_ongoing_news(incident: AssessedIncident) -> bool:
-    return incident.status is Status.ONGOING and not incident.long_standing
+    return incident.is_outage or (incident.status is Status.ONGOING and not incident.long_standing)
 
 
 def _dated_outages(incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
     """Return the outages that have a time, the oldest first."""
-    return sorted(
-        (incident for incident in incidents if incident.is_outage and incident.at), key=attrgetter("start_us")
-    )
+    outages = (incident for incident in incidents if incident.is_outage and incident.at)
+    return sorted(outages, key=attrgetter("start_us"))
 
 
 def _count_periods(outages: Sequence[AssessedIncident]) -> int:
@@ -130,10 +125,6 @@ def _harm(incident: AssessedIncident) -> tuple[int, float, int]:
     """Return a key that orders incidents by impact level, then by the total downtime of their guests."""
     downtime_s = sum(row.affected_s for row in incident.impact)
     return incident.rating.level.rank, downtime_s, incident.view.weight
-
-
-def _urgency(group: Sequence[AssessedIncident]) -> tuple[bool, tuple[int, float, int]]:
-    return group[0].status is Status.ONGOING, max(map(_harm, group))
 
 
 def _row(index: CaseIndex, group: Sequence[AssessedIncident]) -> OverviewRow:

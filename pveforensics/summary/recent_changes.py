@@ -144,11 +144,8 @@ def name_revealed_cause(logs: LogContext, incident: AssessedIncident) -> str:
 
 def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
     """Return a sentence on the change that best accounts for the first fault, or an empty string."""
-    touching = [
-        candidate
-        for candidate in incident.changes
-        if candidate.failure.id == incident.cause.finding.id and candidate.role is not ChangeRole.KEEPS_DOWN
-    ]
+    of_root = (candidate for candidate in incident.changes if candidate.failure.id == incident.cause.finding.id)
+    touching = [candidate for candidate in of_root if candidate.role is not ChangeRole.KEEPS_DOWN]
     if not touching:
         return ""
     clause = _describe_change(logs, _group_equal([(candidate.at, candidate.change) for candidate in touching])[0])

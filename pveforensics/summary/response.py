@@ -11,11 +11,11 @@ from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.response import IncidentResponse, UnloggedRepair
 from pveforensics.model import IncidentSummary, join_names
 from pveforensics.model.action_wording import describe_actions, describe_login, name_resource
-from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Notification, Verb
+from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
-from pveforensics.model.wording import count_words, list_guests, list_nodes
+from pveforensics.model.wording import count_words, list_guests
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, duration_words
 
 _MOST_SINGLE_STEPS = 12
@@ -149,9 +149,8 @@ def _describe_recovery(group: _Group, end: Instant) -> str:
     if disruption.aspect is Aspect.OTHER and not disruption.guest:
         return f"The failure had ended by {time}."
     subject = "It" if is_own and not action.part else _name_disrupted(disruption, starts_sentence=True)
-    return (
-        f"{subject} was {_state_of(disruption)} {'at' if disruption.is_watched or end == action.end else 'by'} {time}."
-    )
+    preposition = "at" if disruption.is_watched or end == action.end else "by"
+    return f"{subject} was {_state_of(disruption)} {preposition} {time}."
 
 
 def _name_command(actions: Sequence[Action]) -> str:
@@ -179,9 +178,8 @@ def _name_disrupted(disruption: Disruption, *, starts_sentence: bool = False) ->
     resource = disruption.resource
     if resource.kind in (ResourceKind.SERVICE, ResourceKind.NODE) and disruption.aspect is not Aspect.WEB:
         return resource.name
-    name = {Aspect.WEB: "the web interface", Aspect.LOGIN: "the login"}.get(disruption.aspect) or name_resource(
-        resource
-    )
+    functions = {Aspect.WEB: "the web interface", Aspect.LOGIN: "the login"}
+    name = functions.get(disruption.aspect) or name_resource(resource)
     return name[:1].upper() + name[1:] if starts_sentence else name
 
 
@@ -191,19 +189,14 @@ def _describe_detection(response: IncidentResponse) -> str:
     sentences = []
     if response.trigger and not response.trigger.login:
         sentences.append(f"The failure first showed when {describe_actions([response.trigger], names_node=False)}.")
-    sentences.append(_describe_notification(response.notification))
+    if alert := response.notification:
+        sentences.append(_DELIVERIES[alert.delivery].format(node=alert.node, at=alert.at.utc_words()))
+    else:
+        sentences.append("No notification is logged.")
     if milestones.first_sign and milestones.first_action:
         delay = duration_words(milestones.first_action.seconds_since(milestones.first_sign))
         sentences.append(f"The first manual action came {delay} after the first sign.")
     return " ".join(sentences)
-
-
-def _describe_notification(notification: Notification | None) -> str:
-    if notification is None:
-        return "No notification is logged."
-    return _DELIVERIES[notification.delivery].format(
-        node=list_nodes([notification.node]), at=notification.at.utc_words()
-    )
 
 
 def _describe_resolution(response: IncidentResponse) -> str:

@@ -128,7 +128,8 @@ def _describe_leftovers(index: CaseIndex, status: Status, stated: StatedFacts) -
 
 def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: StatedFacts) -> tuple[list[str], AtEnd]:
     """Return the sentences on what is wrong and not yet stated, and the states that remain to be described."""
-    at_end = _without_unrelated_guests(index, _without_placeholders(index), leading)
+    members = tuple(node for node in index.case.at_end.nodes if _is_member(index, node))
+    at_end = _without_unrelated_guests(index, replace(index.case.at_end, nodes=members), leading)
     ongoing = [
         failure for failure in index.look_up(at_end.ongoing) if not _is_shown_by_states(failure, index.case.at_end)
     ]
@@ -304,13 +305,6 @@ def _ongoing_failures(index: CaseIndex, groups: Sequence[Sequence[Finding]]) -> 
         yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
     if others := sum(map(len, groups[_MOST_FAILURES:])):
         yield f"{count_words(others, 'other problem')} {'is' if others == 1 else 'are'} still unresolved."
-
-
-def _without_placeholders(index: CaseIndex) -> AtEnd:
-    """Leave out names that only stand for a directory of the bundle and are not members of the cluster."""
-    at_end = index.case.at_end
-    nodes = (node for node in at_end.nodes if _is_member(index, node))
-    return replace(at_end, nodes=tuple(nodes))
 
 
 def _is_member(index: CaseIndex, node: NodeAtEnd) -> bool:

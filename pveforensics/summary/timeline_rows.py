@@ -313,8 +313,7 @@ def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], prior
 
 def _has_own_time(index: CaseIndex, finding: Finding) -> bool:
     """Return whether a finding happened at a time, as opposed to a setting or a gap in the evidence."""
-    # Rank 0 is the severity `info`.
-    is_setting = is_risk(finding) and (finding.criticality.rank == 0 or not index.is_from_logs(finding))
+    is_setting = is_risk(finding) and (finding.criticality is Criticality.INFO or not index.is_from_logs(finding))
     return finding.class_ != "evidence_gap" and not is_setting
 
 
@@ -351,9 +350,8 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     text = clause if is_state else _with_time_of_start(clause, at, group)
     why = _why_start_is_inferred(first, at, has_line=bool(lines))
     evidence = tuple(dict.fromkeys((*lines, *lines_of(group)))) if why or not lines else lines
-    return _Entry(
-        at, text, first, evidence, priority, tuple(nodes_of(group)), why=why, is_last=is_node_end, clause=clause
-    )
+    nodes = tuple(nodes_of(group))
+    return _Entry(at, text, first, evidence, priority, nodes, why=why, is_last=is_node_end, clause=clause)
 
 
 def _last_line_first(index: CaseIndex, group: Sequence[Finding], lines: Sequence[Evidence]) -> tuple[Evidence, ...]:

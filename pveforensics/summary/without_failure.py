@@ -129,9 +129,8 @@ def _unreachable_nodes(index: CaseIndex) -> Opening | None:
     if not names:
         return None
     clause = Phrase(f"{start_with_nodes(list_nodes(names))} could not be collected", strong=True)
-    return Opening(
-        (clause, Phrase(" because the SSH login failed. The remaining logs do not show why.")), Status.UNKNOWN
-    )
+    reason = Phrase(" because the SSH login failed. The remaining logs do not show why.")
+    return Opening((clause, reason), Status.UNKNOWN)
 
 
 def _failed_check(index: CaseIndex) -> Opening | None:
@@ -277,20 +276,17 @@ def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None
     restarts = _last_round(list(filter(_is_unexplained_restart, index.case.findings)))
     if not restarts:
         return None
-    return Opening(_state_unexplained_restart(index, restarts, times), Status.UNKNOWN, findings=restarts)
-
-
-def _state_unexplained_restart(index: CaseIndex, group: Sequence[Finding], times: TimePhrases) -> Sentence:
-    """Return a sentence on restarts, each of which lies between the last line before it and the first line after it."""
-    starts = [finding.start for finding in group if finding.start is not None]
-    ends = [finding.end for finding in group if finding.end is not None]
+    # Each restart lies between the last line before it and the first line after it.
+    starts = [restart.start for restart in restarts if restart.start is not None]
+    ends = [restart.end for restart in restarts if restart.end is not None]
     if starts and ends:
         when = times.between(min(starts), max(ends))
     elif starts:
         when = times.at("at or after", min(starts))
     else:
         when = times.before(max(ends)) if ends else ()
-    return (Phrase(describe(group, index), strong=True), *when, Phrase("."))
+    headline = (Phrase(describe(restarts, index), strong=True), *when, Phrase("."))
+    return Opening(headline, Status.UNKNOWN, findings=restarts)
 
 
 def _is_unexplained_restart(finding: Finding) -> bool:
@@ -312,12 +308,10 @@ def _nothing_checked(index: CaseIndex) -> Opening | None:
         return None
     statement = Phrase("No check of logs or state could run.", strong=True)
     if any(check.outcome in (Outcome.CLEAR, Outcome.FOUND) for check in index.case.checks):
-        return Opening(
-            (statement, Phrase(" The bundle has no logs, so only its configuration was checked.")), Status.NO_FAILURE
-        )
-    return Opening(
-        (statement, Phrase(" The bundle has no logs, and does not show whether anything has failed.")), Status.UNKNOWN
-    )
+        limit = Phrase(" The bundle has no logs, so only its configuration was checked.")
+        return Opening((statement, limit), Status.NO_FAILURE)
+    limit = Phrase(" The bundle has no logs, and does not show whether anything has failed.")
+    return Opening((statement, limit), Status.UNKNOWN)
 
 
 def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
@@ -326,13 +320,13 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     The first of these is remarked: a rollback, failed units, task logs without a result, a logged risk, a slow HA start.
     """
     case = index.case
-    if not any(source.format for source in case.sources):
+    # Only logs have a format. A file that holds several logs has an entry for each.
+    logs = [source for source in case.sources if source.format]
+    if not logs:
         limit = Phrase(". The bundle has no logs, so it shows only the state at the time of collection.")
         if index.nodes_with_task_logs():
             limit = Phrase(". The bundle has records of tasks, but no system logs.")
         return Opening((_NO_FAILURE, limit, *_tasks_without_end(case)), Status.NO_FAILURE)
-    # Only logs have a format. A file that holds several logs has an entry for each.
-    logs = [source for source in case.sources if source.format]
     by_path = group_by_key((source.path, source.lines) for source in logs)
     lines = sum(map(max, by_path.values()))
     nodes = _nodes_with_logs(case)
@@ -345,12 +339,8 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     opening = _with_rollback(index, times, headline)
     if opening.timeline:
         return opening
-    return Opening((*headline, *_remark(index)), Status.NO_FAILURE)
-
-
-def _remark(index: CaseIndex) -> Sentence:
-    case = index.case
-    return _failed_units(case) or _tasks_without_end(case) or _logged_risk(case) or _slow_ha_start(index)
+    remark = _failed_units(case) or _tasks_without_end(case) or _logged_risk(case) or _slow_ha_start(index)
+    return Opening((*headline, *remark), Status.NO_FAILURE)
 
 
 def _failed_units(case: Case) -> Sentence:

@@ -105,7 +105,8 @@ def find_failing_series(
         return any(_yields_to(error, other) for other in lasting.touching(error.first_us, error.first_us))
 
     leading = (error for error in own if not yields(error))
-    return list(_group_into_series(leading))
+    by_subject = group_by_key(((error.event.node, error.parts.class_, error.parts.subject), error) for error in leading)
+    return [series for group in by_subject.values() for series in _split_at_pauses(group)]
 
 
 def _is_side_effect(error: LoggedError, failure: Finding) -> bool:
@@ -156,12 +157,6 @@ def _depth(error: LoggedError) -> int:
     if error.parts.class_ == "service_failure":
         return 0
     return 1 if error.parts.class_ in _SYMPTOMS else 2
-
-
-def _group_into_series(errors: Iterable[LoggedError]) -> Iterator[ErrorSeries]:
-    by_subject = group_by_key(((error.event.node, error.parts.class_, error.parts.subject), error) for error in errors)
-    for group in by_subject.values():
-        yield from _split_at_pauses(group)
 
 
 def _split_at_pauses(errors: Iterable[LoggedError]) -> Iterator[ErrorSeries]:

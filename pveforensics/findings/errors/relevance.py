@@ -93,10 +93,8 @@ class ErrorJudge:
         # A service that waits for requests may be active and silent only because nobody has tried again.
         if self._found_working_us.get(error.node, 0) - _RECENT_US > silent_us:
             return True
-        return (
-            self._outages.first_success(Capability(Aspect.WORK, error.program, error.node), silent_us, PROOFS)
-            is not None
-        )
+        work = Capability(Aspect.WORK, error.program, error.node)
+        return self._outages.first_success(work, silent_us, PROOFS) is not None
 
 
 def _times_found_working(intervals: Sequence[Interval]) -> dict[str, int]:

@@ -52,13 +52,7 @@ _LASTING = frozenset({"service_failure", "quorum_loss", "resource_exhaustion", "
 """Findings of these classes persist if they have no end, and services log errors all that time."""
 
 # The names of the cluster's own services begin with these words.
-_CLUSTER_SERVICES = (
-    "pmxcfs",
-    "corosync",
-    "pve",
-    "watchdog-mux",
-    "spiceproxy",
-)
+_CLUSTER_SERVICES = ("pmxcfs", "corosync", "pve", "watchdog-mux", "spiceproxy")
 _COROSYNC_TRANSITIONS = frozenset({"corosync_started", "corosync_shutdown", "corosync_stopping", "corosync_stopped"})
 _NEAR_LINES, _RESTART_US = 20, 10 * SECOND
 """pmxcfs logs errors this close to a stop or start of corosync. Undated lines are compared by line number."""
@@ -125,12 +119,7 @@ def pattern_of(message: str) -> str:
 
 
 def account_for_errors(
-    alarming: Sequence[Event],
-    lines: int,
-    verdicts: Verdicts,
-    facts: Facts,
-    pack: RulePack,
-    cut: Container[str] = (),
+    alarming: Sequence[Event], lines: int, verdicts: Verdicts, facts: Facts, pack: RulePack, cut: Container[str] = ()
 ) -> Verdicts:
     """Return the verdicts with a place for every error, and without the passed checks that an error contradicts.
 
@@ -165,7 +154,7 @@ def account_for_errors(
 
     ledger.withdraw_coincidences()
     benign = (*verdicts.benign, *ledger.benign_messages())
-    verdicts = replace(verdicts, findings=ledger.findings_with_errors(), benign=benign)
+    verdicts = replace(verdicts, findings=tuple(ledger.findings_with_errors()), benign=benign)
     errors = _errors_without_rule(others, ledger.unexplained, explained, pack.error_structure)
     judge = ErrorJudge(facts)
     errors = filterfalse(partial(_was_passing, judge=judge), errors)
@@ -183,11 +172,9 @@ def _was_passing(error: LoggedError, judge: ErrorJudge) -> bool:
     """Return whether a few errors were followed by normal operation. Damage to hardware does not pass."""
     if error.is_persistent or error.parts.class_ == "hardware_error":
         return False
-    return (
-        judge.has_worked_after(error.event)
-        if error.parts.class_ == "service_failure"
-        else judge.is_long_past(error.event)
-    )
+    if error.parts.class_ == "service_failure":
+        return judge.has_worked_after(error.event)
+    return judge.is_long_past(error.event)
 
 
 def _errors_without_rule(
@@ -381,13 +368,11 @@ class _ErrorLedger:
                 related.update(path.causes)
         return not related.isdisjoint(subjects)
 
-    def findings_with_errors(self) -> tuple[Finding, ...]:
-        """Return the findings, each with the first line of every further error that belongs to it."""
-        return tuple(map(self._with_added_lines, self._findings))
-
-    def _with_added_lines(self, finding: Finding) -> Finding:
-        added = self._added_lines.get(finding.id)
-        return replace(finding, evidence=(*finding.evidence, *added.values())) if added else finding
+    def findings_with_errors(self) -> Iterator[Finding]:
+        """Yield the findings, each with the first line of every further error that belongs to it."""
+        for finding in self._findings:
+            added = self._added_lines.get(finding.id)
+            yield replace(finding, evidence=(*finding.evidence, *added.values())) if added else finding
 
     def benign_messages(self) -> Iterator[Benign]:
         """Yield one message for the routine lines or side effects that share a signature and a reason."""

@@ -74,11 +74,9 @@ class ChangeIndex:
             return []
         needs = [(need, finding) for finding in findings for need in self._needs_of(finding)]
         first_us = min((fault.start.us for fault in faults if fault.start), default=self._end_us)
-        found = [
-            candidate
-            for need, finding in needs
-            for candidate in self._touching(footing_of_need(need, finding), finding, first_us)
-        ]
+        found = []
+        for need, finding in needs:
+            found += self._touching(footing_of_need(need, finding), finding, first_us)
         for fault in (*_undiagnosed(faults, [need for need, _ in needs]), *filter(excluding_rules, findings)):
             footing = footing_of_fault(fault, self._history)
             if fault.start or footing.need:
@@ -140,9 +138,8 @@ class ChangeIndex:
             return is_proven_by_value
         if guests := _guests_that_cannot_start(footing, fault):
             is_before = is_proven_by_value or _earliest_us((at, change)) <= failed_us + SECOND
-            return is_before and any(
-                self._is_after_last_start(candidate, guest, footing, failed_us) for guest in guests
-            )
+            untried = (self._is_after_last_start(candidate, guest, footing, failed_us) for guest in guests)
+            return is_before and any(untried)
         if is_proven_by_value:
             return not self._has_lasted_a_boot(at, footing.nodes)
         if footing.is_software(change):
@@ -192,9 +189,8 @@ class ChangeIndex:
             first_effect_us = min(self._times_of_effect_us(candidate, footing), default=0)
             is_applied_later = candidate.role is ChangeRole.CAUSE and candidate.change.subject.startswith(_NETWORK_FILE)
             last_start_us = starts_us[position - 1]
-            return first_effect_us > last_start_us or (
-                is_applied_later and self._took_effect(candidate, footing, last_start_us, failed_us)
-            )
+            is_applied_since = is_applied_later and self._took_effect(candidate, footing, last_start_us, failed_us)
+            return first_effect_us > last_start_us or is_applied_since
         is_about_guest = candidate.role is ChangeRole.CAUSE or bool(candidate.change.guest)
         return is_about_guest or self._took_effect(candidate, footing, failed_us - _LATENT_US, failed_us)
 

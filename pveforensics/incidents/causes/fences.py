@@ -55,9 +55,20 @@ def describe_lost_locks(minutes: Sequence[Interval]) -> list[str]:
 
 
 def describe_survivors(minutes: Sequence[Interval], nodes: Collection[str]) -> list[str]:
-    """Return sentences on the nodes that stayed up, if the mechanism of one of these fences is known."""
-    has_mechanism = any(minute.fields["mechanism"] in _MECHANISMS for minute in minutes)
-    return list(_describe_survivors(minutes, nodes)) if has_mechanism else []
+    """Return sentences on the nodes that stayed up through all of these fences, if the mechanism of one is known."""
+    if not any(minute.fields["mechanism"] in _MECHANISMS for minute in minutes):
+        return []
+    quorate = set.intersection(*(set(minute.fields["quorate"].split()) for minute in minutes))
+    unarmed = set.intersection(*(set(minute.fields["unarmed"].split()) for minute in minutes))
+    sentences = []
+    if quorate:
+        # A list that leaves a node out would suggest that this node did not stay up.
+        accounted_for = {*quorate, *unarmed, *(minute.node for minute in minutes)}
+        bound = "" if accounted_for.issuperset(nodes) else "At least "
+        sentences.append(f"{bound}{list_nodes(quorate)} kept quorum and stayed up.")
+    if unarmed:
+        sentences.append(f"{list_nodes(unarmed)} stayed up because no active HA guest had armed the watchdog there.")
+    return sentences
 
 
 def _last_minutes(index: CaseIndex, group: Sequence[Finding]) -> list[Interval]:
@@ -112,15 +123,9 @@ def _minutes_before_reset(index: CaseIndex, finding: Finding) -> Iterator[Interv
     if finding.class_ != "fencing" or finding.start is None:
         return
     for node in finding.nodes:
-        for minute in index.series(f"node:{node}", "lock_renewal").spans.around(
-            finding.start, _RESET_NOTICED_WITHIN_US
-        ):
-            if (
-                minute.start
-                and minute.end
-                and minute.start.us <= finding.start.us <= minute.end.us + _RESET_NOTICED_WITHIN_US
-            ):
-                yield minute
+        renewals = index.series(f"node:{node}", "lock_renewal").spans
+        near = renewals.touching(finding.start.us - _RESET_NOTICED_WITHIN_US, finding.start.us)
+        yield from (minute for minute in near if minute.start and minute.end)
 
 
 def _loss_of_votes(index: CaseIndex, finding: Finding, node: str) -> Interval | None:
@@ -170,27 +175,10 @@ def _earlier_faults(loss: Mapping[str, str]) -> str:
     return " and ".join(filter(None, faults))
 
 
-def _describe_survivors(minutes: Sequence[Interval], nodes: Collection[str]) -> Iterator[str]:
-    """Yield sentences on the nodes that stayed up through all of these fences, with quorum or an unarmed watchdog."""
-    quorate, unarmed = (
-        sorted(set.intersection(*(set(each.fields[name].split()) for each in minutes)))
-        for name in ("quorate", "unarmed")
-    )
-    # A list that leaves a node out would suggest that this node did not stay up.
-    accounted_for = {*quorate, *unarmed, *(each.node for each in minutes)}
-    if quorate and accounted_for.issuperset(nodes):
-        yield f"{list_nodes(quorate)} kept quorum and stayed up."
-    elif quorate:
-        yield f"At least {list_nodes(quorate)} kept quorum and stayed up."
-    if unarmed:
-        yield f"{list_nodes(unarmed)} stayed up because no active HA guest had armed the watchdog there."
-
-
 def _fill(template: str, minutes: Sequence[Interval]) -> str:
     """Return a template of fences.toml with the fenced nodes, and with the HA daemon if it is the same for all."""
-    daemons = {each.fields["daemon"] for each in minutes}
-    daemon = only_name(daemons)
-    nodes = list_nodes(list(dict.fromkeys(each.node for each in minutes)))
+    daemon = only_name({each.fields["daemon"] for each in minutes})
+    nodes = list_nodes(each.node for each in minutes)
     return template.format(nodes=nodes, daemon=f"the HA {daemon}" if daemon else "an HA service")
 
 

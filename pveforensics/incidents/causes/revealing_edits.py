@@ -36,9 +36,7 @@ def find_revealing_edit(index: CaseIndex, root: Finding, response: IncidentRespo
         return None
     reach = ActionReach([root], index.case.history)
     credited = (judged.action for judged in response.actions if judged.result.is_credited)
-    fixes = [
-        action for action in credited if _is_edit(action) and (_is_of_guest(root, action) or reach.touches(action))
-    ]
+    fixes = [action for action in filter(_is_edit, credited) if (_is_of_guest(root, action) or reach.touches(action))]
     for fix in reversed(fixes):
         if origin := _find_origin(index, fix, root.start.us, 0 if root.class_ == "task_failure" else _SETTLING_US):
             return RevealingEdit(fix, origin)

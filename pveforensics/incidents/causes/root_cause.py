@@ -80,9 +80,8 @@ def decide_cause(index: CaseIndex, view: IncidentView) -> RootCause:
     head = view.head
     if required := _find_required_cause(index, view) or _find_closed_target(view):
         confidence = min(head.confidence, required.confidence)
-        return RootCause(
-            required, CauseBasis.LINKED, confidence, Explanation(required.headline.reason, confidence, required)
-        )
+        need = Explanation(required.headline.reason, confidence, required)
+        return RootCause(required, CauseBasis.LINKED, confidence, need)
     root = _find_root(view)
     reason = _explain(index, view)
     if reason is not None and reason.is_complete:
@@ -101,11 +100,8 @@ def _find_required_cause(index: CaseIndex, view: IncidentView) -> Finding | None
     """Return the only first cause of the main failure if it is a resource that the configuration shows to be needed."""
     if not index.requirement_users:
         return None
-    firsts = [
-        cause
-        for cause in find_ancestors(view)
-        if not view.causes_of.get(cause.id) and cause.class_ != "planned_shutdown"
-    ]
+    uncaused = (cause for cause in find_ancestors(view) if not view.causes_of.get(cause.id))
+    firsts = [cause for cause in uncaused if cause.class_ != "planned_shutdown"]
     if len({cause.headline.reason for cause in firsts}) != 1 or not firsts[0].headline.reason:
         return None
     cause = firsts[0]
@@ -171,9 +167,8 @@ def _explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
     linked = _linked_reason(view, weighed)
     if linked is not None:
         confidence = _confidence_of_link(head, linked, weighed)
-        return Explanation(
-            _reason_clause(view, linked), confidence, linked, _brief_clause(index, view, linked, weighed)
-        )
+        brief = _brief_clause(index, view, linked, weighed)
+        return Explanation(_reason_clause(view, linked), confidence, linked, brief)
     if weighed is None:
         return None
     clause = mechanism_clause(index, view.group, weighed.cause) or CAUSES.get(weighed.cause, {}).get("clause")
@@ -368,11 +363,8 @@ def find_risks(index: CaseIndex, view: IncidentView) -> list[Finding]:
     own = [finding for finding in filter(is_risk, view.findings) if finding.criticality is not Criticality.INFO]
     rules = _rules_of_missing_redundancy(view)
     related = [finding for finding in index.findings_of_rules(rules) if finding not in own]
-    risks = [
-        risk
-        for risk in (*own, *related)
-        if risk.id != view.head.id and risk.rule != REQUIREMENT_RULE and not risk.earlier
-    ]
+    current = (risk for risk in (*own, *related) if not risk.earlier)
+    risks = [risk for risk in current if risk.id != view.head.id and risk.rule != REQUIREMENT_RULE]
     # The placement risk of a guest can be part of an incident in which it played no role.
     causes = {link.cause for link in view.incident.links}
     return sorted(risks, key=lambda risk: risk.class_ == "ha_replication_mismatch" and risk.id not in causes)

@@ -79,13 +79,10 @@ def _last_sign(finding: Finding, fault: Interval, start: Instant) -> Instant | N
     return start.plus(max(written).seconds_since(min(written)))
 
 
-def _is_cluster_wide(fault: Interval) -> bool:
-    return fault.is_about("ceph")
-
-
 def _was_running_on(record: GuestRecord, fault: Interval, start: Instant) -> bool:
     """Return whether the guest was running where the fault began."""
-    if not _is_cluster_wide(fault) and record.node_at(start) != fault.node:
+    is_cluster_wide = fault.is_about("ceph")
+    if not is_cluster_wide and record.node_at(start) != fault.node:
         return False
     was_running = record.was_running_at(start)
     if was_running is not None:
@@ -97,6 +94,7 @@ def _was_running_on(record: GuestRecord, fault: Interval, start: Instant) -> boo
 
 def _left_at(record: GuestRecord, fault: Interval, start: Instant) -> Instant | None:
     """Return when the guest first stopped or escaped to another node after the fault began."""
-    moves = () if _is_cluster_wide(fault) else (stay.end for stay in record.stays)
+    # No move escapes a fault of Ceph.
+    moves = () if fault.is_about("ceph") else (stay.end for stay in record.stays)
     stops = (down.start for down in record.downtimes)
     return min((at for at in (*moves, *stops) if at is not None and at >= start), default=None)

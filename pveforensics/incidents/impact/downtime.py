@@ -1,6 +1,6 @@
 """The impact row of a guest that was down: what the logs show of its restart, and which of its times are bounds."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -124,18 +124,14 @@ def _has_failed_over(index: CaseIndex, outage: GuestOutage) -> bool:
 
 def _with_preserved_data(index: CaseIndex, row: ImpactRow, outages: Sequence[GuestOutage]) -> ImpactRow:
     """Return the row with the node that has the newer data. After several rollbacks, that would be only part of it."""
-    rollbacks = [
-        restored.fields
-        for outage in outages
-        for restored in index.series(f"guest:{row.guest}@{outage.node_after}", "restored").starting_at(
-            outage.interval.end
-        )
-    ]
+    rollbacks: list[Mapping[str, str]] = []
+    for outage in outages:
+        restores = index.series(f"guest:{row.guest}@{outage.node_after}", "restored")
+        rollbacks += (restored.fields for restored in restores.starting_at(outage.interval.end))
     if len(rollbacks) != 1 or rollbacks[0].get("saved") not in ("yes", "likely"):
         return row
-    return replace(
-        row, newer_data_on=rollbacks[0]["node_before"], newer_data_presumed=rollbacks[0]["saved"] == "likely"
-    )
+    (rollback,) = rollbacks
+    return replace(row, newer_data_on=rollback["node_before"], newer_data_presumed=rollback["saved"] == "likely")
 
 
 def _with_end(index: CaseIndex, row: ImpactRow, outage: GuestOutage) -> ImpactRow:

@@ -176,11 +176,8 @@ def _row_of_doubt(index: CaseIndex, row: ImpactRow, node_outages: _NodeOutages) 
             dated = replace(row, start=outage.start, start_bound="about")
             return DowntimeRow(**asdict(dated), planned=False, node_before=known_node(outage.start), finding=finding)
     may_have_stopped = any(failure.class_ in _MAY_STOP_GUESTS for failure in _failures_behind(index, row))
-    return (
-        _row_of_finding(index, row)
-        if may_have_stopped and row.restart != "doubled" and row.observed != "spared"
-        else None
-    )
+    is_in_doubt = may_have_stopped and row.restart != "doubled" and row.observed != "spared"
+    return _row_of_finding(index, row) if is_in_doubt else None
 
 
 def _span_of(row: DowntimeRow) -> _Span | None:

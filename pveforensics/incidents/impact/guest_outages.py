@@ -147,11 +147,8 @@ class _OutageFinder:
 
     @cached_property
     def _fatal_by_line(self) -> Mapping[Evidence, Sequence[Finding]]:
-        fatal = (
-            finding
-            for finding in self._index.case.findings
-            if finding.guests and _can_be_fatal(finding, is_killed=True)
-        )
+        naming = (finding for finding in self._index.case.findings if finding.guests)
+        fatal = (finding for finding in naming if _can_be_fatal(finding, is_killed=True))
         return group_by_key((line, finding) for finding in fatal for line in set(finding.evidence))
 
     def find_all(self) -> tuple[GuestOutage, ...]:
@@ -224,9 +221,8 @@ class _OutageFinder:
         incident = self._index.incident_of(failure.id)
         is_own_loss = failure.class_ == "quorum_loss" and incident is not None and incident.id == outage.incident
         if is_own_loss and failure.start and failure.end and outage.down_from:
-            return (
-                failure.start.us <= outage.down_from.us and failure.end.seconds_since(outage.down_from) <= _SAME_END_S
-            )
+            has_ended_with_node = failure.end.seconds_since(outage.down_from) <= _SAME_END_S
+            return failure.start.us <= outage.down_from.us and has_ended_with_node
         return failure.id in outage.ended_by
 
     def _guest_ends(self, outage: GuestOutage, naming: SpanIndex[Finding]) -> list[Finding]:
@@ -280,9 +276,8 @@ def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Findi
     moment = outage.first_known
     if moment is None:
         return None
-    by_ha = [
-        failure for failure in naming.touching(moment.us - _SHUTDOWN_US, moment.us) if failure.class_ == "ha_failure"
-    ]
+    recent = naming.touching(moment.us - _SHUTDOWN_US, moment.us)
+    by_ha = [failure for failure in recent if failure.class_ == "ha_failure"]
     affecting = []
     for failure in (*by_ha, *naming.around(moment, round(_EARLY_S * SECOND))):
         is_job = failure.class_ in SPARE_RUNNING_GUESTS or failure.traits.harm is FailureHarm.COPIES_ONLY
@@ -318,19 +313,13 @@ def _node_ends(
     nearest_s = min(_distance_s(each, outage) for each in ends)
     # A node that went down twice within minutes has a finding for each time.
     ends = [each for each in ends if _distance_s(each, outage) <= nearest_s + 2 * _SAME_END_S]
-    return sorted(
-        ends,
-        key=lambda each: (
-            _is_only_a_report(each),
-            _distance_s(each, outage) > _SAME_END_S,
-            each.class_ == "unclean_boot",
-        ),
-    )
 
+    def most_telling_first(end: Finding) -> tuple[bool, bool, bool]:
+        # Such a finding says that a node was missed or stalled, and not that it ended.
+        is_only_a_report = end.class_ == "node_lost" or end.rule == "cpu-lockup"
+        return is_only_a_report, _distance_s(end, outage) > _SAME_END_S, end.class_ == "unclean_boot"
 
-def _is_only_a_report(finding: Finding) -> bool:
-    """Return whether a finding says that a node was missed or stalled, and not that it ended."""
-    return finding.class_ == "node_lost" or finding.rule == "cpu-lockup"
+    return sorted(ends, key=most_telling_first)
 
 
 def _classes_of_node_ends(index: CaseIndex, outage: GuestOutage) -> frozenset[str]:
@@ -352,9 +341,8 @@ def _coincides(finding: Finding, outage: GuestOutage) -> bool:
     if begin is None or moment is None or (outage.down_to and outage.down_to.us < begin.us):
         return False
     # A node stops its guests before it shuts down, and is reported lost some time after its last sign of life.
-    is_dated_by_node = (
-        outage.state in ("node", "fence", "recovery") or outage.interval.fields.get("start_basis") == "node_end"
-    )
+    has_time_of_node = outage.interval.fields.get("start_basis") == "node_end"
+    is_dated_by_node = has_time_of_node or outage.state in ("node", "fence", "recovery")
     lead_s = _RECOVERY_S if is_dated_by_node or finding.class_ in _SHUTDOWNS else _SAME_END_S
     has_begun = begin.seconds_since(moment) <= lead_s
     # A guest that went down after its node was back did not go down with it. HA may only notice the loss late.

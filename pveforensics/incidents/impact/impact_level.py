@@ -39,8 +39,10 @@ def rate_impact(
     if not outages and _is_brief_backup_status_error(index, failures):
         reason = "Backups cannot reach this server while it is unavailable. No failed backup is logged."
         return ImpactRating(ImpactLevel.MINOR, reason)
-    if reason := _lost_writes(rows) or _large_outage(outages) or _lasting_interruption(index, ongoing):
+    if reason := _lost_writes(rows) or _large_outage(outages):
         return ImpactRating(ImpactLevel.MAJOR, reason)
+    if service := _interrupted_service(index, ongoing):
+        return ImpactRating(ImpactLevel.MAJOR, f"The failure is still disrupting {service}.")
     if outages:
         return _rate_small_outage(outages, status)
     if status is Status.NO_FAILURE:
@@ -79,9 +81,7 @@ def _count_guests(rows: Iterable[ImpactRow], singular: str, plural: str) -> str:
 def _critical_guests(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
     """Return a sentence on the guests that ran twice or are still unavailable, or nothing."""
     doubled = {row.guest for row in rows if row.restart == "doubled"}
-    doubled.update(
-        guest for failure in failures if _does_harm(failure, FailureHarm.RUNS_TWICE) for guest in failure.guests
-    )
+    doubled.update(*(failure.guests for failure in failures if _does_harm(failure, FailureHarm.RUNS_TWICE)))
     if doubled:
         return f"{count_words(len(doubled), 'guest')} ran on two nodes at once."
     lasting = [row for row in outage_rows(rows) if row.ongoing]
@@ -173,11 +173,6 @@ def _is_brief_backup_status_error(index: CaseIndex, failures: Sequence[Finding])
 def interrupts_backups(finding: Finding) -> bool:
     """Return whether a finding is a failed backup, or a failure that makes backups fail."""
     return _interrupts(finding, "backups")
-
-
-def _lasting_interruption(index: CaseIndex, ongoing: Sequence[Finding]) -> str:
-    service = _interrupted_service(index, ongoing)
-    return f"The failure is still disrupting {service}." if service else ""
 
 
 def _rate_small_outage(outages: Sequence[ImpactRow], status: Status) -> ImpactRating:

@@ -101,12 +101,8 @@ def are_operations(findings: Sequence[Finding]) -> bool:
 
 def _is_operation(failure: Finding) -> bool:
     concerns_only_replica = failure.class_ == "replication_divergence" and failure.impact.effect == "unknown"
-    return (
-        concerns_only_replica
-        or failure.rule == "migration-fails"
-        or failure.class_ in SPARE_RUNNING_GUESTS
-        or failure.traits.harm is FailureHarm.COPIES_ONLY
-    )
+    is_job = failure.rule == "migration-fails" or failure.class_ in SPARE_RUNNING_GUESTS
+    return concerns_only_replica or is_job or failure.traits.harm is FailureHarm.COPIES_ONLY
 
 
 def _was_off_during(index: CaseIndex, guest: str, failure: Finding) -> bool:
@@ -281,9 +277,8 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
         evidence=finding.proof or finding.evidence[:3],
     )
     if effect == "unknown" and _is_kept_down(index, guest, findings):
-        return replace(
-            row, effect="down", ongoing=True, start=index.guests_at_end[guest].since, stays_down="start_failed"
-        )
+        since = index.guests_at_end[guest].since
+        return replace(row, effect="down", ongoing=True, start=since, stays_down="start_failed")
     if effect == "hung" and (own := _unresponsive_during(index, guest, finding)):
         return _with_own_timeouts(row, own)
     if finding.earlier and effect != "unknown":
@@ -306,12 +301,8 @@ def _is_kept_down(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> 
 def _worst_effect_first(finding: Finding) -> tuple[int, bool, bool, bool]:
     """Return a sort key. Among equal effects, a text counts first, then a failed start, then the guest's own time."""
     is_failed_start = finding.rule == "guest-start-failed"
-    return (
-        _EFFECTS.index(finding.impact.effect),
-        not finding.impact.text,
-        not is_failed_start,
-        _gathers_guests_of_runs(finding),
-    )
+    effect = _EFFECTS.index(finding.impact.effect)
+    return effect, not finding.impact.text, not is_failed_start, _gathers_guests_of_runs(finding)
 
 
 def _gathers_guests_of_runs(finding: Finding) -> bool:

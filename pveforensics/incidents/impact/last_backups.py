@@ -75,13 +75,10 @@ def _last_backup(
     result names only the guest.
     """
     _, _, vmid = guest.partition(":")
-    usable = [backup for backup in backups.get(vmid, ()) if not _is_cited(backup, cited)]
+    own = backups.get(vmid, ())
+    usable = [backup for backup in own if cited.isdisjoint((line.path, line.line) for line in backup.evidence)]
     earlier_count = bisect_right(usable, since.us, key=lambda backup: backup.at.us) if since else len(usable)
     if not earlier_count:
         return LastBackup(guest)
     last = usable[earlier_count - 1]
     return LastBackup(guest, last.at, since.seconds_since(last.at) if since else None, last.evidence)
-
-
-def _is_cited(backup: GoodBackup, cited: set[tuple[str, int]]) -> bool:
-    return any((line.path, line.line) in cited for line in backup.evidence)

@@ -13,6 +13,7 @@ from pveforensics.incidents.linking.order import count_recurrences, make_inciden
 from pveforensics.incidents.linking.requirements import RequirementLinks
 from pveforensics.model import Criticality, Finding, History, Incident, Link
 from pveforensics.rulepack.clauses import CausalPath
+from pveforensics.timebase import FOREVER_US
 
 
 class KnownLinks(NamedTuple):
@@ -25,13 +26,14 @@ class KnownLinks(NamedTuple):
 def order_incidents(
     findings: Sequence[Finding], history: History, paths: Sequence[CausalPath], known: KnownLinks = KnownLinks()
 ) -> tuple[Incident, ...]:
-    """Return the incidents in order of time.
+    """Return the incidents in order of time, with the undated ones last.
 
     An incident is a group of related findings, or a single finding above `info`. Other `info` findings are attached to
     an incident in which they played a part.
     """
     by_id = {finding.id: finding for finding in sorted(findings, key=time_order)}
-    incidents = sorted(_make_incidents(tuple(by_id.values()), paths, history, known), key=_start_order)
+    incidents = _make_incidents(tuple(by_id.values()), paths, history, known)
+    incidents.sort(key=lambda incident: (incident.start.us if incident.start else FOREVER_US, incident.id))
     return count_recurrences(incidents, by_id, {member.name for member in history.cluster.members})
 
 
@@ -67,9 +69,3 @@ def _make_incidents(
         own_links = [link for finding in group for link in links_to[finding.id] if link.cause in members]
         incidents.append(make_incident(group, context, drop_implied_links(own_links)))
     return incidents
-
-
-def _start_order(incident: Incident) -> tuple[bool, int, str]:
-    """Return the key that sorts incidents by their start, with the undated ones last."""
-    start_us = incident.start.us if incident.start else 0
-    return incident.start is None, start_us, incident.id

@@ -12,11 +12,7 @@ from pveforensics.findings.losses import end_of_losses_us
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.failures import is_failure
 from pveforensics.model import Course, Ending, Finding, Interval, Link, NodePeriod
-from pveforensics.model.outages import (
-    Aspect,
-    Capability,
-    Outages,
-)
+from pveforensics.model.outages import Aspect, Capability, Outages
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND
 

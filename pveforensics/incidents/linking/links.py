@@ -4,6 +4,7 @@ import math
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import partial
 from itertools import accumulate, product
 from typing import Any
 
@@ -51,10 +52,9 @@ def find_links(
 
     The downtimes in the history show which guests the loss of a node did not affect.
     """
-    states = history.intervals
     links = _links(findings, [leads for leads in paths if not leads.only_related], periods, history.dependencies)
     plausible = without_disproved(links, findings, history)
-    plausible += _links_from_full_datastores(findings, states)
+    plausible += _links_from_full_datastores(findings, history.intervals)
     plausible += _links_from_blocked_storage(findings, paths, plausible)
     return plausible
 
@@ -181,8 +181,7 @@ def _blocks(leads: CausalPath, storage: Finding, hang: Finding) -> bool:
     """Return whether a path lets a storage failure block what hangs, whatever their times."""
     if not leads.blocks_io or leads.only_related or storage.class_ not in leads.causes:
         return False
-    is_effect = hang.class_ in leads.effects and hang.rule.startswith(leads.effect_rules)
-    return is_effect and _matches_path(leads, storage, hang) and _can_block(storage, hang)
+    return _is_effect(leads, hang) and _matches_path(leads, storage, hang) and _can_block(storage, hang)
 
 
 def _spared_guests(loss: Finding, effect: Finding, downtimes: _Downtimes) -> bool:
@@ -278,9 +277,10 @@ def _links_to_statuses(
     An undated finding is usually a status from command output, which shows a problem but not when it began. Only the
     causal paths marked `undated` allow such links.
     """
+    undated = [finding for finding in findings if finding.start is None]
     for leads in (each for each in paths if each.undated):
         causes = [each for each in findings if each.class_ in leads.causes and _may_persist(each, periods)]
-        for effect in _statuses(findings, leads):
+        for effect in filter(partial(_is_effect, leads), undated):
             matching = (cause for cause in reversed(causes) if _matches_path(leads, cause, effect))
             latest = next((cause for cause in matching if _fits_model(leads, cause, effect, dependencies)), None)
             if latest is not None:
@@ -294,10 +294,8 @@ def _may_persist(cause: Finding, periods: CausePeriods) -> bool:
     return cause.ending is Ending.SILENCE or periods.over_us(cause) == math.inf
 
 
-def _statuses(findings: Sequence[Finding], leads: CausalPath) -> list[Finding]:
-    """Return the undated findings that can be the effect of a path."""
-    undated = (each for each in findings if each.start is None)
-    return [each for each in undated if each.class_ in leads.effects and each.rule.startswith(leads.effect_rules)]
+def _is_effect(leads: CausalPath, finding: Finding) -> bool:
+    return finding.class_ in leads.effects and finding.rule.startswith(leads.effect_rules)
 
 
 def _links_by_lines(findings: Sequence[Finding]) -> Iterator[Link]:
@@ -359,11 +357,8 @@ class _FindingsOfClass:
         """
         if leads.standing or effect.start is None:
             return self._findings[:LOOKED_BACK]
-        latest = (
-            _failed_us(effect)
-            + min(effect.start.error_us, MOST_DOUBT_S * SECOND)
-            + (MOST_DOUBT_S + leads.logged_late) * SECOND
-        )
+        error_us = min(effect.start.error_us, MOST_DOUBT_S * SECOND)
+        latest = _failed_us(effect) + error_us + (MOST_DOUBT_S + leads.logged_late) * SECOND
         last = bisect_right(self._starts, latest)
         # A cause that ended earlier is too old.
         earliest = effect.start.us - (MOST_DOUBT_S + OPEN_S + leads.within) * SECOND
@@ -389,11 +384,6 @@ def _last_sign_us(finding: Finding) -> int:
     return max((start_us(finding), *(line.at.us for line in finding.evidence if line.at)))
 
 
-def _is_still_blocking(leads: CausalPath, cause: Finding) -> bool:
-    """Return whether the cause blocks I/O until the logs end, so that a guest may begin to hang at any later time."""
-    return leads.blocks_io and _is_unended(cause)
-
-
 def _is_unended(finding: Finding) -> bool:
     """Return whether a finding is a lasting problem without a known end."""
     has_no_known_end = finding.end is None or finding.ending is Ending.LAPSED
@@ -414,14 +404,12 @@ def _can_block(cause: Finding, effect: Finding) -> bool:
 def _may_have_led_to(leads: CausalPath, cause: Finding, effect: Finding, periods: CausePeriods) -> bool:
     """Return whether a cause fits an effect by rule, subject, the effect's own causes, and time.
 
-    `leads` is a causal path: a rule that says which classes of findings can lead to which others. `weight` is the
-    probability that the effect's own analysis gives to this kind of cause, or None if it did not consider it.
+    `weight` is the probability that the effect's own analysis gives to this kind of cause, or None if it did not
+    consider it.
     """
-    if (
-        effect.start is None
-        or not _matches_path(leads, cause, effect)
-        or (leads.blocks_io and not _can_block(cause, effect))
-    ):
+    if effect.start is None or not _matches_path(leads, cause, effect):
+        return False
+    if leads.blocks_io and not _can_block(cause, effect):
         return False
     # The analysis of the effect does not see unrecognized errors, so its confidence says nothing about them.
     weight = None if cause.rule.startswith(UNRECOGNIZED_RULES) else _weight_of_cause(cause, effect)
@@ -441,11 +429,8 @@ def _matches_path(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
     if not _is_about_units(cause, leads.cause_units) or not _is_about_units(effect, leads.effect_units):
         return False
     # What an unrecognized error means is unknown, so a common node and time do not make it a cause.
-    if (
-        cause.rule.startswith(UNRECOGNIZED_RULES)
-        and leads.shared in ("same", "dependency", "other", "any")
-        and not leads.only_related
-    ):
+    is_by_node_and_time = leads.shared in ("same", "dependency", "other", "any") and not leads.only_related
+    if is_by_node_and_time and cause.rule.startswith(UNRECOGNIZED_RULES):
         return False
     is_excepted = cause.rule.startswith(leads.except_rules) or effect.rule.startswith(leads.except_rules)
     return not is_excepted and _is_same_subject(leads.shared, cause, effect)
@@ -474,10 +459,9 @@ def _is_about_units(finding: Finding, units: Sequence[str]) -> bool:
 def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding, doubt_us: float) -> bool:
     """Return whether the effect began while the cause could still lead to it.
 
-    `leads` is a causal path: a rule that says which classes of findings can lead to which others. A `standing` path has
-    a cause that is a permanent condition, which only has to begin first. Any other cause must have lasted at least
-    `leads.lasted` seconds, and the effect must follow within the delay that the path allows. Both limits are widened by
-    the error of the clocks.
+    A `standing` path has a cause that is a permanent condition, which only has to begin first. Any other cause must have
+    lasted at least `leads.lasted` seconds, and the effect must follow within the delay that the path allows. Both
+    limits are widened by the error of the clocks.
     """
     # An undated cause fits only if it is a standing condition, which holds at all times.
     if cause.start is None:
@@ -488,7 +472,9 @@ def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding, doubt_us: fl
     lasted_us = None if cause.end is None else cause.end.us - cause.start.us
     if lasted_us is not None and lasted_us < leads.lasted * SECOND:
         return False
-    longest_delay_us = math.inf if _is_still_blocking(leads, cause) else _latest_effect_us(leads, lasted_us)
+    # If the cause blocks I/O until the logs end, a guest may begin to hang at any later time.
+    is_still_blocking = leads.blocks_io and _is_unended(cause)
+    longest_delay_us = math.inf if is_still_blocking else _latest_effect_us(leads, lasted_us)
     # For a cause without an end, the allowed delay counts from when it was last seen, not from its start.
     if lasted_us is None:
         longest_delay_us += _last_seen_us(cause, effect) - cause.start.us
@@ -582,9 +568,8 @@ def _link_reason(leads: CausalPath, cause: Finding, effect: Finding) -> str:
     # cause to be logged late.
     if ahead > doubt or (ahead >= 0 and _read_on_one_clock(cause, effect)) or -leads.logged_late * SECOND <= ahead < 0:
         return leads.because
-    remark = (
-        f"they began {abs(ahead) / SECOND:.1f} s apart, and the clocks are accurate to {max(doubt / SECOND, 0.1):.1f} s"
-    )
+    accuracy_s = max(doubt / SECOND, 0.1)
+    remark = f"they began {abs(ahead) / SECOND:.1f} s apart, and the clocks are accurate to {accuracy_s:.1f} s"
     return f"{leads.because} (the two cannot be ordered: {remark})"
 
 

@@ -31,20 +31,15 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
     effects = group_by_key((link.cause, link.effect) for link in links)
     by_id = {finding.id: finding for finding in group}
 
-    def consequences(name: str) -> list[Finding]:
-        return [by_id[effect] for effect in reach(name, effects) if effect != name]
-
     # Only a finding without a cause can be the root.
-    consequences_of = {name: consequences(name) for name in by_id if name not in causes}
+    uncaused = (name for name in by_id if name not in causes)
+    consequences_of = {name: [by_id[effect] for effect in reach(name, effects) - {name}] for name in uncaused}
     root = _choose_root_cause([by_id[name] for name in consequences_of], consequences_of)
     order = _causal_order(group, causes, root)
     places = {finding.id: index for index, finding in enumerate(order)}
     start, end = time_of_findings(group)
-    later = [each for each in consequences_of[root.id] if _is_known_to_follow(root, each)]
-    worst = max(later, key=lambda each: (each.criticality.rank, start_us(each), each.id), default=None)
-    led_to = f". Consequence: {worst.title}" if worst and worst.criticality.rank >= root.criticality.rank else ""
     return Incident(
-        title=f"{root.title}{led_to}",
+        title=_title(root, consequences_of[root.id]),
         root=root.id,
         findings=tuple(finding.id for finding in (*order, *context)),
         links=tuple(sorted(links, key=lambda link: (places[link.effect], places[link.cause]))),
@@ -53,6 +48,14 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
         trigger=_trigger(root, [by_id[name] for name in effects.get(root.id, ())], consequences_of, by_id),
         head=choose_head(root.id, list(places), links, {each.id: each.criticality.rank for each in group}),
     )
+
+
+def _title(root: Finding, consequences: Sequence[Finding]) -> str:
+    """Return the title of the root, followed by that of its worst consequence unless that is less severe."""
+    later = [each for each in consequences if _is_known_to_follow(root, each)]
+    worst = max(later, key=lambda each: (each.criticality.rank, start_us(each), each.id), default=None)
+    led_to = f". Consequence: {worst.title}" if worst and worst.criticality.rank >= root.criticality.rank else ""
+    return f"{root.title}{led_to}"
 
 
 def _is_known_to_follow(root: Finding, effect: Finding) -> bool:
@@ -96,17 +99,10 @@ def _trigger(
     If an effect of the root also has other independent causes, the trigger is the last of these. It must not precede
     the root, unless the root is a standing condition. Otherwise, `_own_trigger` decides.
     """
+    others = [by_id[name] for name in consequences_of if name != root.id and by_id[name].start is not None]
+    candidates = [cause for cause in others if root.class_ in LASTING or start_us(cause) >= start_us(root)]
     for effect in sorted(effects, key=lambda each: (-each.criticality.rank, *time_order(each))):
-        other_causes = [
-            by_id[name]
-            for name, consequences in consequences_of.items()
-            if name != root.id and any(each is effect for each in consequences)
-        ]
-        later = [
-            each
-            for each in other_causes
-            if each.start is not None and (root.class_ in LASTING or start_us(each) >= start_us(root))
-        ]
+        later = [cause for cause in candidates if any(each is effect for each in consequences_of[cause.id])]
         if later:
             return max(later, key=lambda each: (start_us(each), each.id)).id
     return _own_trigger(root, consequences_of[root.id]) or _first_logged_sign(root, by_id.values())

@@ -95,11 +95,8 @@ class RequirementLinks:
             return [failure for failure in failures if failure.traits.interrupts == "backups"][-1:]
         guest = need.fields.get("guest", "")
         unstarted = self._unstarted.get(guest)
-        return [
-            failure
-            for failure in self._by_vmid[_vmid(guest)]
-            if failure.rule == _PAUSE_RULE or is_current_failed_start(failure, unstarted)
-        ]
+        naming = self._by_vmid[_vmid(guest)]
+        return [each for each in naming if each.rule == _PAUSE_RULE or is_current_failed_start(each, unstarted)]
 
 
 def _outages_by_storage(failures: Iterable[Finding]) -> Mapping[tuple[str, str], list[Finding]]:

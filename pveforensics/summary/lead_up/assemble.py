@@ -59,6 +59,10 @@ class _ChartDraft(NamedTuple):
     def behavior(self) -> Behavior:
         return min(course.behavior for course in self.courses)
 
+    def finish(self) -> MetricChart:
+        unit = "bytes_per_second" if self.courses[0].gauge.quantity in RATES else "percent"
+        return MetricChart(self.title, unit, tuple(map(_make_series, self.courses)))
+
 
 class _ChartPeriod(NamedTuple):
     start: Instant
@@ -122,7 +126,7 @@ class _LeadUpMaker:
             at=at,
             label=failure.capitalize(),
             backups=self._backups(node, start, period.end),
-            charts=tuple(map(_make_chart, drafts)),
+            charts=tuple(draft.finish() for draft in drafts),
             evidence=evidence,
             notable=is_unexplained_loss or any(course.is_notable for course in courses),
         )
@@ -251,11 +255,6 @@ def _follow_gauges(
         last = before[-1].sample
         if until.seconds_since(last.at) <= last.resolution_s + _HALF_HOUR_S:
             yield GaugeCourse(gauge, drawn, before, usual_value(gauge, earlier))
-
-
-def _make_chart(draft: _ChartDraft) -> MetricChart:
-    unit = "bytes_per_second" if draft.courses[0].gauge.quantity in RATES else "percent"
-    return MetricChart(draft.title, unit, tuple(map(_make_series, draft.courses)))
 
 
 def _make_series(course: GaugeCourse) -> MetricSeries:

@@ -26,6 +26,7 @@ _LOGGED_REASONS = {
     "fence": " after HA lost contact with its node",
     "recovery": " after HA lost contact with its node",
 }
+"""The reason that the line about a guest's end gives, for a downtime that no finding explains."""
 _REPORTS_OF_LOSS = ("fence-pending", "lost-to-ha")
 """The rules that state what HA reported about a node. The loss takes a guest down, and not the report of it."""
 
@@ -71,12 +72,8 @@ class GuestHeadline:
 
     def _lasting_obstacle(self, outage: GuestOutage) -> str:
         """Return a sentence on an ongoing failure that keeps the guest from starting, other than the stated cause."""
-        ongoing = self._index.ongoing
-        lasting = [
-            finding
-            for finding in self._index.look_up(outage.obstacles)
-            if finding.id in ongoing and finding.id not in outage.ended_by[:1]
-        ]
+        obstacles = (finding for finding in self._index.look_up(outage.obstacles) if finding.id in self._index.ongoing)
+        lasting = [obstacle for obstacle in obstacles if obstacle.id not in outage.ended_by[:1]]
         if outage.down_to is not None or outage.removed or not lasting:
             return ""
         obstacle = max(lasting, key=lambda finding: (self._guest in finding.guests, finding.criticality.rank))
@@ -97,9 +94,8 @@ class GuestHeadline:
 
     def _downtime(self, outage: GuestOutage, row: ImpactRow) -> Sentence:
         """Return a statement such as `VM 105 was down for 81 s, starting at 09:02`."""
-        is_only_lost = [each.class_ for each in self._index.look_up(outage.ended_by)] == [
-            "node_lost"
-        ] and row.end is None
+        ends = [each.class_ for each in self._index.look_up(outage.ended_by)]
+        is_only_lost = ends == ["node_lost"] and row.end is None
         is_unproven = is_only_lost or (row.ongoing and row.presumed)
         is_unproven = is_unproven or self._may_have_kept_running(outage)
         presumably = " presumably" if is_unproven or outage.may_have_been_off else ""
@@ -132,7 +128,7 @@ class GuestHeadline:
         if self._is_own_stop(outage):
             return f" because it was stopped {name_requester(outage)}"
         if not outage.ended_by:
-            return _logged_reason(outage) or self._circumstance(outage)
+            return _LOGGED_REASONS.get(outage.state) or self._circumstance(outage)
         cause = self._index.findings[outage.ended_by[0]]
         if cause.rule in _REPORTS_OF_LOSS and outage.node_before:
             return f" because its node {outage.node_before} was lost"
@@ -168,7 +164,7 @@ class GuestHeadline:
     def _unknown_reason(self, outage: GuestOutage) -> str:
         if self._may_have_kept_running(outage):
             return f"The log of {outage.node_before} shows no reset, so the guest may have kept running there."
-        if outage.caused_by or outage.planned or _logged_reason(outage):
+        if outage.caused_by or outage.planned or outage.state in _LOGGED_REASONS:
             return ""
         if outage.planned is None:
             return "The logs do not show whether it crashed or was shut down from inside."
@@ -209,11 +205,8 @@ class GuestHeadline:
         subject = f"{guest_label(self._guest)} "
         # A failure that is about this guest alone already states the effect.
         if {guest for each in group for guest in each.guests} == {self._guest} and statement.text.startswith(subject):
-            return (
-                replace(statement, text=f"{self._label} {statement.text.removeprefix(subject)}"),
-                *when,
-                Phrase("."),
-            )
+            named = replace(statement, text=f"{self._label} {statement.text.removeprefix(subject)}")
+            return (named, *when, Phrase("."))
         return (Phrase(f"{self._label} {_describe_effect(row)}.", strong=True), *self._failure(group))
 
     def without_downtime(self, group: Sequence[Finding]) -> Sentence:
@@ -233,9 +226,8 @@ class GuestHeadline:
 
     def may_have_stopped_guest(self, failure: Finding) -> bool:
         """Return whether a failure names the guest, and is more than a failed job that leaves a guest running."""
-        return self._guest in failure.guests and (
-            failure.class_ not in SPARE_RUNNING_GUESTS or self._has_failed_start()
-        )
+        is_job = failure.class_ in SPARE_RUNNING_GUESTS
+        return self._guest in failure.guests and (not is_job or self._has_failed_start())
 
     def _migrations(self) -> Sentence:
         """Return a sentence on the migrations of the guest, or nothing if there are none."""
@@ -334,11 +326,6 @@ def _describe_effect(row: ImpactRow) -> str:
 def name_requester(stop: GuestOutage) -> str:
     """Return `by helpdesk@pve`, or `on request` if no line names who asked for the stop."""
     return f"by {stop.actor}" if stop.actor else "on request"
-
-
-def _logged_reason(outage: GuestOutage) -> str:
-    """Return the reason that the line about a guest's end gives, for a downtime that no finding explains."""
-    return _LOGGED_REASONS.get(outage.state, "")
 
 
 def _count_others(main: GuestOutage, outages: Sequence[GuestOutage]) -> str:

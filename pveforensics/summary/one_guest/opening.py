@@ -58,9 +58,8 @@ class GuestOpener:
     def open(self, incidents: Sequence[AssessedIncident]) -> tuple[Opening, str]:
         """Return the opening, and a sentence on how its downtime relates to the time of `--at`, if there are both."""
         outage = self._choose_outage()
-        effects = select_other_effects(
-            self._index, self._outages, [row for incident in incidents for row in incident.impact]
-        )
+        rows = [row for incident in incidents for row in incident.impact]
+        effects = select_other_effects(self._index, self._outages, rows)
         with_effect = {row.incident for row in effects if row.has_known_effect}
         affected = self._choose([incident for incident in incidents if incident.id in with_effect])
         selection = ""
@@ -154,18 +153,12 @@ class GuestOpener:
 
     def _timeline_rows(self, outage: GuestOutage) -> Iterator[StoryRow]:
         """Yield the rows for the edges of a downtime, as far as a line shows the guest itself stopping or starting."""
-        fields = outage.interval.fields
         edges = []
         is_exact = outage.down_from is not None and outage.down_from.meaning is Meaning.ITSELF
         if is_exact and outage.state != "node":
-            edges.append(
-                (
-                    outage.down_from,
-                    f"was stopped {name_requester(outage)}" if outage.planned else "went down",
-                    outage.node_before,
-                )
-            )
-        if fields.get("end_basis") == "start_logged":
+            stop = f"was stopped {name_requester(outage)}" if outage.planned else "went down"
+            edges.append((outage.down_from, stop, outage.node_before))
+        if outage.interval.fields.get("end_basis") == "start_logged":
             edges.append((outage.down_to, "was started", outage.node_after))
         for at, verb, node in edges:
             if at is not None and (lines := self._index.lines_at(at, outage.interval.evidence)):

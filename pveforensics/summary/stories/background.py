@@ -9,11 +9,7 @@ from pveforensics.incidents.failures import confidence_word, failure_time, is_fa
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import (
-    Course,
-    Finding,
-    NarrativeRole,
-)
+from pveforensics.model import Course, Finding, NarrativeRole
 from pveforensics.model.wording import list_guests, list_nodes, without_parentheses
 from pveforensics.summary.accepted_findings import mark_if_accepted
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
@@ -35,9 +31,8 @@ def tell_contributing(logs: LogContext, incident: AssessedIncident, covered: Col
         yield Statement(NarrativeRole.CONTRIBUTING, earlier_fault, lines_of(view.group))
     # Failed replication explains a loss of data, not the outage.
     lead_up = [finding for finding in find_lead_up(view) if finding.class_ != "replication_failure"]
-    yield from _tell_lead_up(
-        logs, view, [finding for finding in lead_up if finding.id not in covered], NarrativeRole.CONTRIBUTING
-    )
+    untold = [finding for finding in lead_up if finding.id not in covered]
+    yield from _tell_lead_up(logs, view, untold, NarrativeRole.CONTRIBUTING)
     root = incident.cause.finding
     is_uplink_told = root.rule == "card-lost-link" and bool(root.headline.lead)
     if incident.lost_uplinks and not is_uplink_told:

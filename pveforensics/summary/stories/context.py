@@ -18,7 +18,7 @@ from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dated import Setup
 from pveforensics.summary.stories.guests import label_guests
 from pveforensics.summary.stories.statements import lines_of
-from pveforensics.timebase import Instant
+from pveforensics.timebase import MINUTE, Instant
 
 _MOST_CITED_MATCHES = 5
 
@@ -96,6 +96,15 @@ class StoryContext(Struct, frozen=True):
         """Return the findings of the incident that have one of these rules or classes."""
         wanted = set(rules_or_classes)
         return [finding for finding in self.incident.view.findings if wanted & {finding.rule, finding.class_}]
+
+    def findings_on_same_nodes(self, *rules: str) -> list[Finding]:
+        """Return the findings of these rules in the incident that have the nodes of the story."""
+        return [other for other in self.findings_of(*rules) if other.nodes == self.finding.nodes]
+
+    def simultaneous(self, rule: str, at: Instant | None) -> list[Finding]:
+        """Return those of one rule that began within a minute of a time."""
+        others = self.findings_on_same_nodes(rule)
+        return [other for other in others if at and other.start and abs(other.start.us - at.us) <= MINUTE]
 
     def cited_events(self, *kinds: str) -> list[Event]:
         """Return the events of these kinds that the findings of the story cite, in order of time."""

@@ -77,18 +77,13 @@ def _write(facts: KnownFacts, placeholder: re.Match[str], before: str) -> str | 
     if fact is None:
         return None
     if not placeholder["form"]:
-        return write_names(placeholder, _names_in(fact), fact.count)
+        names = "" if isinstance(fact.value, bool) else fact.value
+        return write_names(placeholder, (names,) if isinstance(names, str) else names, fact.count)
     if fact.at is None:
         return None
     phrase = _write_time(fact.at, placeholder["form"])
     opens_sentence = not before or before.endswith(". ")
     return phrase[0].upper() + phrase[1:] if opens_sentence else phrase
-
-
-def _names_in(fact: StoryFact) -> Sequence[str]:
-    if isinstance(fact.value, bool):
-        return ("",)
-    return (fact.value,) if isinstance(fact.value, str) else fact.value
 
 
 def _write_time(at: Instant, form: str) -> str:

@@ -1,9 +1,7 @@
 """The facts about a kernel panic or oops."""
 
 from pveforensics.incidents.failures import failure_time
-from pveforensics.model import Finding
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
-from pveforensics.timebase import MINUTE, Instant
 
 FACTS = {
     "crash": "The crash, if there was only one.",
@@ -23,7 +21,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
     at = failure_time(finding) or context.index.time_of_node_end(finding)
     facts = {
         "crash": context.fact_of([finding]),
-        "node_end": context.fact_of(_at_same_time(context, "boot-without-shutdown", at)),
+        "node_end": context.fact_of(context.simultaneous("boot-without-shutdown", at)),
     }
     # Later faults are usually consequences of the first.
     fault = next(iter(context.matches("oops") or context.matches("place")), None)
@@ -38,8 +36,3 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "process": "" if process.startswith("swapper") else process,
         "kernel": fault.fields.get("kernel"),
     }
-
-
-def _at_same_time(context: StoryContext, rule: str, at: Instant | None) -> list[Finding]:
-    on_node = (other for other in context.findings_of(rule) if other.nodes == context.finding.nodes)
-    return [other for other in on_node if at and other.start and abs(other.start.us - at.us) <= MINUTE]

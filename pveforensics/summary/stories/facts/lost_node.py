@@ -1,7 +1,7 @@
 """The facts about a node whose loss only the other nodes logged."""
 
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.timebase import MINUTE
 
 FACTS = {
     "vanished": "The time at which corosync dropped the only node, which had sent no leave message.",
@@ -18,25 +18,16 @@ def find_facts(context: StoryContext) -> StoryFacts:
     if not is_single or finding.start is None or finding.intermittent:
         return {}
     absence = next(iter(context.matches("gone")), None)
-    if absence is None or not _is_near(absence.start, finding.start):
+    if absence is None or absence.start is None or abs(absence.start.us - finding.start.us) > MINUTE:
         return {}
     # Corosync reports the lost links some seconds before it drops the node. Both are the same event.
-    lost_links = [
-        loss
-        for loss in context.findings_of("lost-on-the-network")
-        if loss.nodes == finding.nodes and _is_near(loss.start, finding.start)
-    ]
+    lost_links = context.simultaneous("lost-on-the-network", finding.start)
     confirmed = index.fence_confirmed_at(finding)
+    confirmation = StoryFact(True, index.lines_at(confirmed, finding.evidence), confirmed) if confirmed else None
     cause = context.incident.cause
     return {
         "vanished": StoryFact(True, absence.evidence, absence.start, lost_links),
         "observers": context.name_nodes(absence.fields.get("seen_by", "").split()),
-        "fence_confirmed": StoryFact(True, index.lines_at(confirmed, finding.evidence), confirmed)
-        if confirmed
-        else None,
+        "fence_confirmed": confirmation,
         "is_unexplained": cause.finding in (finding, *lost_links) and not absence.fields.get("meanwhile"),
     }
-
-
-def _is_near(moment: Instant | None, other: Instant) -> bool:
-    return moment is not None and abs(moment.us - other.us) <= MINUTE

@@ -29,7 +29,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
         return {}
     unit = _unit_of(finding)
     subject = f"service:{unit}@{finding.nodes[0]}"
-    signs = _on_same_node(context, _SIGNS_OF_MISSING_PMXCFS) if unit == _PMXCFS else []
+    signs = context.findings_on_same_nodes(*_SIGNS_OF_MISSING_PMXCFS) if unit == _PMXCFS else []
     hang = next(iter(context.index.intervals(subject, "hung")), None)
     return {
         "unit": StoryFact(unit, findings=signs),
@@ -44,10 +44,6 @@ def _unit_of(finding: Finding) -> str:
     if finding.rule not in _RULES_OF_ANY_UNIT:
         return _PMXCFS
     return finding.subject.removeprefix("service:").partition("@")[0]
-
-
-def _on_same_node(context: StoryContext, rules: Sequence[str]) -> list[Finding]:
-    return [other for other in context.findings_of(*rules) if other.nodes == context.finding.nodes]
 
 
 def _follows_boot(context: StoryContext) -> bool:
@@ -69,7 +65,7 @@ def _find_start(context: StoryContext, subject: str) -> StoryFact | None:
 
 def _find_dependents(context: StoryContext) -> StoryFacts:
     effects = context.incident.view.effects_of.get(context.finding.id, ())
-    others = (other for other in _on_same_node(context, _RULES_OF_ANY_UNIT) if other.id in effects)
+    others = (other for other in context.findings_on_same_nodes(*_RULES_OF_ANY_UNIT) if other.id in effects)
     dependents = [other for other in others if _unit_of(other) != _unit_of(context.finding)]
     left_failed = [other for other in dependents if other.id in context.index.ongoing]
     return {
