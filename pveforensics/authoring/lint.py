@@ -25,7 +25,6 @@ from pveforensics.rulepack.load import (
 from pveforensics.rulepack.procedure_files import load_procedures
 from pveforensics.rulepack.procedures import Procedure
 from pveforensics.rulepack.required_literals import texts_of_groups
-from pveforensics.rulepack.routine_files import read_routine_files
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.rulepack.single_files import (
     add_known_faults,
@@ -33,6 +32,7 @@ from pveforensics.rulepack.single_files import (
     load_consequences,
     load_known_faults,
     read_bases,
+    read_routine_files,
     unknown_base,
 )
 from pveforensics.rulepack.stories import StoryTemplate

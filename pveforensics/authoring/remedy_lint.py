@@ -8,8 +8,7 @@ import msgspec
 from msgspec import Struct
 
 from pveforensics.resources import rules_folder
-from pveforensics.rulepack.clauses import RemedyTemplate, placeholders
-from pveforensics.rulepack.renamed_keys import STEP_KEYS
+from pveforensics.rulepack.clauses import STEP_KEYS, RemedyTemplate, placeholders
 from pveforensics.rulepack.yamlfile import load_yaml
 
 OWN_PROGRAM = "pveforensics"

@@ -9,9 +9,9 @@ from pveforensics.authoring.lint import LintProblem
 from pveforensics.errors import RulePackError
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import FOLDERS
+from pveforensics.rulepack.clauses import STEP_KEYS
 from pveforensics.rulepack.load import rule_files
-from pveforensics.rulepack.renamed_keys import STEP_KEYS
-from pveforensics.rulepack.routine_files import ROUTINE_FILE
+from pveforensics.rulepack.single_files import ROUTINE_FILE
 from pveforensics.rulepack.story_files import STORY_FILES
 from pveforensics.rulepack.verdicts import LOOKS_FILE, VERDICTS_FILE
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping, load_yaml

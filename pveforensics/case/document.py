@@ -16,11 +16,15 @@ from pveforensics import model
 from pveforensics.bundle.names import is_archive_name
 from pveforensics.case import schema
 from pveforensics.case.cited_lines import CitedLines, sorted_evidence
-from pveforensics.case.older_reports import add_missing_keys, update_unchecked_repairs, withdraw_unsafe_repairs
+from pveforensics.case.older_reports import (
+    add_missing_keys,
+    update_unchecked_repairs,
+    withdraw_unsafe_advice,
+    withdraw_unsafe_repairs,
+)
 from pveforensics.case.secrets import mask_document, remove_secrets
 from pveforensics.case.twins import TwinMaker, start_meaning
 from pveforensics.case.unnamed_nodes import describe_in_headline
-from pveforensics.case.withdrawn_advice import withdraw_unsafe_advice
 from pveforensics.common.masking import collect_secrets, mask_secrets, mask_texts
 from pveforensics.common.stored_formats import require_known_format
 from pveforensics.common.user_text import parse_json

@@ -109,13 +109,13 @@ def load_pack(extra: Sequence[str] = (), *, examples: bool = True) -> RulePack:
 
 def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
     """Read a pack from its files, without the cache. Raises RulePackError with file and line."""
-    from pveforensics.rulepack import load, procedure_files, routine_files, single_files, story_files, verdicts  # noqa: PLC0415 - YAML is slow.
+    from pveforensics.rulepack import load, procedure_files, single_files, story_files, verdicts  # noqa: PLC0415 - YAML is slow.
 
     signatures = load.load_signatures(folders)
     findings, questions, benign = (load.load_folder(folders, name) for name in ("findings", "questions", "benign"))
     taken = TakenNames()
     if folders[1:]:
-        routine_files.read_routine_files(folders[1:])  # Their errors must not depend on the logs that are analyzed.
+        single_files.read_routine_files(folders[1:])  # Their errors must not depend on the logs that are analyzed.
         entries = (*findings, *questions, *benign)
         taken = find_taken_names(folders[0], signatures, entries, single_files.read_bases(folders))
     findings = taken.separate(findings)

@@ -9,7 +9,6 @@ from msgspec import Struct, field
 from msgspec.structs import astuple
 
 from pveforensics.model import NO_FIELDS, Course, Criticality, FindingKind, GuestEffect, Headline, Remedy, RuleTraits
-from pveforensics.rulepack.renamed_keys import STEP_KEYS
 
 WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool", "elsewhere", "ha_restriction"})
 """Every sentence can use these placeholders. For a single guest, `vmid` is its number and `tool` is `qm` or `pct`."""
@@ -17,6 +16,11 @@ WORDS = frozenset({"node", "nodes", "times", "guests", "vmid", "tool", "elsewher
 PLACEHOLDER = re.compile(
     r"\{([a-z_][a-z0-9_]*)(?:\.(start|end|at|when|duration|node|count|state|quote|fields\.[A-Za-z0-9_]+))?\}"
 )
+STEP_KEYS = {"look": "diagnose", "hold": "avoid", "press": "fix", "later": "prevent"}
+"""The key for each value of `Remedy.step`. These values keep the older names, because JSON reports store them."""
+
+RENAMED_KEYS = {**STEP_KEYS, "haste": "urgency", "everyday": "routine"}
+"""The current name of each key that had another one before version 0.3. Packs may use either name."""
 
 
 def placeholders(template: str) -> tuple[tuple[str, str], ...]:

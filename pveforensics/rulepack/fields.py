@@ -10,8 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import RulePackError
-from pveforensics.rulepack.clauses import WORDS, placeholders, stray_braces
-from pveforensics.rulepack.renamed_keys import RENAMED_KEYS
+from pveforensics.rulepack.clauses import RENAMED_KEYS, WORDS, placeholders, stray_braces
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping
 
 _SECONDS = {"ms": 0.001, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86_400.0}

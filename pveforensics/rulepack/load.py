@@ -34,6 +34,7 @@ from pveforensics.rulepack.clause_reader import (
 )
 from pveforensics.rulepack.clauses import (
     ERRORS_FILE,
+    STEP_KEYS,
     BenignRule,
     CheckConditions,
     ErrorMeaning,
@@ -52,7 +53,6 @@ from pveforensics.rulepack.clauses import (
     placeholders,
 )
 from pveforensics.rulepack.fields import Parser, Required, Table, YamlPlace
-from pveforensics.rulepack.renamed_keys import STEP_KEYS
 from pveforensics.rulepack.required_literals import NoLiteralError, required_literals
 from pveforensics.rulepack.short_forms import find_short_forms
 from pveforensics.rulepack.signatures import LONGEST_ENDING, SampleLine, Signature

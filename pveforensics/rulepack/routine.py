@@ -49,7 +49,7 @@ def _load(folders: tuple[str, ...], sha256: str, alarms: AlarmWords) -> RoutineM
 
 
 def _parse(folders: tuple[Path, ...], _: str) -> tuple[RoutineMessage, ...]:
-    from pveforensics.rulepack.routine_files import load_routine  # noqa: PLC0415 - Only a cache miss needs YAML.
+    from pveforensics.rulepack.single_files import load_routine  # noqa: PLC0415 - Only a cache miss needs YAML.
 
     return load_routine(folders)
 

@@ -13,12 +13,23 @@ from pveforensics.rulepack.clause_reader import parse_clause, parse_field_tests
 from pveforensics.rulepack.clauses import CausalPath, KnownFault, Rule
 from pveforensics.rulepack.error_structure import PROGRAM, STRUCTURE_FILE, ClassSign, ErrorStructure, SubjectPattern
 from pveforensics.rulepack.fields import Parser, Required, Table, YamlPlace
-from pveforensics.rulepack.load import file_entries, load_entries, rule_files
+from pveforensics.rulepack.load import file_entries, load_entries, parse_signature, rule_files
 from pveforensics.rulepack.package_versions import compare, is_version
-from pveforensics.rulepack.taken_names import BUILTIN
+from pveforensics.rulepack.signatures import RoutineMessage
+from pveforensics.rulepack.taken_names import BUILTIN, SIGNATURE, TakenNames, find_taken_ids
 from pveforensics.rulepack.vocabulary import vocabulary
+from pveforensics.rulepack.yamlfile import YamlMapping
 
 KNOWN_FAULTS = "known-faults.yaml"
+ROUTINE_FILE = "routine.yaml"
+
+_ROUTINE_KEYS: dict[str, Parser] = {
+    "when": fields.parse_text,
+    "diagnose": fields.parse_one_or_more(fields.parse_text),
+    "unless": fields.parse_expression,
+    "match": fields.parse_one_or_more(fields.parse_text),
+}
+"""An entry of `routine.yaml` is a signature with these further keys. Its `match` may be a list."""
 
 
 def load_known_faults(folders: Sequence[Path]) -> tuple[KnownFault, ...]:
@@ -247,3 +258,32 @@ def load_bases(folders: Sequence[Path]) -> dict[str, Mapping[str, str]]:
 def unknown_base(name: str, bases: Mapping[str, object]) -> str:
     """Return the error message for a base that does not exist."""
     return f"unknown base '{name}'; available bases: {', '.join(bases) or 'none'}"
+
+
+def load_routine(folders: Sequence[Path]) -> tuple[RoutineMessage, ...]:
+    """Return the routine messages of all packs in the order in which they are tried. Raises RulePackError."""
+    messages = read_routine_files(folders)
+    if folders[1:]:
+        taken = TakenNames(str(folders[0]), tuple(find_taken_ids(folders[0], SIGNATURE, messages)))
+        messages = tuple(replace(message, signature=taken.separate([message.signature])[0]) for message in messages)
+    return tuple(sorted(messages, key=lambda message: message.signature.general))
+
+
+def read_routine_files(folders: Sequence[Path]) -> tuple[RoutineMessage, ...]:
+    """Return the routine messages as they are written, with IDs that two packs may share. Raises RulePackError."""
+    return load_entries(folders, ROUTINE_FILE, _parse_routine)
+
+
+def _parse_routine(data: Any, origin: YamlPlace) -> RoutineMessage:
+    if not isinstance(data, YamlMapping):
+        raise origin.expected("a mapping", data)
+    own = {
+        name: _ROUTINE_KEYS[name](data.pop(key), replace(origin, line=data.lines[key], key=key))
+        for name, key in fields.find_written_keys(_ROUTINE_KEYS, data, origin).items()
+    }
+    if "match" in own:
+        data["match"] = "|".join(own.pop("match"))
+    if "kind" not in data:
+        data["kind"] = "routine"
+        data.lines["kind"] = data.line
+    return RoutineMessage(parse_signature(data, origin), look=own.pop("diagnose", ()), **own)

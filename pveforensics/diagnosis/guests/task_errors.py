@@ -8,7 +8,7 @@ from pveforensics.model import Evidence, Interval
 from pveforensics.model.dependencies import WRITE_DEFECTS, DefectKind, Resource, ResourceKind, UnmetRequirement
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error
-from pveforensics.sources.documents.dumps.tasks.failed_starts import START_DETAILS
+from pveforensics.sources.documents.dumps.tasks.task_text import START_DETAILS
 
 _HINTS = read_table(__file__, "error_hints.toml")
 _STEP_OF_INIT = "7"

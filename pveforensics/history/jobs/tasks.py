@@ -18,7 +18,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.rulepack.reasons import is_vague, unwrap_reason
-from pveforensics.sources.documents.dumps.tasks.failed_starts import START_DETAILS
+from pveforensics.sources.documents.dumps.tasks.task_text import START_DETAILS
 from pveforensics.sources.task_types import is_task_success
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 

@@ -4,10 +4,9 @@ import pytest
 from written import HEAD, parsed
 
 from pveforensics.errors import RulePackError
+from pveforensics.rulepack.clauses import RENAMED_KEYS
 from pveforensics.rulepack.load import load_error_meanings, load_folder, load_signatures, parse_rule
-from pveforensics.rulepack.renamed_keys import RENAMED_KEYS
-from pveforensics.rulepack.routine_files import load_routine
-from pveforensics.rulepack.single_files import load_alarm_words
+from pveforensics.rulepack.single_files import load_alarm_words, load_routine
 
 RULE = HEAD + "confidence: 0.8\nfind: [{as: x, state: node.inquorate}]\n"
 ACTIONS = "look: [A]\nhold: [B]\npress: [{text: C, haste: again}]\nlater: [D]\n"

@@ -1,4 +1,4 @@
-"""Readers of BMC event logs as exported by iDRAC, iLO, XCC, Redfish and `ipmitool -v`."""
+"""Readers of a BMC's power state, and of its event log as exported by iDRAC, iLO, XCC, Redfish and `ipmitool -v`."""
 
 import csv
 import json
@@ -9,7 +9,7 @@ from typing import Any
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.cut_lists import limit_rows
-from pveforensics.sources.documents.dumps.command_output import CommandOutput
+from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
 from pveforensics.sources.documents.dumps.dates import find_date, iso_date, to_24_hours
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -45,6 +45,11 @@ _MOST_JSON = 16 << 20
 
 _Record = tuple[int, str, str]
 """The line number, the timestamp and the text of an entry."""
+POWER = "chassis_status"
+
+_POWER_STATE = re.compile(
+    r"^\s*(?:System Power\s*:|Chassis Power is|Server power status:) *(?P<power>on|off)\s*$", re.IGNORECASE
+)
 
 
 def score(page: DocumentPage) -> float:
@@ -166,4 +171,14 @@ def _local_time(written: str) -> str:
     return stated.local if stated else ""
 
 
-READERS = (DocumentReader(KIND, score, read),)
+def read_power(page: DocumentPage) -> DocumentReading:
+    """Return one snapshot for each run of `ipmitool`, `ipmi-chassis` or `racadm`, with `power` as `on` or `off`."""
+    output = CommandOutput(page)
+    for line in output.printed():
+        if found := _POWER_STATE.match(line):
+            # A prompt names the machine that queried the BMC, which cannot be the one that is off.
+            output.begin(power=found["power"].lower()).node = ""
+    return output.reading(POWER, runs=True)
+
+
+READERS = (DocumentReader(KIND, score, read), DocumentReader(POWER, score_by_lines(_POWER_STATE, sure=0.8), read_power))

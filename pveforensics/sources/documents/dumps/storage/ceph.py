@@ -1,4 +1,4 @@
-"""Reads the health problems in `ceph status`, `ceph health detail` and `ceph osd tree`."""
+"""Reads the health problems in `ceph status`, `ceph health detail` and `ceph osd tree`, and the devices of OSDs."""
 
 import re
 from collections.abc import Mapping
@@ -8,7 +8,7 @@ from typing import Any
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, prompt_command, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
-from pveforensics.sources.readings import DocumentReading
+from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 KIND = "ceph_status"
 
@@ -26,6 +26,10 @@ _MONITORS_UNREACHABLE = re.compile(
     r"RADOS timed out|monclient\(hunting\): authenticate timed out|error connecting to the cluster"
 )
 _score_by_content = score_by_lines(_HEALTH, _MONITORS_UNREACHABLE, _OSD_TREE_ROW, least=1)
+OSD_DEVICES = "osd_devices"
+
+_OSD_HEADING = LazyPattern(r"\s*=+ (?P<osd>osd\.\d+) =+\s*$")
+_DEVICES = LazyPattern(r"\s*devices +(?P<devices>/dev/\S+)")
 
 
 def read(page: DocumentPage) -> DocumentReading:
@@ -133,7 +137,26 @@ def read_json(page: DocumentPage) -> DocumentReading:
     return output.reading(KIND)
 
 
+def score_osd_devices(page: DocumentPage) -> float:
+    """Recognize `ceph-volume lvm list` by the heading of its first OSD, which may follow the command."""
+    return 0.9 if any(_OSD_HEADING.match(line) for _, line in page.filled()[:2]) else 0.0
+
+
+def read_osd_devices(page: DocumentPage) -> DocumentReading:
+    """Return one snapshot for each device that holds an OSD's data, database or log, with `osd` and `device`."""
+    snapshots: list[UndatedSnapshot] = []
+    osd = ""
+    for number, line in page.filled():
+        if heading := _OSD_HEADING.match(line):
+            osd = heading["osd"]
+        elif osd and (found := _DEVICES.match(line)):
+            uses = ({"osd": osd, "device": device} for device in found["devices"].split(","))
+            snapshots += [UndatedSnapshot(OSD_DEVICES, number, line, fields=use) for use in uses]
+    return DocumentReading(snapshots=tuple(snapshots))
+
+
 READERS = (
     DocumentReader(KIND, _score, read, pasted=True),
     DocumentReader("ceph_json", lambda page: 0.95 if _health(page) else 0.0, read_json),
+    DocumentReader(OSD_DEVICES, score_osd_devices, read_osd_devices),
 )

@@ -25,10 +25,9 @@ from pveforensics.sources.documents.dumps.command_output import (
     score_by_most_lines,
 )
 from pveforensics.sources.documents.dumps.json_state import as_texts, entries_of
-from pveforensics.sources.documents.dumps.tasks.backup_states import read_backup_states
-from pveforensics.sources.documents.dumps.tasks.failed_starts import details_of_failed_start
 from pveforensics.sources.documents.dumps.tasks.task_text import (
     TaskText,
+    details_of_failed_start,
     failed_restart,
     failure_times,
     finished_backups,
@@ -36,6 +35,7 @@ from pveforensics.sources.documents.dumps.tasks.task_text import (
     has_lost_guest,
     is_named_after_task,
     names_of_guests,
+    read_backup_states,
     read_task_text,
     says_what_task_does,
     seconds_stopped,

@@ -9,6 +9,7 @@ from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.rulepack.reasons import FailureReason, find_reason, is_trouble, is_vague, ssh_target, unwrap_reason
+from pveforensics.sources.readings import UndatedSnapshot
 from pveforensics.sources.task_types import GUEST_TASKS
 from pveforensics.timebase import parse_local
 
@@ -60,6 +61,23 @@ _GONE_IN_MIGRATION = LazyPattern(r"query migrate failed: VM \d+ not running")
 
 _LINES_AT_EACH_END = 400
 """The number of lines that are examined at each end of a log. The middle holds only progress reports."""
+_STATE_STEP = LazyPattern(
+    r"INFO: (?:Starting Backup of VM (?P<vmid>\d{1,9}) \((?P<type>qemu|lxc)\)"
+    rf"|Backup started at (?P<began>{_DATE})|status = (?P<status>running|stopped))"
+)
+_MOST_START_LINES = 200
+_LONGEST_START_LINE = 2000
+_NUMBERED_OPTION = r"(?:ide|sata|scsi|virtio|efidisk|tpmstate|net|hostpci|usb|serial|rng|virtiofs)\d+"
+_START_DETAILS = (
+    LazyPattern(r"Script exited with status (?P<hook_status>\d+)\n.*lxc\.hook\.pre-start"),
+    LazyPattern(r"(?m)^kvm: (?P<argument>--?[a-z][\w-]{0,30})(?: \S+)?: (?!warning|info)"),
+    LazyPattern(rf"(?m)^kvm: -\S+ \S*?\b(?:id=|drive-)(?P<option>{_NUMBERED_OPTION})\b\S*: (?!warning|info)"),
+    LazyPattern(r'(?:at line "|parse config: |config key "|configuration key ")(?P<option>lxc\.[\w.-]{1,80})'),
+    LazyPattern(r"Failed to run (?:lxc\.hook\.)?(?P<hook>autodev|mount|pre-mount|pre-start|start-host|start)\b"),
+    LazyPattern(r"unable to parse value of '(?P<unparsed>\w{1,30})'"),
+    LazyPattern(r"expected sequence number (?P<sync_step>\d{1,2})\b"),
+)
+START_DETAILS = ("hook_status", "hook", "argument", "option", "unparsed", "sync_step")
 
 
 class TaskText(Struct, frozen=True):
@@ -375,3 +393,35 @@ def failed_restart(lines: Sequence[str]) -> tuple[str, str]:
             reason = find_reason(output).text
             return f"{'vm' if failed['tool'] == 'qm' else 'ct'}:{failed['vmid']}", "" if is_vague(reason) else reason
     return "", ""
+
+
+def read_backup_states(lines: Sequence[str], node: str) -> Iterator[UndatedSnapshot]:
+    """Yield a snapshot of whether each guest was running when its backup began: `guest`, `status` and local `at`."""
+    rows = []
+    guest = began = ""
+    for number, line in enumerate(lines, 1):
+        step = _STATE_STEP.match(line)
+        if step is None:
+            continue
+        if step["vmid"]:
+            guest = f"{'ct' if step['type'] == 'lxc' else 'vm'}:{step['vmid']}"
+            began = ""
+        elif step["began"]:
+            began = step["began"]
+        elif guest and began:
+            rows.append({"guest": guest, "status": step["status"], "at": began, "line": str(number), "text": step[0]})
+            guest = ""
+    if rows:
+        yield UndatedSnapshot("backup_states", int(rows[0]["line"]), rows[0]["text"], node, rows=tuple(rows))
+
+
+def details_of_failed_start(lines: Sequence[str]) -> dict[str, str]:
+    """Return at which step or option QEMU or LXC gave up, as far as the output of a failed start shows it.
+
+    `hook` is the LXC hook that failed, and `hook_status` the exit status of the pre-start hook. `argument` is the name
+    of the argument that QEMU refused, and `option` the key of the guest's configuration that the error names.
+    `unparsed` is the first key with an invalid value, and `sync_step` the number of the step at which LXC gave up.
+    """
+    text = "\n".join(line[:_LONGEST_START_LINE] for line in lines[:_MOST_START_LINES])
+    matches = filter(None, (pattern.search(text) for pattern in _START_DETAILS))
+    return {name: value for found in matches for name, value in found.groupdict().items()}
