@@ -86,9 +86,7 @@ def _node_names(
 ) -> list[str]:
     """Return the names of the case's nodes. Hosts outside the cluster count only if the bundle shows nothing else."""
     # A node that lines merely mention (`host: 4`), or that was removed, counts as soon as a finding is about it.
-    names = dict.fromkeys(naming.nodes)
-    for finding in findings:
-        names.update(dict.fromkeys(finding.nodes))
+    names = dict.fromkeys(chain(naming.nodes, *(finding.nodes for finding in findings)))
     not_nodes = _hosts_outside_cluster(naming, timeline) | servers | {UNKNOWN}
     return [name for name in names if name not in not_nodes] or list(names)
 

@@ -317,10 +317,8 @@ def _intervals_within_limit(intervals: tuple[model.Interval, ...]) -> list[model
     """Return the intervals in order. Above the limit, those of nodes are preferred, as they show the quorum losses."""
     if len(intervals) <= INTERVALS_KEPT:
         return list(intervals)
-    places = sorted(range(len(intervals)), key=lambda k: (not intervals[k].subject.startswith("node:"), k))[
-        :INTERVALS_KEPT
-    ]
-    return [intervals[k] for k in sorted(places)]
+    by_preference = sorted(range(len(intervals)), key=lambda k: not intervals[k].subject.startswith("node:"))
+    return [intervals[k] for k in sorted(by_preference[:INTERVALS_KEPT])]
 
 
 def _events_within_limit(events: tuple[model.Event, ...], cited: CitedLines) -> list[model.Event]:

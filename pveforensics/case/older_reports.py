@@ -128,6 +128,9 @@ class _Withdrawal(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     procedures: frozenset[str] = frozenset()
     keeps_step: bool = False
 
+    def concerns(self, version: tuple[int, ...]) -> bool:
+        return version <= _parse_version(self.last_version)
+
     def applies_to(self, remedy: schema.Remedy, rules: Collection[str]) -> bool:
         is_prohibition = remedy.step == "hold" and not remedy.command
         if is_prohibition and not self.keeps_step:
@@ -151,9 +154,7 @@ def write_note(before: str, flaw: str) -> str:
 def note_for_repair(repair: schema.Repair, version: str) -> str:
     """Return the note that replaces a stored repair of a release, or an empty string if the repair is still valid."""
     for entry in _load_withdrawals():
-        is_concerned = repair.procedure in entry.procedures and _parse_version(version) <= _parse_version(
-            entry.last_version
-        )
+        is_concerned = repair.procedure in entry.procedures and entry.concerns(_parse_version(version))
         if is_concerned and any(re.search(entry.pattern, f"{step.text} {step.command}") for step in repair.steps):
             return write_note(entry.before, entry.flaw)
     return ""
@@ -164,7 +165,7 @@ def withdraw_unsafe_advice(document: schema.Document, *, has_repairs: bool) -> s
     version = _parse_version(document.generator.version)
     if has_repairs:
         version = max(version, _FIRST_WITH_REPAIRS)
-    withdrawals = [entry for entry in _load_withdrawals() if version <= _parse_version(entry.last_version)]
+    withdrawals = [entry for entry in _load_withdrawals() if entry.concerns(version)]
     if not withdrawals:
         return document
     findings = []

@@ -85,10 +85,8 @@ _OPERATORS: dict[str, Callable[[Any, YamlPlace], tuple[str, ...]]] = {
 
 def parse_field_tests(value: Any, origin: YamlPlace) -> tuple[tuple[str, FieldTest], ...]:
     """Parse a mapping of field names to tests."""
-    return tuple(
-        (key, parse_field_test(each, here))
-        for key, each, here in fields.parse_entries(value, origin, "fields to values")
-    )
+    entries = fields.parse_entries(value, origin, "fields to values")
+    return tuple((key, parse_field_test(each, here)) for key, each, here in entries)
 
 
 _parse_state = fields.accept_name("a state such as node.inquorate", r"[a-z]+\.[A-Za-z0-9_]+")
@@ -293,14 +291,8 @@ def parse_reason(*, weighted: bool) -> Parser:
 
     If `weighted`, the reason must also have a positive `weight`, and may have the flags `stated` and `disproves`.
     """
-    beside: Table = {
-        **(
-            {"weight": Required(_ABOVE_ZERO), "stated": fields.parse_flag, "disproves": fields.parse_flag}
-            if weighted
-            else {}
-        ),
-        "because": Required(fields.parse_sentence),
-    }
+    weights: Table = {"weight": Required(_ABOVE_ZERO), "stated": fields.parse_flag, "disproves": fields.parse_flag}
+    beside: Table = {**(weights if weighted else {}), "because": Required(fields.parse_sentence)}
 
     def parse(data: Any, origin: YamlPlace) -> clauses.ReasonedClause:
         aside, clause = split_clause_from_rest(data, origin, beside)

@@ -16,6 +16,7 @@ PROGRAM = "program"
 _JUDGED_CHARACTERS = 1_000
 _PERL_MODULE = LazyPattern(r" at /usr/share/perl5/(\w+(?:/\w+)*)\.pm line \d")
 _UNITS = {"pmxcfs": "pve-cluster"}
+"""The programs whose unit has another name."""
 _LABELS = {
     "job": "replication job",
     "backend": "",

@@ -84,9 +84,8 @@ def _first_match(patterns: _Patterns, text: str) -> KnownError | None:
         if found := pattern.search(text, 0, _LONGEST_TEXT):
             # An expression can use a group name only once, so its alternatives append underscores.
             fields = {name.rstrip("_"): value for name, value in found.groupdict().items() if value}
-            return KnownError(
-                meaning, fields, is_complete=bool(fields) or len(text) - len(found[0]) <= _NEGLIGIBLE_REST
-            )
+            is_complete = bool(fields) or len(text) - len(found[0]) <= _NEGLIGIBLE_REST
+            return KnownError(meaning, fields, is_complete)
     return None
 
 

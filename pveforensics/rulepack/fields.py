@@ -1,6 +1,7 @@
 """Parsers for the values in rule files. Every error names the file, the line, the key and what was expected."""
 
 import difflib
+import enum
 import re
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
@@ -188,6 +189,12 @@ def parse_one_of(choices: Mapping[str, Any] | frozenset[str] | tuple[str, ...]) 
     return accept(f"one of {', '.join(sorted(choices))}", lambda value: isinstance(value, str) and value in choices)
 
 
+def parse_member(kind: type[enum.StrEnum]) -> Parser:
+    """Return a parser that accepts the values of an enumeration and gives its members."""
+    parse = parse_one_of(tuple(kind))
+    return lambda value, origin: kind(parse(value, origin))
+
+
 # --- lists and mappings ----------------------------------------------------------------------
 
 
@@ -213,6 +220,11 @@ def parse_one_or_more(parse: Parser) -> Parser:
         return tuple(parse_list(parse)(value, origin))
 
     return parse_some
+
+
+def parse_into(make: Callable[..., Any], table: Table) -> Parser:
+    """Return a parser for a mapping whose keys are the arguments of `make`."""
+    return lambda value, origin: make(**parse_mapping(table, value, origin))
 
 
 def parse_entries(value: Any, origin: YamlPlace, what: str) -> list[tuple[str, Any, YamlPlace]]:

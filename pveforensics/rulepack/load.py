@@ -121,10 +121,8 @@ def _sample(value: Any, origin: YamlPlace) -> SampleLine:
 
 
 def _sample_fields(value: Any, origin: YamlPlace) -> dict[str, str]:
-    return {
-        key: "" if each is None else str(each)
-        for key, each, _ in fields.parse_entries(value, origin, "fields to values")
-    }
+    entries = fields.parse_entries(value, origin, "fields to values")
+    return {key: "" if each is None else str(each) for key, each, _ in entries}
 
 
 _SAMPLE: Table = {"line": Required(fields.parse_text_or_empty), "fields": _sample_fields}
@@ -207,8 +205,7 @@ def _load_unique(folders: Sequence[Path], pattern: str, parse: Callable[[Any, Ya
     return list(loaded.values())
 
 
-def _criticality(value: Any, origin: YamlPlace) -> Criticality:
-    return Criticality(fields.parse_one_of(tuple(Criticality))(value, origin))
+_criticality = fields.parse_member(Criticality)
 
 
 # --- parts -----------------------------------------------------------------------------------
@@ -350,7 +347,7 @@ def _headline(value: Any, origin: YamlPlace) -> Headline:
 _IMPACT: Table = {
     "effect": fields.parse_one_of(("down", "hung", "unreachable", "data_lost", "unknown")),
     "text": fields.parse_sentence,
-    "harm": lambda value, origin: FailureHarm(fields.parse_one_of(tuple(FailureHarm))(value, origin)),
+    "harm": fields.parse_member(FailureHarm),
     "interrupts": fields.parse_one_of(SERVICES),
 }
 
@@ -370,7 +367,7 @@ _CHECK: Table = {
     **dict.fromkeys(("denied_by_errors", "except_errors"), fields.parse_one_or_more(fields.parse_text)),
     "evaluates": fields.parse_one_of(tuple(NetworkModel)),
     "denied_by_classes": fields.parse_one_or_more(fields.parse_one_of(vocabulary().classes)),
-    "second_input": lambda value, origin: SecondInput(**fields.parse_mapping(_SECOND_INPUT, value, origin)),
+    "second_input": fields.parse_into(SecondInput, _SECOND_INPUT),
 }
 
 
@@ -521,8 +518,8 @@ _RULE: Table = {
     **{key: _remedies(step) for step, key in STEP_KEYS.items()},
     "headline": _headline,
     "error": _error_source,
-    "course": lambda value, origin: Course(fields.parse_one_of(tuple(Course))(value, origin)),
-    "kind": lambda value, origin: FindingKind(fields.parse_one_of(tuple(FindingKind))(value, origin)),
+    "course": fields.parse_member(Course),
+    "kind": fields.parse_member(FindingKind),
     "intermittent": _intermittent,
     "reading": fields.parse_flag,
     "severity_reason": fields.parse_sentence,

@@ -44,28 +44,14 @@ def _check_includes(procedure: Procedure, by_id: Mapping[str, Procedure], includ
 
 
 def _parse_procedure(data: Any, origin: YamlPlace) -> Procedure:
-    values = fields.parse_mapping(_PROCEDURE, data, origin)
-    stage = RepairStage(values.pop("stage", RepairStage.GUESTS))
-    starts = GuestStarts(values.pop("starts", GuestStarts.GUESTS_WAIT))
-    return Procedure(stage=stage, starts=starts, path=origin.path, line=origin.line, **values)
+    return Procedure(path=origin.path, line=origin.line, **fields.parse_mapping(_PROCEDURE, data, origin))
 
 
 def _parse_step(data: Any, origin: YamlPlace) -> StepTemplate:
     if isinstance(data, dict) and "include" in data:
         return StepTemplate(line=origin.line, **fields.parse_mapping(_INCLUDE, data, origin))
     values = fields.parse_mapping(_STEP, data, origin)
-    return StepTemplate(
-        role=StepRole(values.pop("role")), commands=values.pop("command", ()), line=origin.line, **values
-    )
-
-
-def _parse_risk(data: Any, origin: YamlPlace) -> RepairRisk:
-    return RepairRisk(fields.parse_one_of(tuple(RepairRisk))(data, origin))
-
-
-def _parse_trial(data: Any, origin: YamlPlace) -> RepairTrial:
-    values = fields.parse_mapping(_TRIAL, data, origin)
-    return RepairTrial(TrialExtent(values.pop("extent")), **values)
+    return StepTemplate(commands=values.pop("command", ()), line=origin.line, **values)
 
 
 def _parse_plan_condition(data: Any, origin: YamlPlace) -> PlanCondition:
@@ -96,16 +82,16 @@ _INCLUDE: Table = {**_SELECTION, "include": fields.parse_identifier, "given": fi
 _TEXT: Table = {**_SELECTION, "text": Required(fields.parse_text)}
 _STEP: Table = {
     **_TEXT,
-    "role": Required(fields.parse_one_of(tuple(StepRole))),
+    "role": Required(fields.parse_member(StepRole)),
     **dict.fromkeys(("on", "expect", "otherwise"), fields.parse_text),
     **dict.fromkeys(("command", "acts"), _TEXTS),
-    "risks": fields.parse_one_or_more(_parse_risk),
+    "risks": fields.parse_one_or_more(fields.parse_member(RepairRisk)),
     "allow": fields.parse_named_texts,
     **dict.fromkeys(("needs", "changes"), fields.parse_one_or_more(_parse_plan_condition)),
     **dict.fromkeys(("last", "hands_over"), fields.parse_flag),
 }
 _TRIAL: Table = {
-    "extent": Required(fields.parse_one_of(tuple(TrialExtent))),
+    "extent": Required(fields.parse_member(TrialExtent)),
     **dict.fromkeys(("version", "limits", "stopped_when"), fields.parse_text),
 }
 _EXPECT: Table = {"repair": fields.parse_flag, **dict.fromkeys(("commands", "never", "says"), _TEXTS)}
@@ -116,7 +102,7 @@ EXAMPLE_BUNDLE: Table = {
 }
 _EXAMPLE: Table = {
     **EXAMPLE_BUNDLE,
-    "expect": Required(lambda data, origin: fields.parse_mapping(_EXPECT, data, origin)),
+    "expect": Required(fields.parse_into(dict, _EXPECT)),
 }
 _PROCEDURE: Table = {
     "id": Required(fields.parse_identifier),
@@ -124,13 +110,13 @@ _PROCEDURE: Table = {
     "rules": fields.parse_one_or_more(fields.parse_identifier),
     "subject": fields.parse_text,
     "answers": fields.parse_one_or_more(fields.parse_identifier),
-    "starts": fields.parse_one_of(tuple(GuestStarts)),
-    "stage": fields.parse_one_of(tuple(RepairStage)),
+    "starts": fields.parse_member(GuestStarts),
+    "stage": fields.parse_member(RepairStage),
     **dict.fromkeys(("goal", "goal_many"), fields.parse_text),
     "table": fields.parse_named_texts,
     **dict.fromkeys(("cautions", "afterward", "forbids"), fields.parse_one_or_more(_parse_conditional_text)),
     "steps": Required(fields.parse_one_or_more(_parse_step)),
-    "tested": _parse_trial,
+    "tested": fields.parse_into(RepairTrial, _TRIAL),
     "references": _TEXTS,
     "examples": fields.parse_list(_parse_example),
 }

@@ -9,6 +9,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.raw_lines import shown_part
 from pveforensics.model import Evidence
 from pveforensics.resources import read_table
+from pveforensics.rulepack.error_structure import service_of
 from pveforensics.rulepack.errors import look_up_error, what_error_means
 
 _WORDS = {name: "|".join(patterns) for name, patterns in read_table(__file__, "reasons.toml").items()}
@@ -55,8 +56,6 @@ _SHORTEST = 2
 """An unwrapped error must have more words than this, because "got timeout" does not say what timed out."""
 _SAME_FAILURE_S = 5
 """A failing program logs its reason and its exit within this many seconds."""
-_UNITS = {"pmxcfs": "pve-cluster"}
-"""The programs whose unit has another name."""
 _ROOT_CAUSES = ("full", "read_only")
 """An error of these kinds explains the unrecognized errors that follow it."""
 
@@ -178,7 +177,7 @@ def _is_same_program(cited: str, other: str) -> bool:
     if not _is_by_systemd_or_kernel(cited):
         return first["tag"] == second["tag"]
     # The last error of a daemon explains its end only if it exited, not if it was killed or crashed.
-    unit = _UNITS.get(second["program"], second["program"])
+    unit = service_of(second["program"]).name
     return "code=exited" in cited and _message(cited).startswith((f"{unit}.", f"{unit}@"))
 
 

@@ -47,9 +47,8 @@ def _parse_fault(data: Any, origin: YamlPlace) -> KnownFault:
 
     Its clauses may refer to the finding's first match by the step name `trouble`. Raises RulePackError.
     """
-    fault = KnownFault(
-        path=origin.path, line=origin.line, **fields.parse_mapping(_FAULT, data, replace(origin, names=("trouble",)))
-    )
+    values = fields.parse_mapping(_FAULT, data, replace(origin, names=("trouble",)))
+    fault = KnownFault(path=origin.path, line=origin.line, **values)
     for since, cured in ((fault.since, fault.cured), *fault.other_series):
         if cured and compare(since, cured) >= 0:
             raise origin.error(f"cured: expected a version after {since}; got '{cured}'")
@@ -80,30 +79,12 @@ _FAULT: Table = {
 }
 
 
-_CLASSES, _BEGINNINGS = (
-    fields.parse_one_or_more(fields.parse_one_of(vocabulary().classes)),
-    fields.parse_one_or_more(fields.parse_text),
-)
+_CLASSES = fields.parse_one_or_more(fields.parse_one_of(vocabulary().classes))
+_BEGINNINGS = fields.parse_one_or_more(fields.parse_text)
+_SHARED = ("same", "other", "any", "guest", "vmid", "storage", "job", "device", "unit", "line", "dependency", "server")
 _CONSEQUENCE: Table = {
     **dict.fromkeys(("causes", "effects"), Required(_CLASSES)),
-    "shared": Required(
-        fields.parse_one_of(
-            (
-                "same",
-                "other",
-                "any",
-                "guest",
-                "vmid",
-                "storage",
-                "job",
-                "device",
-                "unit",
-                "line",
-                "dependency",
-                "server",
-            )
-        )
-    ),
+    "shared": Required(fields.parse_one_of(_SHARED)),
     "because": Required(fields.parse_text),
     **dict.fromkeys(("within", "logged_late", "lasted", "after_recovery"), fields.parse_duration),
     **dict.fromkeys(("cause_rules", "effect_rules", "except_rules", "cause_units", "effect_units"), _BEGINNINGS),
@@ -135,10 +116,6 @@ def load_alarm_words(folders: Sequence[Path]) -> AlarmWords:
     return alarms
 
 
-def _phrase(table: Table) -> Parser:
-    return lambda value, origin: HarmlessPhrase(**fields.parse_mapping(table, value, origin))
-
-
 _PHRASE: Table = {"because": Required(fields.parse_text), "match": Required(fields.parse_expression)}
 _LOWER_CASE = fields.accept(
     "a lowercase string", lambda value: isinstance(value, str) and value.strip() and value == value.lower()
@@ -149,8 +126,8 @@ _WORDS: Table = {
     "failed": _NAMES,
     "negations": _NAMES,
     "terse": _NAMES,
-    "harmless": fields.parse_list(_phrase(_PHRASE)),
-    "routine": fields.parse_list(_phrase({**_PHRASE, "program": _NAMES})),
+    "harmless": fields.parse_list(fields.parse_into(HarmlessPhrase, _PHRASE)),
+    "routine": fields.parse_list(fields.parse_into(HarmlessPhrase, {**_PHRASE, "program": _NAMES})),
     "weighty": _NAMES,
     "light": _NAMES,
 }
@@ -180,10 +157,6 @@ def _parse_class_sign(value: Any, origin: YamlPlace) -> ClassSign:
     return ClassSign(groups=values.pop("from"), class_=values.pop("class", ""), **values)
 
 
-def _parse_subject(value: Any, origin: YamlPlace) -> SubjectPattern:
-    return SubjectPattern(**fields.parse_mapping(_SUBJECT, value, origin))
-
-
 _SUBJECT: Table = {
     "kind": Required(fields.parse_identifier),
     "match": Required(fields.parse_expression),
@@ -199,7 +172,7 @@ _CLASS_SIGN: Table = {
 }
 _STRUCTURE: Table = {
     "programs": fields.parse_named_texts,
-    "subjects": fields.parse_list(_parse_subject),
+    "subjects": fields.parse_list(fields.parse_into(SubjectPattern, _SUBJECT)),
     "classes": fields.parse_list(_parse_class_sign),
     "mild": fields.parse_expression,
     "grave": fields.parse_expression,

@@ -25,8 +25,7 @@ def _parse_story(data: Any, origin: YamlPlace) -> StoryTemplate:
 
 def _parse_sentence(data: Any, origin: YamlPlace) -> SentenceTemplate:
     values = fields.parse_mapping(_SENTENCE, data, origin)
-    role = NarrativeRole(values.pop("role", NarrativeRole.MECHANISM))
-    return SentenceTemplate(role=role, alternatives=values.pop("text"), line=origin.line, **values)
+    return SentenceTemplate(alternatives=values.pop("text"), line=origin.line, **values)
 
 
 def _parse_alternative(data: Any, origin: YamlPlace) -> ConditionalText:
@@ -47,7 +46,7 @@ _ALTERNATIVE: Table = {**CONDITIONS, "text": Required(fields.parse_text)}
 _SENTENCE: Table = {
     **CONDITIONS,
     "text": Required(fields.parse_one_or_more(_parse_alternative)),
-    "role": fields.parse_one_of(tuple(NarrativeRole)),
+    "role": fields.parse_member(NarrativeRole),
     "at": _NAME,
     "cite": fields.parse_one_or_more(_NAME),
     "link": _TEXTS,
@@ -58,7 +57,7 @@ _SENTENCE: Table = {
 _EXPECT: Table = {"says": _TEXTS, "never": _TEXTS}
 _EXAMPLE: Table = {
     **EXAMPLE_BUNDLE,
-    "expect": Required(lambda data, origin: fields.parse_mapping(_EXPECT, data, origin)),
+    "expect": Required(fields.parse_into(dict, _EXPECT)),
 }
 _STORY: Table = {
     **CONDITIONS,

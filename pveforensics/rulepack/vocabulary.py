@@ -108,10 +108,6 @@ def state_problem(kind: str, state: str, field_names: frozenset[str]) -> str:
     known = vocabulary().states[kind]
     if state not in known:
         return f"unknown state '{kind}.{state}'; valid values: {', '.join(sorted(known))}"
-    fields = known[state].fields.split()
     unknown = sorted(field_names.difference(fields_of_state(f"{kind}.{state}") or ()))
-    return (
-        f"{kind}.{state} has no field '{unknown[0]}'; available fields: {', '.join(sorted(fields)) or 'none'}"
-        if unknown
-        else ""
-    )
+    available = ", ".join(sorted(known[state].fields.split())) or "none"
+    return f"{kind}.{state} has no field '{unknown[0]}'; available fields: {available}" if unknown else ""
