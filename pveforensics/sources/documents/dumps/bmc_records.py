@@ -66,14 +66,8 @@ def read(page: DocumentPage) -> DocumentReading:
     for output.number, written, event in _records(page):
         if at := _local_time(written):
             output.text = f"{written} {event}"
-            output.add(
-                {
-                    "at": at,
-                    "sensor": "",
-                    "event": event[:300],
-                    "direction": "deasserted" if _RECOVERED.search(event) else "asserted",
-                }
-            )
+            direction = "deasserted" if _RECOVERED.search(event) else "asserted"
+            output.add({"at": at, "sensor": "", "event": event[:300], "direction": direction})
     reading = output.table(KIND, sorted(output.rows, key=lambda row: row["at"]))
     return limit_rows(reading, MOST_ROWS, keeps_last=True)
 
@@ -161,13 +155,12 @@ def _local_time(written: str) -> str:
     An ambiguous date is read with the month first. Text that is not a time gives an empty string.
     """
     if stated := find_date(written):
-        return f"{stated.local} {stated.zone}".strip()
+        return stated.with_zone
     date, time = _DATE.search(written), _TIME.search(written)
     if not date or not time:
         return ""
-    stated = find_date(
-        f"{iso_date(date[0])} {to_24_hours(time['time'] + ':00' * (len(time['time']) == 5), time['half'])}"
-    )
+    with_seconds = f"{time['time']}:00" if len(time["time"]) == len("HH:MM") else time["time"]
+    stated = find_date(f"{iso_date(date[0])} {to_24_hours(with_seconds, time['half'])}")
     return stated.local if stated else ""
 
 

@@ -37,11 +37,7 @@ def read(page: DocumentPage) -> DocumentReading:
     rows = [row for row in found if row.get("not_after")]
     broken = len(found) - len(rows)
     problems = (f"{broken} of {len(found)} certificates could not be read",) if broken else ()
-    return (
-        replace(CommandOutput(page).table(KIND, rows), problems=problems)
-        if rows
-        else DocumentReading(problems=problems)
-    )
+    return replace(CommandOutput(page).table(KIND, rows) if rows else DocumentReading(), problems=problems)
 
 
 def _pem_rows(page: DocumentPage) -> Iterator[dict[str, str]]:

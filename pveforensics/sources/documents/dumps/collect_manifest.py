@@ -74,7 +74,7 @@ def read(page: DocumentPage) -> DocumentReading:
         cells = line.split("\t")
         if found := _MOMENT.match(line):
             stated = find_date(line)
-            fields[found[1]] = f"{stated.local} {stated.zone}".strip() if stated else ""
+            fields[found[1]] = stated.with_zone if stated else ""
         elif len(cells) == 3 and line != _COLUMNS:
             row = {**_manifest_row(*cells), "line": str(number), "text": " ".join(cells)[:300]}
             # Every node lists the configuration of every guest.
@@ -84,11 +84,7 @@ def read(page: DocumentPage) -> DocumentReading:
     snapshot = UndatedSnapshot(
         KIND, 1, page.lines[0][:200], node=fields["node"], epoch_us=epoch, fields=fields, rows=tuple(rows)
     )
-    hints = (
-        (TimeHint(2, "time of collection", None, epoch, began.local, began.zone, exact=True),)
-        if began and epoch is not None
-        else ()
-    )
+    hints = (_time_of_collection(began),) if began and epoch is not None else ()
     problems = (*_describe_missing_end(rows), *_describe_missing_logs(rows))
     return DocumentReading(snapshots=(snapshot,), hints=hints, problems=problems)
 
@@ -227,5 +223,8 @@ def date_by_heading(reading: DocumentReading, heading: Heading) -> DocumentReadi
     """Return the reading with its undated dumps dated by the heading, and a hint that proves the node's UTC offset."""
     began = heading.began
     snapshots = tuple(each.taken(heading.node, began.epoch_us) for each in reading.snapshots)
-    hint = TimeHint(2, "time of collection", None, began.epoch_us, began.local, began.zone, exact=True)
-    return replace(reading, snapshots=snapshots, hints=(*reading.hints, hint))
+    return replace(reading, snapshots=snapshots, hints=(*reading.hints, _time_of_collection(began)))
+
+
+def _time_of_collection(began: WrittenDate) -> TimeHint:
+    return TimeHint(2, "time of collection", None, began.epoch_us, began.local, began.zone, exact=True)

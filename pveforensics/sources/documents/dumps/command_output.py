@@ -224,7 +224,7 @@ class CommandOutput:
 
     def line_and_text(self) -> dict[str, str]:
         """Return the columns `line` and `text`, which cite the current line."""
-        return {"line": str(self.number), "text": self.text.strip()[:300]}
+        return cite_line(self.number, self.text)
 
     def reading(self, kind: str, *, runs: bool = False) -> DocumentReading:
         """Return the dumps as a reading, dated by the timestamp in the file name.
@@ -248,6 +248,11 @@ def decimal_node_id(word: str) -> str:
         return str(int(word, 16 if word.lower().startswith("0x") else 10))
     except ValueError:
         return word
+
+
+def cite_line(number: int, text: str) -> dict[str, str]:
+    """Return the columns `line` and `text` of a row."""
+    return {"line": str(number), "text": text.strip()[:300]}
 
 
 def score_by_lines(

@@ -11,7 +11,7 @@ from pveforensics.model import join_names
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, plain_lines
-from pveforensics.sources.documents.dumps.dates import find_date, iso_date, to_24_hours
+from pveforensics.sources.documents.dumps.dates import WrittenDate, find_date, iso_date, to_24_hours
 from pveforensics.sources.documents.long_histories import last_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -101,20 +101,10 @@ _DIRECTIONS = {
 def _boot(found: re.Match[str]) -> dict[str, str]:
     """Return the row of a boot. Its `first` and `last` times are followed by their zone."""
     stated = [find_date(each[0]) for each in _MOMENT.finditer(found["rest"])]
-    dates = {
-        name: f"{one.local} {one.zone}".strip()
-        for name, one in zip(("first", "last"), stated, strict=False)
-        if one is not None
-    }
+    dates = {name: one.with_zone for name, one in zip(("first", "last"), stated, strict=False) if one is not None}
     zone = next((one.zone for one in reversed(stated) if one is not None and one.zone), "")
-    return {
-        "index": found["index"],
-        "boot_id": (found["id"] or "").replace("-", ""),
-        "first": "",
-        "last": "",
-        **dates,
-        "zone": zone,
-    }
+    boot_id = (found["id"] or "").replace("-", "")
+    return {"index": found["index"], "boot_id": boot_id, "first": "", "last": "", **dates, "zone": zone}
 
 
 def _bmc_record(found: re.Match[str]) -> dict[str, str]:
@@ -127,12 +117,8 @@ def _bmc_record(found: re.Match[str]) -> dict[str, str]:
     sensor, *event = (part.strip() for part in found["rest"].split("|"))
     direction = _DIRECTIONS.get(event[-1], "") if event else ""
     message = " | ".join(event[:-1] if direction else event)[:300]
-    return {
-        "at": f"{stated.local} {found['zone'] or ''}".strip() if stated else "",
-        "sensor": sensor,
-        "event": message,
-        "direction": direction,
-    }
+    at = WrittenDate(stated.local, found["zone"] or "").with_zone if stated else ""
+    return {"at": at, "sensor": sensor, "event": message, "direction": direction}
 
 
 def _backup(found: re.Match[str]) -> dict[str, str]:

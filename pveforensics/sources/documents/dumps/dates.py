@@ -47,6 +47,11 @@ class WrittenDate(NamedTuple):
         offset = parse_offset(self.zone) if self.zone else None
         return None if local is None or offset is None else local - offset
 
+    @property
+    def with_zone(self) -> str:
+        """The local time, followed by the zone if there is one."""
+        return f"{self.local} {self.zone}".strip()
+
 
 def find_date(text: str) -> WrittenDate | None:
     """Return the first English or German date with year and time in a text, or None if it is missing or invalid."""

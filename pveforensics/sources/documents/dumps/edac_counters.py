@@ -34,15 +34,11 @@ def _summarize(dump: DumpDraft) -> None:
     for counter, field in (("ce", "corrected"), ("ue", "uncorrected")):
         if rows := [row for row in dump.rows if row["counter"] == counter]:
             dump.fields[field] = str(_total(rows))
-    if modules := _modules_with_errors(dump.rows, labels):
-        dump.fields["modules"] = join_names(modules)
+    if modules := {labels[row["part"]] for row in dump.rows if row["part"] in labels and int(row["count"])}:
+        dump.fields["modules"] = join_names(sorted(modules))
     if dump.rows:
         highest = max(dump.rows, key=lambda row: int(row["count"]))
         dump.line, dump.text = int(highest["line"]), highest["text"]
-
-
-def _modules_with_errors(rows: list[dict[str, str]], labels: dict[str, str]) -> list[str]:
-    return sorted({labels[row["part"]] for row in rows if row["part"] in labels and int(row["count"])})
 
 
 def _total(rows: list[dict[str, str]]) -> int:

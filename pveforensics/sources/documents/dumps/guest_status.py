@@ -22,7 +22,6 @@ def _score(page: DocumentPage) -> float:
 def _read(page: DocumentPage) -> DocumentReading:
     """Return one snapshot for each status whose VM is known."""
     output, command = CommandOutput(page), _COMMAND.search(page.path)
-    output.dumps = []
     for text in output:
         if named := _COMMAND.search(text):
             command = named
@@ -35,4 +34,4 @@ def _read(page: DocumentPage) -> DocumentReading:
     return output.reading(KIND)
 
 
-READERS = (DocumentReader(KIND, _score, _read, False, pasted=True),)
+READERS = (DocumentReader(KIND, _score, _read, pasted=True),)

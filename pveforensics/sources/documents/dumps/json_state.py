@@ -54,11 +54,9 @@ def _text(value: Any) -> str:
         return "yes" if value else "no"
     if value is None or (isinstance(value, int) and value.bit_length() > 256):
         return ""
-    return (
-        str(value)
-        if isinstance(value, (int, float))
-        else json.dumps(value, sort_keys=True, separators=(",", ":"))[:2000]
-    )
+    if isinstance(value, (int, float)):
+        return str(value)
+    return json.dumps(value, sort_keys=True, separators=(",", ":"))[:2000]
 
 
 def as_texts(value: Any, *left_out: str) -> dict[str, str]:
@@ -107,9 +105,8 @@ def _reading(
     """Return a reading with one snapshot that quotes the first line. Without `at`, the file name may date it."""
     text = _beginning_of(page.lines[0].strip()) if page.lines else ""
     at = at if at is not None else time_in_file_name(page.path)
-    return DocumentReading(
-        snapshots=(UndatedSnapshot(kind, 1, text, node=node, epoch_us=at, fields=fields, rows=tuple(rows)),)
-    )
+    snapshot = UndatedSnapshot(kind, 1, text, node=node, epoch_us=at, fields=fields, rows=tuple(rows))
+    return DocumentReading(snapshots=(snapshot,))
 
 
 def _manager_status(value: Any, page: DocumentPage) -> DocumentReading:
@@ -130,9 +127,8 @@ def _lrm_status(value: Any, page: DocumentPage) -> DocumentReading:
     rows = [{"uid": uid, **as_texts(each)} for uid, each in _as_mapping(value.get("results")).items()]
     found = _LRM_PATH.search(page.path)
     node = found[1] if found else ""
-    return _reading(
-        "lrm_status", page, {**as_texts(value, "results"), "node": node}, rows, node, _epoch_us(value.get("timestamp"))
-    )
+    fields = {**as_texts(value, "results"), "node": node}
+    return _reading("lrm_status", page, fields, rows, node, _epoch_us(value.get("timestamp")))
 
 
 def _members(value: Any, page: DocumentPage) -> DocumentReading:
@@ -151,11 +147,8 @@ def _members(value: Any, page: DocumentPage) -> DocumentReading:
     for node, each in _as_mapping(value.get("nodelist")).items():
         entry = as_texts(each)
         row = {"name": node, "id": entry.get("id"), "online": _flag(entry.get("online")), "ip": entry.get("ip")}
-        rows.append(
-            _with_citation(
-                {key: text for key, text in {**row, "local": "yes" if node == own else ""}.items() if text}, page
-            )
-        )
+        row["local"] = "yes" if node == own else ""
+        rows.append(_with_citation({key: text for key, text in row.items() if text}, page))
     reading = _reading("members", page, {key: text for key, text in fields.items() if text}, rows, own)
     return replace(reading, hostname=own, aliases={row["ip"]: row["name"] for row in rows if "ip" in row})
 
@@ -178,14 +171,9 @@ def _cluster_status(value: Any, page: DocumentPage) -> DocumentReading:
 def _node_list(value: Any, page: DocumentPage) -> DocumentReading:
     """Read `pvesh get /nodes` or `/cluster/resources`. A node whose pvestatd is silent is `unknown`, but may be up."""
     nodes = [row for row in map(as_texts, entries_of(value)) if row.get("type", "node") == "node" and "node" in row]
-    rows = [
-        _with_citation(
-            {**row, "name": row["node"], "online": {"online": "yes", "offline": "no"}.get(row.get("status", ""), "")},
-            page,
-        )
-        for row in nodes
-    ]
-    return _reading("node_list", page, {}, rows)
+    online = {"online": "yes", "offline": "no"}
+    rows = ({**row, "name": row["node"], "online": online.get(row.get("status", ""), "")} for row in nodes)
+    return _reading("node_list", page, {}, [_with_citation(row, page) for row in rows])
 
 
 def _with_citation(row: dict[str, str], page: DocumentPage) -> dict[str, str]:
@@ -206,16 +194,10 @@ def _ha_current(value: Any, page: DocumentPage) -> DocumentReading:
             fields |= {"quorum": row.get("status", ""), "quorate": "yes" if row.get("status") == "OK" else "no"}
         elif row["type"] == "master":
             fields |= {"master": row.get("node", ""), "master_status": row.get("status", "")}
-        rows.append(
-            {
-                **row,
-                "name": row.get("sid") or row.get("node", ""),
-                **(row_of_status(row["type"], row["status"]) if "(" in row.get("status", "") else {}),
-            }
-        )
-    return _reading(
-        "ha_status", page, fields, rows, next((row.get("node", "") for row in rows if row["type"] == "quorum"), "")
-    )
+        parsed = row_of_status(row["type"], row["status"]) if "(" in row.get("status", "") else {}
+        rows.append({**row, "name": row.get("sid") or row.get("node", ""), **parsed})
+    node = next((row.get("node", "") for row in rows if row["type"] == "quorum"), "")
+    return _reading("ha_status", page, fields, rows, node)
 
 
 def _boots(value: Any, page: DocumentPage) -> DocumentReading:

@@ -112,7 +112,7 @@ def _local_time(text: str, year: int | None) -> str:
     stated = find_date(text)
     if not stated and year is not None:
         stated = date_in_year(text, year) or date_in_year(text, year + 1)
-    return f"{stated.local} {stated.zone}".strip() if stated else ""
+    return stated.with_zone if stated else ""
 
 
 _OF_SYSTEM = re.compile(rf"^\s*(?:{'|'.join(_SYSTEM_USERS)})\s.*(?:{_DATED}|{_SHORT})")
@@ -236,9 +236,8 @@ def _layout(data: bytes) -> struct.Struct | None:
     head = data[: 400 * 64]
     fitting = []
     for layout in _LAYOUTS:
-        nonempty = sum(
-            1 for start in range(0, len(head) - layout.size + 1, layout.size) if any(head[start : start + layout.size])
-        )
+        starts = range(0, len(head) - layout.size + 1, layout.size)
+        nonempty = sum(any(head[start : start + layout.size]) for start in starts)
         plausible = sum(1 for _ in _rows(head, layout))
         if plausible and plausible >= nonempty - nonempty // 8:
             fitting.append((plausible * layout.size, layout))
@@ -247,9 +246,8 @@ def _layout(data: bytes) -> struct.Struct | None:
 
 def _rows(data: bytes, layout: struct.Struct) -> Iterator[dict[str, str]]:
     """Yield the plausible records and skip the damaged ones."""
-    for number, (kind, *fields, epoch) in enumerate(
-        layout.iter_unpack(data[: len(data) // layout.size * layout.size]), 1
-    ):
+    whole_records = data[: len(data) // layout.size * layout.size]
+    for number, (kind, *fields, epoch) in enumerate(layout.iter_unpack(whole_records), 1):
         texts = [field.partition(b"\0")[0] for field in fields]
         # A plausible record has a type from utmp.h, a sane time, a terminal or user, and no control characters.
         if not 1 <= kind <= 9 or not _EARLIEST <= epoch < _LATEST or not any(texts[:2]) or min(b"".join(texts)) < 32:
@@ -301,11 +299,10 @@ def read_database(page: DocumentPage) -> DocumentReading:
             continue
         row = {"tty": str(tty or ""), "host": str(host or ""), **_moment(login // SECOND)}
         # Type 1 is a boot in wtmpdb. The rows use the types of wtmp: 2 for a boot and 7 for a login.
-        row |= (
-            {"type": "2", "what": "reboot", "user": "reboot"}
-            if kind == 1
-            else {"type": "7", "what": "user", "user": str(user or "")}
-        )
+        if kind == 1:
+            row |= {"type": "2", "what": "reboot", "user": "reboot"}
+        else:
+            row |= {"type": "7", "what": "user", "user": str(user or "")}
         if _is_plausible_time(logout):
             row |= {"end": _utc(logout // SECOND), "end_word": "down" if kind == 1 else ""}
         elif kind == 1:
@@ -328,13 +325,8 @@ def read_text(page: DocumentPage) -> DocumentReading:
         if found and stated and stated.epoch_us is not None:
             word = _RECORD_TYPES.get(int(found["type"]), found["type"])
             what = found["user"] if found["user"] in ("reboot", "shutdown", "runlevel") else word
-            row = {
-                "type": found["type"],
-                "what": what,
-                "user": found["user"],
-                "tty": found["tty"].strip(),
-                "host": found["host"].strip(),
-            }
+            terminal = {"tty": found["tty"].strip(), "host": found["host"].strip()}
+            row = {"type": found["type"], "what": what, "user": found["user"], **terminal}
             output.add(row | _moment(stated.epoch_us // SECOND))
     return limit_rows(_reading(output.rows, f"wtmp with {len(output.rows)} records"), MOST_ROWS, keeps_last=True)
 

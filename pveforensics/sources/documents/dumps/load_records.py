@@ -5,6 +5,7 @@ import json
 import math
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import Any
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.metrics.columns import name_values
@@ -252,7 +253,7 @@ def _recorded_samples(page: DocumentPage) -> Iterator[Sample]:
     timestamp.
     """
     at, first_line = "", 0
-    values: dict[str, float | str | None] = {}
+    values: Values = {}
     columns: Sequence[str] = ()
     for number, line in page.filled():
         tokens = line.split()
@@ -267,10 +268,10 @@ def _recorded_samples(page: DocumentPage) -> Iterator[Sample]:
             columns = [word for word in line[heading.start() :].split() if word.islower()]
         # The first column of `vmstat` is `r`, and each of its dated lines is a complete sample.
         elif date and columns and columns[0] == "r":
-            yield f"{date.local} {date.zone}".strip(), number, _vmstat_values(_vmstat_row(columns, tokens))
+            yield date.with_zone, number, _vmstat_values(_vmstat_row(columns, tokens))
         elif date:
             yield at, first_line, values
-            at, first_line, values = f"{date.local} {date.zone}".strip(), number, {}
+            at, first_line, values = date.with_zone, number, {}
         # Only a sample of `top` has an uptime.
         elif "up" in values:
             values.update(_top_values(line))
@@ -280,7 +281,7 @@ def _recorded_samples(page: DocumentPage) -> Iterator[Sample]:
     yield at, first_line, values
 
 
-def _top_heading_values(head: re.Match[str]) -> dict[str, float | str | None]:
+def _top_heading_values(head: re.Match[str]) -> Values:
     """Return the load, the time of day and the uptime in seconds from the first line of `top`."""
     uptime_us = int(head["days"] or 0) * DAY + int(head["hours"] or 0) * HOUR + int(head["minutes"]) * MINUTE
     return {"load": _number(head["load"]), "time": head["time"], "up": str(uptime_us // SECOND)}
@@ -332,24 +333,17 @@ def _top_values(line: str) -> dict[str, float]:
     return {"swap" if "Swap" in line else "memory": 100 * parts["used"] / parts["total"]}
 
 
+def _reader(
+    score: Callable[[DocumentPage], float], samples: Callable[[DocumentPage], Iterator[Sample]], **options: Any
+) -> DocumentReader:
+    return DocumentReader(KIND, score, functools.partial(_read, samples), **options)
+
+
 READERS = (
-    DocumentReader(KIND, score_rrddata, functools.partial(_read, _api_samples)),
-    DocumentReader(
-        KIND,
-        score_by_lines(_SAR_HEAD, _IOSTAT_COLUMNS, sure=0.92),
-        functools.partial(_read, _iostat_samples),
-        pasted=True,
-    ),
-    DocumentReader(
-        KIND,
-        score_by_lines(_SAR_HEAD, _SAR_COLUMNS),
-        functools.partial(_read, _sar_samples),
-        beside_logs=True,
-        pasted=True,
-    ),
-    DocumentReader(KIND, score_by_lines(_METRICS, _FETCHED), functools.partial(_read, _fetched_samples), pasted=True),
-    DocumentReader(
-        KIND, score_by_lines(_ATOP_HEAD), functools.partial(_read, _atop_samples), beside_logs=True, pasted=True
-    ),
-    DocumentReader(KIND, score_series, functools.partial(_read, _recorded_samples), beside_logs=True, pasted=True),
+    _reader(score_rrddata, _api_samples),
+    _reader(score_by_lines(_SAR_HEAD, _IOSTAT_COLUMNS, sure=0.92), _iostat_samples, pasted=True),
+    _reader(score_by_lines(_SAR_HEAD, _SAR_COLUMNS), _sar_samples, beside_logs=True, pasted=True),
+    _reader(score_by_lines(_METRICS, _FETCHED), _fetched_samples, pasted=True),
+    _reader(score_by_lines(_ATOP_HEAD), _atop_samples, beside_logs=True, pasted=True),
+    _reader(score_series, _recorded_samples, beside_logs=True, pasted=True),
 )

@@ -29,12 +29,8 @@ def score(page: DocumentPage) -> float:
     lines = plain_lines(page)
     first = lines[:_FIRST_LINES]
     # The heading of `pveforensics collect` has its own reader.
-    typed = any(
-        prompt is not None and prompt[1]
-        for line in first
-        if not line.startswith("### [")
-        for prompt in [prompt_command(line)]
-    )
+    prompts = filter(None, (prompt_command(line) for line in first if not line.startswith("### [")))
+    typed = any(command for _, command in prompts)
     return 0.5 if typed or any(map(_BEGINNINGS.match, first)) or any(map(_CONSOLE.search, lines)) else 0.0
 
 

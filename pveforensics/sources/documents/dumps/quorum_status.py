@@ -13,10 +13,11 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
     DumpDraft,
+    cite_line,
     decimal_node_id,
     score_by_lines,
 )
-from pveforensics.sources.documents.dumps.dates import find_date, time_in_file_name
+from pveforensics.sources.documents.dumps.dates import WrittenDate, find_date, time_in_file_name
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, TimeHint, UndatedSnapshot
 
@@ -216,15 +217,7 @@ def _take_member(dump: _QuorumDump, number: int, text: str) -> None:
         parts = (state["rest"] or "" if state else rest).replace("(local)", "").split()
         row = {"nodeid": decimal_node_id(found["id"]), "votes": found["votes"], "name": parts[0] if parts else ""}
         local = "yes" if "(local)" in rest else "no"
-        dump.rows.append(
-            {
-                **row,
-                "qdevice": state["state"] if state else "",
-                "local": local,
-                "line": str(number),
-                "text": text.strip()[:300],
-            }
-        )
+        dump.rows.append({**row, "qdevice": state["state"] if state else "", "local": local, **cite_line(number, text)})
 
 
 def _snapshot(dump: _QuorumDump, epoch_us: int | None) -> UndatedSnapshot:
@@ -239,10 +232,8 @@ def _snapshot(dump: _QuorumDump, epoch_us: int | None) -> UndatedSnapshot:
             fields["quorate"] = "no"
         elif "Quorate" in fields.get("flags", "").split():
             fields["quorate"] = "yes"
-    stated = find_date(fields.get("date", ""))
-    return replace(
-        dump.finish(KIND, epoch_us), local=stated.local if stated else "", zone=stated.zone if stated else ""
-    )
+    stated = find_date(fields.get("date", "")) or WrittenDate("")
+    return replace(dump.finish(KIND, epoch_us), local=stated.local, zone=stated.zone)
 
 
 _TYPICAL_LINE_STARTS = (*_SECTIONS, r"nodeid\s+votes", *_QUORUM_TOOL_KEYS.pattern.split("|"))

@@ -29,11 +29,6 @@ def _printed_lines(page: DocumentPage) -> list[tuple[int, str]]:
     return [(output.number, text) for text in output.printed()]
 
 
-def _line_to_quote(pairs: list[tuple[int, str, str]], default: int) -> int:
-    """Return the number of the line that says that the clock is not synchronized, or the default."""
-    return next((number for number, *pair in pairs if pair == ["system clock synchronized", "no"]), default)
-
-
 def read_timedatectl(page: DocumentPage) -> DocumentReading:
     """Return the time zone and a snapshot. The local and the universal time together form an exact time hint."""
     pairs = _numbered_pairs(page)
@@ -44,7 +39,7 @@ def read_timedatectl(page: DocumentPage) -> DocumentReading:
     epoch = universal._replace(zone="UTC").epoch_us if universal else None
     offset = (zone["offset"] or local.zone) if zone and local else ""
     local_line = next((number for number, key, _ in pairs if key == "local time"), 1)
-    quoted_line = _line_to_quote(pairs, local_line)
+    quoted_line = next((number for number, *pair in pairs if pair == ["system clock synchronized", "no"]), local_line)
     text = page.lines[quoted_line - 1].strip()[:200]
     snapshot = UndatedSnapshot(
         "timedatectl", quoted_line, text, local=local.local if local else "", zone=offset, epoch_us=epoch, fields=fields
@@ -79,11 +74,8 @@ def _date_lines(page: DocumentPage) -> list[tuple[int, str]]:
 def score_date(page: DocumentPage) -> float:
     """Recognize a single line that consists of a full date, optionally below the command."""
     lines = _date_lines(page) if len(page.filled()) <= 4 else []
-    return (
-        0.9
-        if len(lines) == 1 and re.fullmatch(r"[\w ,.:+()/-]{12,64}", lines[0][1]) and find_date(lines[0][1])
-        else 0.0
-    )
+    text = lines[0][1] if len(lines) == 1 else ""
+    return 0.9 if re.fullmatch(r"[\w ,.:+()/-]{12,64}", text) and find_date(text) else 0.0
 
 
 def read_date(page: DocumentPage) -> DocumentReading:
@@ -97,9 +89,8 @@ def read_date(page: DocumentPage) -> DocumentReading:
             snapshot = UndatedSnapshot(
                 "date", number, text[:200], local=shown.local, zone=shown.zone, epoch_us=at, fields={"date": text[:200]}
             )
-            return DocumentReading(
-                snapshots=(snapshot,), hints=(TimeHint(number, "date", None, at, shown.local, shown.zone, exact=True),)
-            )
+            hint = TimeHint(number, "date", None, at, shown.local, shown.zone, exact=True)
+            return DocumentReading(snapshots=(snapshot,), hints=(hint,))
     return DocumentReading()
 
 

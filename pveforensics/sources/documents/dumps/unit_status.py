@@ -145,7 +145,7 @@ def _row_of_status(unit: str, startup: str, active_line: re.Match[str]) -> dict[
     has_result = parts["active"] in ("failed", "activating")
     result = (parts["result"] or parts["late"]) if has_result else ""
     date = find_date(parts["since"])
-    since = f"{date.local} {date.zone}".strip() if date is not None else ""
+    since = date.with_zone if date is not None else ""
     return _row(unit, parts["active"], result, since, startup, age=parts["age"])
 
 

@@ -189,9 +189,8 @@ def _members(nodelist: _ConfSection) -> Iterator[Member]:
         votes, nodeid = node.number("quorum_votes"), node.number("nodeid") or 0
         name = node.get("name") or next((address for address in addresses[:1] if not _ADDRESS.fullmatch(address)), "")
         if name or addresses or nodeid:
-            yield Member(
-                name or (f"node{nodeid}" if nodeid else addresses[0]), nodeid, 1 if votes is None else votes, addresses
-            )
+            name = name or (f"node{nodeid}" if nodeid else addresses[0])
+            yield Member(name, nodeid, 1 if votes is None else votes, addresses)
 
 
 READERS = (DocumentReader("corosync.conf", score, read),)

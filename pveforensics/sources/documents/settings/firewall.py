@@ -3,8 +3,9 @@
 import itertools
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.sources.documents.dumps.command_output import DumpDraft, cite_line
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
-from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
+from pveforensics.sources.readings import DocumentReading
 
 KIND = "firewall_config"
 
@@ -28,15 +29,11 @@ def _read(page: DocumentPage) -> DocumentReading:
         if heading := _SECTION.match(text):
             section = " ".join(heading["name"].lower().split())
         elif text and section:
-            rows.append(
-                _EMPTY_ROW | _entry(section, text) | {"section": section, "line": str(number), "text": text[:300]}
-            )
+            rows.append(_EMPTY_ROW | _entry(section, text) | {"section": section} | cite_line(number, text))
     path = _PATH.search(page.path)
     scope = {"cluster.fw": "cluster", "host.fw": "host"}.get(page.name, "guest")
     fields = {"scope": scope, "owner": (path["node"] or path["vmid"] or "") if path else ""}
-    first = rows[0] if rows else {"line": "1", "text": ""}
-    snapshot = UndatedSnapshot(KIND, int(first["line"]), first["text"], fields=fields, rows=tuple(rows))
-    return DocumentReading(snapshots=(snapshot,))
+    return DocumentReading(snapshots=(DumpDraft(fields=fields, rows=rows).finish(KIND),))
 
 
 def _entry(section: str, text: str) -> dict[str, str]:

@@ -7,6 +7,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.sources.documents.dumps.command_output import DumpDraft
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, Setting, UndatedSnapshot
 from pveforensics.timebase import load_zone, zone_of_bytes
@@ -46,9 +47,8 @@ def _host_rows(page: DocumentPage) -> list[_HostEntry]:
         columns = text.split()
         if len(columns) > 1 and all(re.fullmatch(r"[\w.-]{1,255}", word) for word in columns[1:]):
             with contextlib.suppress(ValueError):
-                found.append(
-                    _HostEntry(number, text[:300], ipaddress.ip_address(columns[0].partition("%")[0]), columns)
-                )
+                address = ipaddress.ip_address(columns[0].partition("%")[0])
+                found.append(_HostEntry(number, text[:300], address, columns))
     return found
 
 
@@ -57,10 +57,8 @@ def score_hosts(page: DocumentPage) -> float:
     rows = _host_rows(page)
     if not rows or len(rows) < 0.8 * len(_content(page)):
         return 0.0
-    sure = any("localhost" in row.columns for row in rows) or page.name.lower().startswith(
-        ("hosts", "etc_hosts", "etc-hosts")
-    )
-    if sure:
+    is_named = page.name.lower().startswith(("hosts", "etc_hosts", "etc-hosts"))
+    if is_named or any("localhost" in row.columns for row in rows):
         return 0.9
     return 0.4 if len(rows) > 1 else 0.0
 
@@ -82,8 +80,7 @@ def read_hosts(page: DocumentPage) -> DocumentReading:
             rows.append({"address": str(address), "names": " ".join(parts[1:]), "line": str(number), "text": text})
     if not rows:
         return DocumentReading()
-    snapshot = UndatedSnapshot("hosts", int(rows[0]["line"]), rows[0]["text"], rows=tuple(rows))
-    return DocumentReading(aliases=aliases, snapshots=(snapshot,))
+    return DocumentReading(aliases=aliases, snapshots=(DumpDraft(rows=rows).finish("hosts"),))
 
 
 def score_timezone(page: DocumentPage) -> float:
@@ -94,6 +91,12 @@ def score_timezone(page: DocumentPage) -> float:
     if "timezone" in page.name.lower():
         return 0.95
     return 0.5 if "/" in content[0] else 0.0
+
+
+def score_localtime(page: DocumentPage) -> float:
+    """Recognize a zone file by its content, or a symbolic link to one by its name."""
+    is_link = page.name == "localtime" and _ZONEINFO.search(page.link_target)
+    return 0.95 if page.data.startswith(b"TZif") or is_link else 0.0
 
 
 def read_localtime(page: DocumentPage) -> DocumentReading:
@@ -158,12 +161,9 @@ def read_interfaces(page: DocumentPage) -> DocumentReading:
     for row in rows.values():
         row["networks"] = " ".join(_networks(row))
     first = next(iter(rows.values()), {"_line": "1", "_text": ""})
+    fields = {"sources": " ".join(sources), "auto": " ".join(started)}
     snapshot = UndatedSnapshot(
-        "interfaces",
-        int(first["_line"]),
-        first["_text"],
-        fields={"sources": " ".join(sources), "auto": " ".join(started)},
-        rows=tuple(rows.values()),
+        "interfaces", int(first["_line"]), first["_text"], fields=fields, rows=tuple(rows.values())
     )
     return DocumentReading(snapshots=(snapshot,))
 
@@ -260,15 +260,7 @@ READERS = (
     DocumentReader("hostname", score_hostname, lambda page: DocumentReading(hostname=_content(page)[0])),
     DocumentReader("hosts", score_hosts, read_hosts),
     DocumentReader("timezone", score_timezone, lambda page: DocumentReading(timezone=_content(page)[0])),
-    DocumentReader(
-        "localtime",
-        lambda page: (
-            0.95
-            if page.data.startswith(b"TZif") or (page.name == "localtime" and _ZONEINFO.search(page.link_target))
-            else 0.0
-        ),
-        read_localtime,
-    ),
+    DocumentReader("localtime", score_localtime, read_localtime),
     DocumentReader("interfaces", score_interfaces, read_interfaces),
     DocumentReader("assignments", score_assignments, read_assignments),
     DocumentReader(

@@ -115,11 +115,8 @@ def read_mappings(page: DocumentPage) -> DocumentReading:
         if found := _MAPPING_HEAD.match(line):
             name = found["id"]
         elif (found := _INDENTED_KEY.match(line)) and name:
-            pairs = (
-                (found["value"] or "").split(",")
-                if found["key"] == "map"
-                else [f"{found['key']}={found['value'] or 1}"]
-            )
+            key, value = found["key"], found["value"] or ""
+            pairs = value.split(",") if key == "map" else [f"{key}={value or 1}"]
             split_pairs = (pair.partition("=") for pair in pairs)
             known = {key.strip(): value.strip() for key, equals, value in split_pairs if equals}
             rows.append({"_id": name, "_line": str(number), "_text": line.strip()[:300], **known})

@@ -2,6 +2,7 @@
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents import reference_files
+from pveforensics.sources.documents.dumps.command_output import DumpDraft
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
@@ -25,10 +26,7 @@ def read_jobs(page: DocumentPage) -> DocumentReading:
             schedule = f"{days} {job['hour']}:{job['minute']:0>2}".strip()
             options = {"command": job["command"], "schedule": schedule, "enabled": "0" if job["off"] else "1"}
             rows.append({**options, "line": str(number), "text": line[:300]})
-    if not rows:
-        return DocumentReading()
-    snapshot = UndatedSnapshot("vzdump_cron", int(rows[0]["line"]), rows[0]["text"], rows=tuple(rows))
-    return DocumentReading(snapshots=(snapshot,))
+    return DocumentReading(snapshots=(DumpDraft(rows=rows).finish("vzdump_cron"),) if rows else ())
 
 
 def score_defaults(page: DocumentPage) -> float:

@@ -119,10 +119,7 @@ def read_json(page: DocumentPage) -> DocumentReading:
     output.find(health["status"], f"health: {health['status']}")
     output.begin(health=health["status"])
     for name, check in health["checks"].items():
-        messages = [
-            check.get("summary", {}).get("message", ""),
-            *(each.get("message", "") for each in check.get("detail", [])),
-        ]
+        messages = [part.get("message", "") for part in (check.get("summary", {}), *check.get("detail", []))]
         for message in [] if check.get("muted") else filter(None, messages):
             # The first message is the summary, which is labeled with the name of its check. The others are details.
             what = f"{name}: {message}" if message == messages[0] else message

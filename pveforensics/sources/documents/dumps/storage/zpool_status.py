@@ -71,10 +71,8 @@ def read(page: DocumentPage) -> DocumentReading:
         elif found := _LOST_FILES.match(text):
             errors_without_pool = DumpDraft(output.number, text, output.node, {"pool": "", "errors": found["value"]})
         elif errors_without_pool and (found := _DATASET.match(text)):
-            errors_without_pool.fields |= {
-                "pool": found["pool"],
-                "errors": f"{errors_without_pool.fields['errors']} {text.strip()}",
-            }
+            errors_without_pool.fields["pool"] = found["pool"]
+            errors_without_pool.fields["errors"] += f" {text.strip()}"
             pools.append(errors_without_pool)
             section = "errors"
     return output.reading(KIND)
@@ -125,9 +123,8 @@ def read_json(page: DocumentPage) -> DocumentReading:
     for name, pool in _pools(page).items():
         fields = {key: str(pool[key])[:500] for key in ("state", "status", "action") if pool.get(key)}
         if "error_count" in pool:
-            fields["errors"] = (
-                "No known data errors" if str(pool["error_count"]) == "0" else f"{pool['error_count']} data errors"
-            )
+            count = str(pool["error_count"])
+            fields["errors"] = "No known data errors" if count == "0" else f"{count} data errors"
         output.find(name, f"{name}: {fields.get('state', '')}")
         output.begin(pool=name, **fields)
         _add_devices(output, pool.get("vdevs"), page)
@@ -138,11 +135,9 @@ def _pools(page: DocumentPage) -> dict[str, Mapping[str, Any]]:
     """Return the pools of `zpool status -j` by name, or an empty mapping for any other page."""
     value = page.parse_json() if b'"pools"' in page.data else None
     pools = value.get("pools") if isinstance(value, dict) else None
-    return (
-        {name: pool for name, pool in pools.items() if isinstance(pool, dict) and "state" in pool}
-        if isinstance(pools, dict)
-        else {}
-    )
+    if not isinstance(pools, dict):
+        return {}
+    return {name: pool for name, pool in pools.items() if isinstance(pool, dict) and "state" in pool}
 
 
 def _add_devices(output: CommandOutput, vdevs: Any, page: DocumentPage, depth: int = 0) -> None:

@@ -1,7 +1,6 @@
 """Readers of task logs, of the lists `index`, `index.1` and `active` in /var/log/pve/tasks, and of typed commands."""
 
 import functools
-import itertools
 import re
 from collections.abc import Sequence
 from itertools import takewhile
@@ -211,7 +210,9 @@ def _read_log(lines: tuple[str, ...], upid: dict[str, str], name: str) -> Docume
         fields["started_by"] = "ha"
     if any("remote: started tunnel worker" in line for line in lines[:20]):
         fields["to_other_cluster"] = "yes"
-    fields |= _missing_end(lines, result) | _details_of_failure(lines, fields)
+    if not result and not any(map(_LIKE_AN_END.search, lines[-5:])):
+        fields["breaks_off"] = "yes"
+    fields |= _details_of_failure(lines, fields)
     log = UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows)
     states = read_backup_states(lines, node) if fields["type"] == "vzdump" else ()
     return DocumentReading(snapshots=(log, *states))
@@ -244,12 +245,6 @@ def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[st
     has_end = any(line.startswith("INFO: Backup job finished with errors") for line in lines)
     is_undated = has_end and not fields.get("starttime")
     return {"stopped_for_s": seconds_stopped(lines), "undated_end": "yes" if is_undated else ""}
-
-
-def _missing_end(lines: Sequence[str], result: str) -> dict[str, str]:
-    """Return the field `breaks_off` for a log that shows no end."""
-    has_end = bool(result) or any(map(_LIKE_AN_END.search, lines[-5:]))
-    return {} if has_end else {"breaks_off": "yes"}
 
 
 def _details_of_log(lines: Sequence[str], fields: dict[str, str], began: str) -> dict[str, str]:
@@ -298,14 +293,8 @@ def read_cluster_log(page: DocumentPage) -> DocumentReading:
         ended = _CLUSTER_END.match(entry["msg"])
         upid = _UPID.fullmatch(ended["upid"]) if ended else None
         if ended and upid:
-            origin = {"line": entry["line"], "text": entry["text"]}
-            row = {
-                **upid.groupdict(""),
-                **origin,
-                "upid": ended["upid"],
-                "end": f"{int(entry['time']):08X}",
-                "status": ended["status"],
-            }
+            ending = {"upid": ended["upid"], "end": f"{int(entry['time']):08X}", "status": ended["status"]}
+            row = {**upid.groupdict(""), "line": entry["line"], "text": entry["text"], **ending}
             nodes.setdefault(row["node"], DumpDraft(node=row["node"])).rows.append(row)
     # Entries that were recovered line by line have no `node`, so they yield only the task lists.
     log_snapshots = output.table("clusterlog").snapshots if output.rows and "node" in output.rows[0] else ()
@@ -342,20 +331,15 @@ def read_grepped_tasks(page: DocumentPage) -> DocumentReading:
 
 def _list_of_tasks(output: CommandOutput) -> DocumentReading:
     """Return the rows as a task list, which is assigned to a node if all tasks ran on the same one."""
-    nodes = {row["node"] for row in output.rows}
-    output.node = only_name(nodes)
+    output.node = only_name({row["node"] for row in output.rows})
     return output.table(LIST)
 
 
 def _listed_tasks(page: DocumentPage) -> list[dict[str, str]]:
     """Return the entries of `pvesh get /nodes/<node>/tasks` or `pvenode task list`."""
     entries = entries_of(page.parse_json()) if b"UPID:" in page.data else []
-    tasks = []
-    for entry in entries:
-        task = {key.lower(): text for key, text in as_texts(entry).items()}
-        if _UPID.fullmatch(task.get("upid", "")):
-            tasks.append(task)
-    return tasks
+    tasks = ({key.lower(): text for key, text in as_texts(entry).items()} for entry in entries)
+    return [task for task in tasks if _UPID.fullmatch(task.get("upid", ""))]
 
 
 def read_listed_tasks(page: DocumentPage) -> DocumentReading:
@@ -364,10 +348,9 @@ def read_listed_tasks(page: DocumentPage) -> DocumentReading:
     for each in _listed_tasks(page):
         if upid := _UPID.fullmatch(each["upid"]):
             end = f"{int(each['endtime']):08X}" if each.get("endtime", "").isdecimal() else ""
-            output.find(each["upid"], f"{each['upid']} {each.get('status', '')}")
-            output.add(
-                {**upid.groupdict(default=""), "upid": each["upid"], "end": end, "status": each.get("status", "")}
-            )
+            status = each.get("status", "")
+            output.find(each["upid"], f"{each['upid']} {status}")
+            output.add({**upid.groupdict(default=""), "upid": each["upid"], "end": end, "status": status})
     return _list_of_tasks(output)
 
 
@@ -383,11 +366,8 @@ def read_typed(page: DocumentPage) -> DocumentReading:
         found = _GUEST_COMMAND.match(line)
         if found is None:
             continue
-        printed_lines = list(
-            itertools.takewhile(
-                lambda below: not _PROMPT.match(below), page.lines[index + 1 : index + 1 + _MAX_OUTPUT_LINES]
-            )
-        )
+        below = page.lines[index + 1 : index + 1 + _MAX_OUTPUT_LINES]
+        printed_lines = list(takewhile(lambda text: not _PROMPT.match(text), below))
         kind = _task_type(found["tool"], found["verb"]) if found["tool"] else found["alone"].partition(" ")[0]
         # `read_task_text` takes the type and the VMID from a file name if the text does not state them.
         name = f"task-{kind}-{found['vmid']}"
@@ -433,7 +413,7 @@ def _guests_of_failed_job(typed: re.Match[str], output_lines: Sequence[str]) -> 
     The result is empty if the command names only one guest, or if the output shows a result for an individual guest.
     """
     arguments = typed.string[typed.start("vmid") :].replace(",", " ").split()
-    guests = tuple(f"vm:{vmid}" for vmid in itertools.takewhile(str.isdecimal, arguments))
+    guests = tuple(f"vm:{vmid}" for vmid in takewhile(str.isdecimal, arguments))
     has_begun = bool(guests_with_failed_backup(output_lines)) or any(finished_backups(output_lines))
     return guests if len(guests) > 1 and not has_begun else ()
 

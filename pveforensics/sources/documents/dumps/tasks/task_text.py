@@ -9,6 +9,7 @@ from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.rulepack.reasons import FailureReason, find_reason, is_trouble, is_vague, ssh_target, unwrap_reason
+from pveforensics.sources.documents.dumps.command_output import DumpDraft, cite_line
 from pveforensics.sources.readings import UndatedSnapshot
 from pveforensics.sources.task_types import GUEST_TASKS
 from pveforensics.timebase import parse_local
@@ -125,11 +126,11 @@ def finished_backups(lines: Sequence[str]) -> Iterator[dict[str, str]]:
             # The time is cleared at each `Starting Backup` line, so that no guest inherits that of the previous one.
             start_time = found["began"] or ("" if found["starts"] else start_time)
             if found["vmid"]:
-                row = {"vmid": found["vmid"], "at": start_time, "line": str(number), "text": line.strip()[:300]}
+                row = {"vmid": found["vmid"], "at": start_time, **cite_line(number, line)}
                 yield {**row, "volume": volume} if volume else row
             volume = ""
         elif (failed := _FAILED_GUEST.match(line)) and (step := step_after_backup(line)):
-            origin = {"line": str(number), "text": line.strip()[:300]}
+            origin = cite_line(number, line)
             yield {"vmid": failed["tid"], "at": start_time, "volume": volume, "failed_step": step, **origin}
 
 
@@ -140,7 +141,7 @@ def unfinished_backups(lines: Sequence[str]) -> Iterator[dict[str, str]]:
     for number, line in enumerate(lines, 1):
         if "Backup of VM " not in line:
             continue
-        origin = {"line": str(number), "text": line.strip()[:300]}
+        origin = cite_line(number, line)
         if failed := _FAILED_GUEST.search(line):
             section = lines[max(section_start, number - _LINES_AT_EACH_END) : number]
             errors = {"reason": failed["why"], "cause": _find_reason(section, "").text}
@@ -412,7 +413,7 @@ def read_backup_states(lines: Sequence[str], node: str) -> Iterator[UndatedSnaps
             rows.append({"guest": guest, "status": step["status"], "at": began, "line": str(number), "text": step[0]})
             guest = ""
     if rows:
-        yield UndatedSnapshot("backup_states", int(rows[0]["line"]), rows[0]["text"], node, rows=tuple(rows))
+        yield DumpDraft(node=node, rows=rows).finish("backup_states")
 
 
 def details_of_failed_start(lines: Sequence[str]) -> dict[str, str]:
