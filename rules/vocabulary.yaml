@@ -143,7 +143,7 @@ states:
     corosync_blocked: {fields: user needs purpose chain defect expected actual problem iface master file name number subnet program table client filter_chain base_chain owner peers, shown_by: ip_addresses}
     address_conflict: {fields: user needs purpose defect actual basis address family bridge users newest owner key nic type vmid disconnected sids, shown_by: qm_list pct_list}
     services_blocked: {fields: user needs purpose chain defect expected actual problem function unit units startable sids package old new lacks file name number hook
-      culprit other new_line cycle port, shown_by: unit_status}
+      culprit other new_line cycle port source_path, shown_by: unit_status}
     shut_off: {fields: user needs purpose chain defect expected actual problem file iface former subnet users ports port_set also loopback stateless
       program table number client filter_chain base_chain owner, shown_by: web_clients}
     was_locked_out: {fields: account problem closed_by}

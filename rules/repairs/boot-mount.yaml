@@ -6,7 +6,11 @@ subject: "{part.fields.needs}"
 starts: node_waits
 stage: quorum
 goal: Let {node} complete its boot. Use the console.
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "The missing device was an image file on a standalone node."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: The missing device was an image file on a standalone node.
+  stopped_when: the file existed again
 steps:
   - role: check
     text: Check that line {part.fields.number} of /etc/fstab is unchanged.
@@ -17,9 +21,9 @@ steps:
   - role: check
     text: Check whether {part.fields.actual} exists, and what needs {part.fields.expected}.
     on: "{node}"
-    command: lsblk -f
-    expect: the device is missing, and neither the system nor a storage or guest uses that path.
-    otherwise: Reconnect or repair the device, or correct line {part.fields.number} of /etc/fstab, and skip the next step.
+    command: "[[ls -ld {part.fields.source_path}; ]]lsblk -f"
+    expect: "{part.fields.actual} is missing, and neither the system nor a storage or guest uses {part.fields.expected}."
+    otherwise: Restore or repair {part.fields.actual}, or correct line {part.fields.number} of /etc/fstab, and skip the next step.
   - role: change
     text: Comment out line {part.fields.number} of /etc/fstab.
     on: "{node}"

@@ -187,6 +187,8 @@ def find_boot_mount(view: TimelineIndex, node: str) -> NodeDefect | None:
         if unit is not None and not unit.is_queued:
             lines = distinct_lines(entry.line, *unit.evidence)
             facts = {"file": "/etc/fstab", "number": entry["line"]}
+            if entry["device"].startswith("/") and not entry["device"].startswith(("/dev/", "//")):
+                facts["source_path"] = entry["device"]
             return NodeDefect(
                 DefectKind.INACTIVE, path, entry["device"], evidence=lines, problem="boot_mount", facts=facts
             )
