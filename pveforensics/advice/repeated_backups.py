@@ -7,7 +7,10 @@ from pveforensics.diagnosis.guests.backup_freezes import allows_fuse
 from pveforensics.model import Case, Finding, Remedy
 
 _BACKUP_ACTS = frozenset({"retry backup", "vzdump"})
-_CAUTION = "Use stop mode for a container with FUSE mounts, because the other modes can leave it frozen"
+_CAUTION = (
+    "Use stop mode for a container with FUSE mounts, because the other modes can leave it frozen. "
+    "If HA manages the container, shut it down for the backup instead"
+)
 
 
 def guard_repeated_backups(case: Case, context: StateContext) -> Case:

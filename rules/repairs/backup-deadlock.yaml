@@ -7,10 +7,17 @@ goal: Stop the backup that keeps {label} frozen.
 cautions:
   - Do not unlock or stop {guest} while its backup is running.
 tested:
-  extent: commands
+  extent: repair
   version: Proxmox VE 9.1.7
-  limits: The backup hung in a hook script instead of on FUSE. The manual thaw, which that needs, was not tested.
+  limits: It covered an HA container that hung on a FUSE mount. The manual thaw and the move of the mount were not tested.
+  stopped_when: the container had thawed and another backup was running
 steps:
+  - role: check
+    text: Check that {guest} is still frozen, because the job may have continued with other guests.
+    on: "{node}"
+    command: grep frozen /sys/fs/cgroup/lxc/{vmid}/ns/cgroup.events
+    expect: "`frozen 1`."
+    otherwise: Stop, and let any running backup finish.
   - role: check
     when: freeze.fields.why=stalled
     text: Check whether the backup is making progress.
@@ -32,10 +39,14 @@ steps:
     command: timeout -k 5 20 pct exec {vmid} -- uptime
     expect: It prints the uptime.
   - role: change
+    unless: is_ha
     risks: guest_stop
     text: Move {guest} to a backup job in stop mode, which shuts it down for each backup. Otherwise, the next run can hang too.
+  - role: change
+    when: is_ha
+    text: Move any FUSE mount of {guest} to the node, and pass it in as a bind mount. Otherwise, the next run can hang too, and HA refuses backups in stop mode.
   - role: verify
-    text: Run that job, and read the end of its log.
+    text: Run the backup job of {guest}, and read the end of its log.
     expect: "`Backup job finished successfully`."
 examples:
   - name: the reason is unknown

@@ -8,7 +8,11 @@ goal: Restore SSH access[[ to {node}]].
 cautions:
   - text: The console needs this shell too. Without an open session, boot with `init=/bin/bash`.
     when: part.fields.problem=shell
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only an invalid line in sshd_config was tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only an invalid line in sshd_config was tested.
+  stopped_when: the line had been corrected
 steps:
   - role: check
     when: part.fields.problem=sshd_config
@@ -32,6 +36,13 @@ steps:
     text: Generate the missing host keys, and publish them to the cluster.
     on: "{node}"
     command: ssh-keygen -A && pvecm updatecerts
+  - role: check
+    when: part.fields.problem=shell
+    text: Check that the shell of root is still unusable.
+    on: "{node}"
+    command: grep ^root /etc/passwd; ls -lL {part.fields.file}
+    expect: the line ends with {part.fields.file}, which is missing or is no shell.
+    otherwise: Skip the next step.
   - role: change
     when: part.fields.problem=shell
     text: Give root the default shell.

@@ -4,7 +4,11 @@ unless: loss.fields.unused
 subject: "{loss.fields.bridge} {node}"
 stage: quorum
 goal: Restore the uplink of {loss.fields.bridge}[[ on {node}]]. Use the console, because the connection may drop.
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a renamed NIC was tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a renamed NIC was tested.
+  stopped_when: the file had been corrected
 steps:
   - role: change
     when: loss.fields.successor
@@ -17,12 +21,10 @@ steps:
     on: "{node}"
     command: ip -br link show {loss.fields.successor}
     expect: "`LOWER_UP` within a few seconds."
-    otherwise: Repeat this for the other unused NICs in `ip -br link`, and use that name in the next step.
-  - role: change
+    otherwise: Repeat this for the other unused NICs in `ip -br link`, and use that name in the next steps.
+  - include: replace-nic
     when: loss.fields.successor
-    text: Replace {loss.fields.port} with {loss.fields.successor} in {loss.fields.file}[[, where line {loss.fields.number} makes it a port]].
-    on: "{node}"
-    command: sed -i s/\\b{loss.fields.port}\\b/{loss.fields.successor}/g {loss.fields.file}
+    given: {old: "{loss.fields.port}", new: "{loss.fields.successor}", file: "{loss.fields.file}"}
   - role: check
     when: loss.fields.how=absent
     unless: loss.fields.successor
@@ -36,6 +38,13 @@ steps:
     unless: loss.fields.successor
     text: Replace {loss.fields.port} in /etc/network/interfaces with that name.
     on: "{node}"
+  - role: check
+    when: loss.fields.how=detached
+    text: Check that {loss.fields.port} is still detached.
+    on: "{node}"
+    command: ip link show {loss.fields.port}
+    expect: no `master {loss.fields.bridge}`.
+    otherwise: Stop, because the bridge has its port again.
   - {include: apply-network}
 examples:
   - name: only the log is known

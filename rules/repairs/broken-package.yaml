@@ -10,8 +10,19 @@ cautions:
     when: part.fields.problem=package_unfinished|package_removed
 forbids:
   - {text: apt-get install -f, when: part.fields.problem=package_unfinished|package_removed}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only an edited file was tested, on a standalone node with a package that has no maintainer scripts."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only an edited file was tested, on a standalone node with a package that has no maintainer scripts.
+  stopped_when: the file had been restored
 steps:
+  - role: check
+    when: part.fields.problem=package_unfinished
+    text: Check that the installation is still unfinished, and that nobody is working on it.
+    on: "{node}"
+    command: dpkg --audit; ps -o pid,args -C apt,apt-get,dpkg
+    expect: packages are listed, but no process.
+    otherwise: Wait for any process to finish. If no package is listed then, skip the next step.
   - role: change
     when: part.fields.problem=package_unfinished
     text: Complete the installation of {part.fields.package}[[, which needs {part.fields.lacks}]]. Move any running HA guests off the node first, because this can restart the cluster services.
@@ -30,6 +41,13 @@ steps:
     expect: no output.
     otherwise: Correct the package repositories[[, or return to the previous version with `apt-get install {part.fields.package}={part.fields.old}`]].
 
+  - role: check
+    when: part.fields.problem=file_modified|file_missing
+    text: Check which files of {part.fields.package} differ from the package.
+    on: "{node}"
+    command: dpkg --verify {part.fields.package}
+    expect: "{part.fields.name} is listed. Save any other listed file whose edits you need."
+    otherwise: Do not reinstall the package, and continue with the verification.
   - role: change
     when: part.fields.hook
     text: Move the apt hook aside, because it would edit {part.fields.name} again.

@@ -1,6 +1,8 @@
 id: check-firewall-rules
 steps:
   - role: check
-    text: Review the rules under Datacenter > Firewall and those of each node. Keep a console open for the next step.
-    expect: they allow corosync between the nodes, and the ports 22 and 8006 from your network.
+    text: Review the firewall rules of the datacenter and of each node. Keep a console open for the next step.
+    on: "{any_node}"
+    command: grep -s . /etc/pve/firewall/cluster.fw /etc/pve/nodes/*/host.fw
+    expect: they allow corosync between the nodes, and the ports 22 and 8006 from your network. By default, only the local network of the nodes has that access.
     otherwise: Correct them first, because they could lock you out or cut off a node.

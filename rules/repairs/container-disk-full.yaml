@@ -5,6 +5,8 @@ goal_many: Enlarge the full container disks {subjects}.
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  limits: It covered an HA container.
+  stopped_when: files had been deleted
 steps:
   - role: check
     text: Check that the disk is still full.

@@ -3,7 +3,11 @@ rules: [no-route-out]
 starts: node_waits
 stage: quorum
 goal: Restore the network connection[[ of {node}]]. Use the console, because the connection may drop.
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only an uplink that was set down was tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only an uplink that was set down and a second gateway were tested.
+  stopped_when: the second gateway had been removed
 steps:
   - role: check
     when: route.fields.problem=suspect
@@ -12,6 +16,11 @@ steps:
     command: ping -c 3 {route.fields.gateway}; ip neigh show {route.fields.gateway}
     expect: "`FAILED` or `INCOMPLETE`."
     otherwise: Stop. With replies, only its time service has failed. Without any, check `ip rule` and the packet filter.
+  - role: check
+    unless: route.fields.problem=suspect
+    text: Check that the failure persists, by pinging your workstation and a host behind the router from {node}.
+    expect: at least one of them does not respond.
+    otherwise: Stop, because these steps could cut off a working connection.
   - role: check
     when: route.fields.problem=silent|suspect
     text: Check which gateway a working device on the same switch and VLAN uses.
@@ -51,6 +60,13 @@ steps:
     when: route.fields.problem=no_gateway
     text: Add a `gateway` line with the address of your router to {route.fields.iface} in {route.fields.file}.
     on: "{node}"
+  - role: check
+    when: route.fields.problem=second_gateway
+    text: Check that line {route.fields.number} of {route.fields.file} is unchanged.
+    on: "{node}"
+    command: sed -n {route.fields.number}p {route.fields.file}
+    expect: the line has the gateway {route.fields.gateway}, and is not commented out.
+    otherwise: Stop, and collect again. The next step would disable another gateway.
   - role: change
     when: route.fields.problem=second_gateway
     text: Comment out the gateway of {route.fields.iface}, so that the one of {route.fields.other} applies.
@@ -81,6 +97,13 @@ steps:
       If the edit is correct, check the switch port of {route.fields.port} and the router instead.
     on: "{node}"
   - {include: before-power-on, when: route.fields.extent=all}
+  - role: check
+    when: route.fields.address
+    text: Check that line {route.fields.number} of {route.fields.file} is unchanged.
+    on: "{node}"
+    command: sed -n {route.fields.number}p {route.fields.file}
+    expect: the line has the address {route.fields.address}, and is not commented out.
+    otherwise: Stop, and collect again. The next step would disable another address.
   - role: change
     when: route.fields.address
     text: Remove the address {route.fields.address} from {route.fields.other}. Two interfaces cannot share a subnet.

@@ -3,7 +3,11 @@ rules: [address-conflict]
 subject: "{use.fields.newest} {use.fields.nic}"
 stage: guests
 goal: Give {use.fields.newest} its own {use.fields.family} address.
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only two containers with one IP address were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only two containers with one IP address were tested, with and without HA.
+  stopped_when: the other guest had a new address
 steps:
   - role: check
     when: use.fields.basis=suspected
@@ -21,6 +25,13 @@ steps:
     command: grep -m1 ^{use.fields.key} /etc/pve/local/*/{use.fields.vmid}.conf
     expect: the line has `{use.fields.address}`.
     otherwise: Stop. The next step would undo the correction and disconnect the guest.
+  - role: check
+    when: use.fields.owner=guest
+    text: Check that {use.fields.actual} still has it too.
+    on: "{node}"
+    command: grep -ilw {use.fields.address} /etc/pve/nodes/*/*/*.conf
+    expect: the configurations of both guests are listed.
+    otherwise: Stop, because the conflict is over.
   - role: change
     when: use.fields.type=ct
     risks: lockout

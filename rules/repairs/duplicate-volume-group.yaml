@@ -10,6 +10,7 @@ tested:
   extent: repair
   version: Debian 13 with Linux 6.12
   limits: No guest was running.
+  stopped_when: one group had been renamed
 steps:
   - role: check
     text: Identify the volume group that is not in use, and note its UUID.

@@ -7,8 +7,9 @@ cautions:
   - Do not repair a file system while it is mounted or its disk still fails, because that can destroy data.
 tested:
   extent: repair
-  version: Debian 13 with Linux 6.12
-  limits: It covered ext4 and XFS data disks without guests.
+  version: Proxmox VE 9.1.7
+  limits: It covered ext4 with HA guests, for which the kernel message was added to the bundle, and XFS on Debian 13 without guests.
+  stopped_when: a guest was still running on it
 steps:
   - role: check
     text: Identify the file system, because the bundle does not show where {device} is mounted.

@@ -5,7 +5,11 @@ stage: guests
 goal: Restore the network of {label}.
 goal_many: Restore the network of {subjects}.
 table: {Guest: guest, Node: node, Option: cut.fields.option, New value: cut.fields.new_value}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a disconnected device and a missing address of containers on a standalone node were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a disconnected device and a missing address of containers on a standalone node were tested.
+  stopped_when: the address had been assigned
 steps:
   - role: check
     text: Confirm that nobody isolated {every_guest} intentionally, as for a restored copy or after an intrusion.
@@ -17,6 +21,13 @@ steps:
     when: [cut.fields.how=gateway, cut.fields.candidate]
     expect: "{cut.fields.gateway} is outdated or mistyped."
     otherwise: Bring the router {cut.fields.gateway} back instead.
+  - role: check
+    text: Check that nobody has edited the network device since the collection, because the next step replaces all of its properties.
+    when: cut.fields.new_value
+    on: "{node}"
+    command: "{tool} config {vmid} | grep ^{cut.fields.option}:"
+    expect: It still has the fault, and otherwise equals the value in the next step.
+    otherwise: Skip the next step for that guest.
   - role: change
     text: Correct the network device.
     when: cut.fields.new_value
@@ -52,6 +63,11 @@ steps:
   - role: change
     text: Make sure that a DHCP server with free addresses is running in the network of {cut.fields.bridge}[[, VLAN {cut.fields.tag}]]. Otherwise, give {every_guest} a static address[[ in {cut.fields.subnet}]].
     when: cut.fields.how=no_lease
+  - role: check
+    text: Check that {every_guest} still has no connection through `{cut.fields.option}`.
+    when: cut.fields.how=invalid
+    expect: It does not respond there.
+    otherwise: Do not reboot it.
   - role: change
     text: Correct the line `{cut.fields.option}` in /etc/pve/{config_dir}/{vmid}.conf. `{tool} config {vmid}` names the invalid part.
     when: cut.fields.how=invalid

@@ -7,7 +7,10 @@ goal_many: Bring the paused {subjects} back into service.
 cautions:
   - text: Do not stop or reset {every_guest}, because the pending writes would be lost.
     when: pause.fields.status=io-error
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only SIGSTOP and the option `freeze` were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered SIGSTOP and a requested pause of HA guests, and the option `freeze`.
 steps:
   - role: check
     text: Check that the storage of {every_guest} is active and has free space.
@@ -46,7 +49,7 @@ steps:
     expect: "`status: {pause.fields.status}`."
     otherwise: Skip the next step for that VM.
   - role: change
-    text: Stop {every_guest} with `qm stop`, and start it again. It cannot be resumed from this state, so its unwritten data is lost.
+    text: Stop {every_guest} with `qm stop`, and start it again once its status is `stopped`. It cannot be resumed from this state, so its unwritten data is lost.
     when: pause.fields.status=internal-error|guest-panicked|watchdog
   - role: verify
     text: Verify that {every_guest} responds.

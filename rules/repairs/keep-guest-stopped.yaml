@@ -7,6 +7,13 @@ steps:
     command: "{tool} status {vmid}"
     expect: "`status: stopped`."
     otherwise: Stop, and collect again.
+  # A stopped container is mounted by `pct mount` and during its backup.
+  - role: check
+    text: Check that nothing else is working on the disks of {guest}.
+    on: "{node}"
+    command: "{tool} config {vmid} | grep ^lock"
+    expect: No output.
+    otherwise: Stop until that task has finished, or the container is unmounted.
   - role: protect
     when: is_ha
     text: Keep HA from starting {guest} during the repair.

@@ -4,10 +4,17 @@ goal: Enable backup job {job} again. It is disabled, and jobs.cfg was last chang
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
+  stopped_when: the job was enabled again
 steps:
+  - role: check
+    text: Check the retention settings, because each run of the job prunes older backups.
+    on: "{any_node}"
+    command: pvesh get /cluster/backup/{job}
+    expect: "`enabled` is 0, and `prune-backups` keeps the backups that you still need. Without that option, the retention of the storage applies."
+    otherwise: Stop if the job is enabled again. If a backup could be pruned, first mark it as protected.
   - role: change
     risks: data_loss
-    text: Enable the job, unless it is meant to stay disabled. Its runs prune older backups, so first protect any that you may need.
+    text: Enable the job, unless it is meant to stay disabled.
     on: "{any_node}"
     command: pvesh set /cluster/backup/{job} --enabled 1
   - role: verify

@@ -1,7 +1,10 @@
 id: leftover-firewall
 stage: leftovers
 goal: Enable the firewall of the datacenter again. It is disabled, and cluster.fw was last changed at {at}.
-tested: {extent: repair, version: Proxmox VE 9.1.7}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  stopped_when: a rule blocked SSH
 steps:
   - include: check-firewall-rules
   - role: change

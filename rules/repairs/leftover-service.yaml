@@ -2,7 +2,11 @@ id: leftover-service
 stage: leftovers
 goal: Start {unit} on {node} again. It was stopped at {at}.
 goal_many: Start {subjects} again.
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only pve-firewall was tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only pve-firewall was tested.
+  stopped_when: a rule blocked SSH
 steps:
   - include: check-firewall-rules
     when: unit=pve-firewall|proxmox-firewall

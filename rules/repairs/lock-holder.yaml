@@ -8,7 +8,8 @@ goal: End the {lock.fields.task} task that keeps {label} locked.
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: It covered a VM that ignores its shutdown.
+  limits: It covered a VM that ignores its shutdown, with and without HA.
+  stopped_when: the task had ended
 steps:
   - role: check
     text: Check that the {lock.fields.task} task is still running.
@@ -28,11 +29,18 @@ steps:
     otherwise: The task is likely waiting for a storage that hangs. Restore that storage first.
   - role: change
     when: lock.fields.task=shutdown|reboot
+    unless: is_ha
     text: Shut down {guest} from its console. If it does not respond there, run `{tool} stop {vmid}`, which loses its unsaved data. Then start it if it should run.
     on: "{node}"
   - role: change
-    unless: lock.fields.task=shutdown|reboot
+    unless: [lock.fields.task=shutdown|reboot, is_ha]
     text: Repeat the request that the lock had blocked.
+afterward:
+  # A stop that the lock refuses puts the guest into the error state, and HA restarts a guest that shuts itself down.
+  - text: Repeat the blocked request once {guest} is not in the HA error state, in which HA refuses it.
+    when: is_ha
+  - text: If {guest} ignores its shutdown again, run `{tool} stop {vmid}`, which loses its unsaved data.
+    when: [is_ha, lock.fields.task=shutdown|reboot]
 examples:
   - name: a VM ignores its shutdown
     files:
@@ -43,6 +51,13 @@ examples:
       commands: [pvenode task status, "pvesh delete /nodes/alpha/tasks/UPID:alpha:00001000:"]
       never: [qm unlock]
       says: [qm stop 100]
+  - name: HA could not stop its guest
+    base: ha-guest-on-nas
+    files:
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:qmreboot:100:root@pam: 0
+        UPID:alpha:00001100:00008000:69B3D010:qmstop:100:root@pam: 1 69B3D01A can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout
+    expect: {commands: [pvenode task status, pvesh delete], says: [not in the HA error state]}
   - name: the shutdown has timed out since
     files:
       alpha/var/log/pve/tasks/active: |

@@ -6,7 +6,11 @@ goal: Restore the login[[ of {lock.fields.account}]], unless it was blocked inte
 cautions:
   - text: The console refuses this account too. Without an SSH key or another administrator, boot a rescue system.
     when: lock.fields.problem=password_locked|system_expired|pam_module
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a disabled account and an empty ticket key were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a disabled account and an empty ticket key were tested.
+  stopped_when: the key had been replaced
 steps:
   - role: check
     when: lock.fields.problem=refused
@@ -57,6 +61,13 @@ steps:
     when: lock.fields.problem=pam_module
     text: Install {lock.fields.expected}, or remove line {lock.fields.number} of {lock.fields.file} and adjust any `success=` jump over it. Keep this session open, and check that a wrong password is still refused.
     on: "{node}"
+  - role: check
+    when: lock.fields.problem=ticket_key
+    text: Check that a key is still unusable.
+    on: "{node}"
+    command: openssl pkey -pubout -in /etc/pve/priv/authkey.key | cmp - /etc/pve/authkey.pub && openssl pkey -noout -in /etc/pve/pve-www.key
+    expect: an error or a difference.
+    otherwise: Stop, because new keys would needlessly log out all users.
   - role: change
     when: lock.fields.problem=ticket_key
     text: Replace the keys that sign tickets. All users of the cluster must then log in again.

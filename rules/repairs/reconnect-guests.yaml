@@ -4,7 +4,11 @@ subject: "{cut.fields.bridge}[[.{cut.fields.tag}]][[ ({cut.fields.port})]] on {n
 starts: included
 stage: services
 goal: Reconnect the guests on bridge {cut.fields.bridge}[[ of {node}]].
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only detached ports without a VLAN or firewall were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only detached ports without a VLAN were tested, with and without HA or a firewall.
+  stopped_when: the port was attached again
 steps:
   - role: change
     when: cut.fields.how=no_link

@@ -9,7 +9,7 @@ steps:
     text: Check that no guest that uses {mount} is running[[ ({users})]].
     on: "{node}"
     command: "timeout -k 5 20 qm list; timeout -k 5 20 pct list"
-    expect: "Each of these guests is `stopped`."
+    expect: "Each of these guests is `stopped`. HA shuts a guest down in the background, which can take two minutes."
     otherwise: Shut it down now, and start it again after the last step. If it cannot shut down without its disk, save what you can from inside it, and stop it.
   - {include: guard-directories}
   - role: change

@@ -7,14 +7,15 @@ goal: Repeat the interrupted backup on {node}.
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: It covered containers only.
+  limits: It covered containers only, with and without HA.
+  stopped_when: a backup was running
 steps:
-  - {include: back-up-with-fuse, each: guest_records, when: has_fuse_guest}
-  - role: change
-    unless: has_fuse_guest
-    text: Back up the remaining guests. This run prunes no older backups.[[ The job's {run.fields.disruptive_mode} mode interrupts running guests.]]
-    on: "{node}"
-    command: "vzdump {run.fields.pending} --storage {run.fields.target} --mode {run.fields.mode} --compress zstd --prune-backups keep-all=1"
+  - include: back-up-again
+    given:
+      vmids: "{run.fields.pending}"
+      target: "{run.fields.target}"
+      mode: "{run.fields.mode}"
+      disruptive_mode: "{run.fields.disruptive_mode}"
   - role: verify
     text: Read the end of the output.
     expect: "`Backup job finished successfully`."

@@ -11,7 +11,8 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: It covered a damaged raw image, and the commands for a thin volume.
+  limits: It covered a damaged raw image of an HA container, and the commands for a thin volume.
+  stopped_when: the container was mounted
 steps:
   - role: check
     text: Check that the storage works and has free space.

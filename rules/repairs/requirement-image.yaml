@@ -11,6 +11,7 @@ tested:
   extent: repair
   version: Proxmox VE 9.1.7
   limits: It covered a corrupt qcow2 image, with and without HA.
+  stopped_when: the VM was running
 steps:
   - role: check
     text: Find the process that has the image open.

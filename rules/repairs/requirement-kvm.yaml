@@ -6,8 +6,18 @@ subject: "{need.fields.resource} on {node}"
 answers: guest-start-failed
 stage: services
 goal: Enable hardware virtualization on {node}.
-tested: {extent: commands, version: Proxmox VE 9.1.7, limits: "The lab had no hardware virtualization, so only the fallback to emulation was tested."}
+tested:
+  extent: commands
+  version: Proxmox VE 9.1.7
+  limits: The lab had no hardware virtualization, so only the fallback to emulation was tested.
+  stopped_when: /dev/kvm existed
 steps:
+  - role: check
+    text: Check that KVM is still unavailable.
+    on: "{node}"
+    command: ls -l /dev/kvm
+    expect: "`No such file or directory`."
+    otherwise: Skip the next step, because {node} needs no reboot.
   - role: change
     risks: guest_stop
     text: Enable VT-x or AMD-V in the firmware of {node}, which requires a reboot. If the node is itself a VM, enable nested virtualization for it.

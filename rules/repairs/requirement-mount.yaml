@@ -11,7 +11,8 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: It covered a destroyed ext4 superblock.
+  limits: It covered a destroyed ext4 superblock, with and without an HA guest.
+  stopped_when: the disk was mounted elsewhere
 steps:
   - role: check
     text: Check that {need.fields.mount} is still not mounted.
@@ -39,9 +40,9 @@ steps:
     text: Check that {need.fields.actual} is still the right disk, because device names can change at boot.
     when: [need.fields.problem=bad_superblock|inconsistent, need.fields.actual]
     on: "{node}"
-    command: timeout -k 5 20 lsblk -o NAME,SIZE,FSTYPE,UUID {need.fields.actual}
-    expect: The size fits, and `FSTYPE` is `ext4` or empty.
-    otherwise: Do not run `e2fsck`. Mount the right disk by its UUID, or use the repair tool of its file system.
+    command: timeout -k 5 20 lsblk -o NAME,SIZE,FSTYPE,UUID,MOUNTPOINT {need.fields.actual}
+    expect: The size fits, `FSTYPE` is `ext4` or empty, and `MOUNTPOINT` is empty.
+    otherwise: Do not run `e2fsck`. Unmount the disk if it is mounted elsewhere. Mount the right disk by its UUID, or use the repair tool of its file system.
   - role: check
     text: Check the file system without changing it.
     when: [need.fields.problem=bad_superblock|inconsistent, need.fields.actual]

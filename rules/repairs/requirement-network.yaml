@@ -8,7 +8,11 @@ stage: guests
 goal: Give `{need.fields.option}` of {label} a network that works on {node}.
 goal_many: Give the guests networks that work on their nodes.
 table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fields.new_value}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only an inactive bridge was tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered an inactive bridge, and a missing one of an HA guest.
+  stopped_when: the network device had been corrected
 steps:
   - role: check
     text: Confirm that {need.fields.candidate} is the network that {need.fields.resource} stood for.
@@ -20,11 +24,19 @@ steps:
     when: need.fields.problem=vlan_refused
     expect: The tag is not needed.
     otherwise: Enable “VLAN aware” for {need.fields.resource}, apply the change, and skip the next step.
+  - {include: check-guest-option, when: need.fields.new_value, given: {option: "{need.fields.option}", value: "{need.fields.resource}"}}
   - include: set-guest-option
   - role: change
     text: Create the bridge {need.fields.resource} under System > Network of {node} and apply the change, or select an existing bridge for {every_guest}.
     when: [need.fields.thing=bridge, need.fields.problem=missing]
     unless: need.fields.new_value
+  - role: check
+    text: Check that {need.fields.resource} is still inactive.
+    when: [need.fields.thing=bridge, need.fields.problem=inactive]
+    on: "{node}"
+    command: ip -br link show {need.fields.resource}
+    expect: The device does not exist, or its flags lack `UP`.
+    otherwise: Skip the next step.
   - role: change
     text: Bring up {need.fields.resource}. It comes up at boot only if /etc/network/interfaces has the line `auto {need.fields.resource}`.
     when: [need.fields.thing=bridge, need.fields.problem=inactive]

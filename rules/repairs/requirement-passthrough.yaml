@@ -10,8 +10,13 @@ goal_many: Correct the passthrough devices of the guests.
 cautions:
   - text: Do not guess a PCI address, because the node loses any NIC or disk controller that a VM takes over.
     when: [need.fields.thing=pci, need.fields.problem=missing|mismatch]
-tested: {extent: commands, version: Proxmox VE 9.1.7, limits: "The lab had no device to pass through, so only the removal of the option was tested."}
+tested:
+  extent: commands
+  version: Proxmox VE 9.1.7
+  limits: The lab had no device to pass through, so only the removal of the option from an HA guest was tested.
+  stopped_when: the option had been removed
 steps:
+  - {include: check-guest-option, given: {option: "{need.fields.option}"}}
   - role: check
     text: Find the current address of the device.
     when: [need.fields.thing=pci, need.fields.problem=missing]

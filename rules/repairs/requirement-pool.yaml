@@ -11,7 +11,8 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: It covered an exported pool.
+  limits: It covered an exported pool, with and without an HA guest.
+  stopped_when: the pool had been imported
 steps:
   - role: check
     text: Check whether the pool can be imported.

@@ -18,8 +18,10 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: It covered `args` and an LXC hook, but no hibernated VM.
+  limits: It covered `args` of an HA guest and an LXC hook, but no hibernated VM.
+  stopped_when: the option had been removed
 steps:
+  - {include: check-guest-option, given: {option: "{need.fields.option}", value: "{need.fields.expected}", error: "{need.fields.actual}"}}
   - role: protect
     text: Keep a copy of the configuration.
     on: "{node}"
@@ -61,4 +63,4 @@ examples:
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/101.conf: "args: -no-hpet\nname: db\nonboot: 1\n"
       alpha/task-qmstart-101.log: "kvm: -no-hpet: invalid option\nTASK ERROR: start failed: QEMU exited with code 1\n"
-    expect: {commands: [cp --backup, qm set 101 --delete args]}
+    expect: {commands: [grep ^args, cp --backup, qm set 101 --delete args], says: ["-no-hpet: invalid option"]}

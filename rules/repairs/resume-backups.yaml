@@ -4,8 +4,10 @@ subject: "{node} {gap.fields.guest}[[ {gap.fields.target}]]"
 stage: redundancy
 goal: Resume the scheduled backups on {node}.
 tested:
-  extent: commands
+  extent: repair
   version: Proxmox VE 9.1.7
+  limits: It covered an HA container whose job missed its runs because the scheduler was stopped.
+  stopped_when: the job had run again
 steps:
   - role: check
     text: Find the running backup, and read its log with `pvenode task log` and its UPID.
@@ -27,16 +29,12 @@ steps:
     command: "systemctl status --no-pager {gap.fields.scheduler}"
     expect: "`active (running)` and no errors."
     otherwise: Fix the logged error, and start the service.
-  - {include: back-up-with-fuse, each: guest_records, when: has_fuse_guest}
-  - role: change
-    text: Select the job under Datacenter > Backup, and click "Run now".
-    unless: [gap.fields.pending, has_fuse_guest]
-  - role: change
-    text: Back up the guests now. This run prunes no older backups.[[ The job's {gap.fields.disruptive_mode} mode interrupts running guests.]]
-    when: gap.fields.pending
-    unless: has_fuse_guest
-    on: "{node}"
-    command: "vzdump {gap.fields.pending} --storage {gap.fields.target} --mode {gap.fields.mode} --compress zstd --prune-backups keep-all=1"
+  - include: back-up-again
+    given:
+      vmids: "{gap.fields.pending}"
+      target: "{gap.fields.target}"
+      mode: "{gap.fields.mode}"
+      disruptive_mode: "{gap.fields.disruptive_mode}"
   - role: verify
     text: After the next scheduled time, verify that the job has run.
     on: "{node}"

@@ -5,9 +5,10 @@ goal_many: Free up space on the root file systems of {subjects}.
 cautions:
   - {text: "Do not delete guest disks, the journals of this incident, or anything in /var/lib/pve-cluster.", unless: is_backup_server}
 tested:
-  extent: commands
+  extent: repair
   version: Proxmox VE 9.1.7
-  limits: The root file system was an overlay, so the search for large files ran on ext4 instead.
+  limits: The root file system was an overlay on ext4.
+  stopped_when: space had been freed
 steps:
   - role: check
     text: Check which file system is out of space or inodes.
@@ -16,6 +17,13 @@ steps:
     expect: "`Use%` or `IUse%` of `/` is 95% or more."
     otherwise: If another file system is full, free up space there instead. If none is, skip this repair.
     unless: is_measured
+  - role: check
+    text: Check that the root file system is still full.
+    on: "{node}"
+    command: "df -h /; df -i /"
+    expect: "`Use%` or `IUse%` is 95% or more."
+    otherwise: Skip this repair.
+    when: is_measured
   - role: check
     text: Find the largest files and directories, including those hidden below mount points.
     on: "{node}"

@@ -11,7 +11,11 @@ cautions:
 forbids:
   - {text: "{tool} start {vmid}", when: is_incomplete}
   - {text: "ha-manager set {guest} --state started", when: is_incomplete}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only backup, migration and snapshot locks were tested, and they were set manually."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered a killed backup of an HA container. Migration and snapshot locks were set manually, and no others were tested.
+  stopped_when: a backup of the guest was running
 steps:
   - role: check
     text: "Check that the lock of {every_guest} is unchanged."
@@ -127,7 +131,7 @@ steps:
     when: lock=suspending
 afterward:
   - {text: "Back up {guest} again.", when: lock=backup, unless: allows_fuse}
-  - {text: "Back up {guest} again in stop mode, because the other modes can leave a container with FUSE mounts frozen.", when: [lock=backup, allows_fuse]}
+  - {text: "Back up {guest} again while it is shut down, because a backup can leave a running container with FUSE mounts frozen.", when: [lock=backup, allows_fuse]}
 examples:
   - name: an interrupted backup
     base: ha-guest-on-nas

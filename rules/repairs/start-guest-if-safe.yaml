@@ -16,6 +16,14 @@ steps:
     expect: The status is `running`.
     otherwise: Start the guest on the listed node, once that node and the guest's storage work.
     last: true
+  - role: verify
+    text: Verify that the running backup has started {every_guest} again.
+    when: awaits_backup
+    on: "{node}"
+    command: "{tool} status {vmid}"
+    expect: "`status: running`, once the backup has ended."
+    otherwise: Do not unlock the guest while its backup is running. If it stays down after that, collect again.
+    last: true
   - role: change
     text: "Resolve this failure first, with the steps of its finding: {obstacle}."
     when: obstacle

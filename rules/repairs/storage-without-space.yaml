@@ -8,8 +8,23 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: It covered a directory for backups.
+  limits: It covered a directory for the backups of an HA container.
+  stopped_when: space had been freed
 steps:
+  - role: check
+    text: Check that {storage} still lacks space.
+    on: "{node}"
+    command: "timeout -k 5 20 pvesm status --storage {storage}"
+    expect: The usage is 90% or more, or the next backup or disk would not fit.
+    otherwise: Do not delete anything, and continue with the verification of the free space.
+    when: is_id
+  - role: check
+    text: Check that {storage} still lacks space.
+    on: "{node}"
+    command: "timeout -k 5 20 df -h[[ {path}]]"
+    expect: "`Use%` is 90% or more."
+    otherwise: Do not delete anything, and continue with the verification of the free space.
+    unless: is_id
   - role: check
     text: Find what uses the space.
     on: "{node}"
@@ -47,20 +62,13 @@ steps:
     text: Resume any VM that shows `io-error` with `qm resume`.
     when: users
     unless: knows_pauses
-  # With `--remove 0`, vzdump refuses to run once the retention limit is reached (pve-manager:PVE/VZDump.pm).
-  - role: change
-    text: Repeat the failed backup. This run prunes no older backups.
-    on: "{node}"
-    command: "vzdump {vmid} --storage {storage} --compress zstd --prune-backups keep-all=1"
-    each: backups
-    unless: allows_fuse
-  - {include: back-up-with-fuse, each: backups, when: allows_fuse}
+  - {include: back-up-again, when: vmids, given: {target: "{storage}"}}
   - role: verify
     text: Verify that the backup exists.
     on: "{node}"
     command: "timeout -k 5 60 pvesm list {storage} --content backup --vmid {vmid}"
     expect: The new backup is listed.
-    each: backups
+    each: guest_records
 examples:
   - name: a full mount that is no storage
     files:

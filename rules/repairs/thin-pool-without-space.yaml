@@ -7,6 +7,7 @@ tested:
   extent: repair
   version: Debian 13 with Linux 6.12
   limits: No guest was running.
+  stopped_when: a volume had been removed
 steps:
   - role: check
     text: Identify the full pool, which the logs do not name.
@@ -23,6 +24,13 @@ steps:
     expect: "`Data%` is near 100, and `VFree` is above 0."
     otherwise: Do not extend a pool that has space again. If `VFree` is 0, first add an empty disk with `vgextend`.
     unless: is_group_full
+  - role: check
+    text: Check that the pool and its volume group are still full.
+    on: "{node}"
+    command: "lvs -o +vg_free {pool}"
+    expect: "`Data%` is near 100, and `VFree` is near 0."
+    otherwise: Do not extend a pool that has space again. If only the volume group has space, skip the next step.
+    when: is_group_full
   - role: change
     text: Add an empty disk to the volume group {group} with `vgextend`, because the group is full too. Without one, move a guest disk to another storage with “Delete source”, and skip the next step.
     when: is_group_full

@@ -4,12 +4,20 @@ goal: Undo the change of dataset {name}[[ on {node}]].
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: It covered a renamed dataset, without the start of its guest.
+  limits: It covered a renamed dataset with an HA container. The line of the pool's history was added to the bundle.
+  stopped_when: the storage had been changed to the new name
 steps:
   - role: check
     text: Confirm that {name} was not changed on purpose.
     expect: It has the current data, and its guests are meant to write to it.
     otherwise: Stop. A dataset that was set aside or write-protected may be the only good copy.
+  - role: check
+    text: Check that the dataset still has its new name, and that no storage has been changed to use it.
+    when: key=name
+    on: "{node}"
+    command: zfs list -o name {new}; grep -x '\s*pool '{new} /etc/pve/storage.cfg
+    expect: The dataset is listed, and no `pool` line follows.
+    otherwise: Stop. Renaming it would take the disks away from the guests of that storage.
   - role: change
     text: Give the dataset its previous name.
     when: key=name

@@ -8,13 +8,15 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  limits: It covered a pool with an HA container.
+  stopped_when: space had been freed
 steps:
   - role: check
     text: Check which datasets, snapshots and reservations use the space.
     on: "{pool_host}"
     command: "zfs list -o space,quota,refquota -S used[[ -r {pool}]]"
     expect: "`AVAIL` of the pool is near 0, and the first rows show what uses the space."
-    otherwise: If the pool has space, raise the quota of the dataset that has none instead of the next step.
+    otherwise: Skip the next step. If the pool has space and a dataset has none, raise the quota of that dataset.
   - role: change
     risks: data_loss
     text: Move a guest disk (with “Delete source”) or other data to another storage, or expand the pool. Delete only what you know to be unneeded, and remove guest snapshots through Proxmox VE.

@@ -4,13 +4,22 @@ from collections.abc import Collection, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.advice.placeholders import RepairFacts
+from pveforensics.advice.placeholders import RepairFacts, select_facts
 from pveforensics.advice.states.context import Need
 from pveforensics.common.grouping import group_by_key
+from pveforensics.rulepack.procedures import ConditionalText
 
 _MOVING_BACK = ("return-to-newer-data", "guest-without-disk")
 _HOLDING = "newer-data-undecided"
 _HA_ERROR = "ha-error-state"
+_STALE_LOCK = "stale-lock"
+_UNMET_REQUIREMENT = "requirement-unmet"
+_RECONNECT = "reconnect-guests"
+_NEW_BRIDGE = "requirement-network"
+_RENAMED = "renamed-node"
+_REVIVING = ("node-down", "services-down")
+_HA_GUESTS = ConditionalText(each="guest_records", when=("is_ha",))
+"""Selects the guests that HA moves to the new name of their node and starts there."""
 
 
 def combine_needs(needs: Sequence[Need], corrections: Collection[str]) -> list[Need]:
@@ -26,7 +35,8 @@ def combine_needs(needs: Sequence[Need], corrections: Collection[str]) -> list[N
     replaced = group_by_key((guest, need) for need in filter(ends_with_move, needs) for guest in need.guests)
     remaining = (need for need in needs if not ends_with_move(need))
     merged = [_absorb(need, replaced[need.subject]) if need.procedure in _MOVING_BACK else need for need in remaining]
-    return list(_inform_ha_errors(merged, corrections))
+    distinct = _without_manual_reconnects(_without_former_nodes(merged))
+    return list(_inform_ha_errors(distinct, corrections))
 
 
 def _absorb(move: Need, replaced: Sequence[Need]) -> Need:
@@ -34,20 +44,60 @@ def _absorb(move: Need, replaced: Sequence[Need]) -> Need:
     return replace(move, findings=findings, unsaved=next((need.unsaved for need in replaced if need.unsaved), None))
 
 
+def _without_former_nodes(needs: Sequence[Need]) -> list[Need]:
+    """Return the needs without the attempts to revive the former name of a standalone node, which HA takes for dead."""
+    remaining = {need: need for need in needs}
+    revivals = group_by_key((str(need.facts.get("node")), need) for need in needs if need.procedure in _REVIVING)
+    for rename in needs:
+        if rename.procedure != _RENAMED or rename.facts.get("renamed.fields.clustered"):
+            continue
+        futile = revivals.pop(str(rename.facts["renamed.fields.former"]), [])
+        findings = [finding for need in (rename, *futile) for finding in need.findings]
+        started_by_ha = [str(record["guest"]) for record in select_facts(_HA_GUESTS, rename.facts)]
+        remaining[rename] = replace(rename, findings=findings, settles=started_by_ha)
+        for need in futile:
+            del remaining[need]
+    return list(remaining.values())
+
+
+def _without_manual_reconnects(needs: Sequence[Need]) -> list[Need]:
+    """Return the needs without the advice to select another bridge, if a command does that for each of its guests."""
+    moves = (need for need in needs if need.procedure == _NEW_BRIDGE and need.facts.get("need.fields.new_value"))
+    by_device = {(guest, need.facts["need.fields.resource"]): need for need in moves for guest in need.guests}
+    remaining = {need: need for need in needs}
+    for need in needs:
+        if need.procedure != _RECONNECT or need.facts.get("cut.fields.how") != "no_bridge":
+            continue
+        devices = [(guest, need.facts["cut.fields.bridge"]) for guest in need.guests]
+        if devices and all(device in by_device for device in devices):
+            move = by_device[devices[0]]
+            remaining[move] = replace(move, findings=(*move.findings, *need.findings))
+            del remaining[need]
+    return list(remaining.values())
+
+
 def _inform_ha_errors(needs: Sequence[Need], corrections: Collection[str]) -> Iterator[Need]:
     """Yield the needs. That of an error state learns whether its cause is corrected, and what HA could overwrite."""
     by_guest = group_by_key((guest, need) for need in needs for guest in need.guests)
+    unblocked = {guest for need in needs for guest in _unblocked_by(need)}
     for need in needs:
         if need.procedure != _HA_ERROR:
             yield need
             continue
         related = by_guest[need.subject]
         facts: RepairFacts = {
-            "is_corrected": any(other.procedure in corrections for other in related),
+            "is_corrected": need.subject in unblocked or any(other.procedure in corrections for other in related),
             "unsaved": [other.facts for other in related if _is_threatened_by_ha(other)],
             "stays_ignored": any(map(suspends_ha, related)),
         }
         yield replace(need, facts={**need.facts, **facts})
+
+
+def _unblocked_by(need: Need) -> Sequence[str]:
+    """Return the guests whose lock a repair removes, or for which it restores a part of the node, such as a mount."""
+    if need.procedure == _STALE_LOCK:
+        return need.guests
+    return [guest for finding in need.findings if finding.rule == _UNMET_REQUIREMENT for guest in finding.guests]
 
 
 def _is_threatened_by_ha(need: Need) -> bool:

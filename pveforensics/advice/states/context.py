@@ -151,6 +151,11 @@ class StateContext:
             "allows_fuse": configured is not None and allows_fuse(configured),
         }
 
+    def facts_of_guests(self, guests: Iterable[str]) -> dict[str, Fact]:
+        """Return the facts for a procedure that treats several guests together."""
+        records = [self.guest_facts(guest) for guest in sort_names(guests)]
+        return {"guest_records": records, "has_fuse_guest": any(record["allows_fuse"] for record in records)}
+
     def required_by(self, guest: str) -> list[str]:
         """Return a guest, its node and the subjects that it depends on, such as `storage:nas@pve1`."""
         dependencies = self.case.history.dependencies

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
+from pveforensics.advice.states.guests_down import awaits_backup
 from pveforensics.incidents.failures import is_current_failed_start
 from pveforensics.model import Finding
 
@@ -19,7 +20,7 @@ def find_failed_starts(context: StateContext) -> Iterator[Need]:
             if unstarted is None or not is_current_failed_start(failure, unstarted):
                 continue
             facts = context.guest_facts(guest)
-            if not facts["is_ha"] and not unstarted.fields["cleared"]:
+            if not facts["is_ha"] and not unstarted.fields["cleared"] and not awaits_backup(context, guest):
                 yield _need(failure, guest, {**facts, "node": unstarted.node})
 
 

@@ -4,11 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.advice.states.storage_facts import guest_records, last_rows, name_on_node, open_faults
+from pveforensics.advice.states.storage_facts import last_rows, name_on_node, open_faults
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.diagnosis.backup_states import NEARLY_FULL
 from pveforensics.model import Finding, StepMatch
+from pveforensics.model.wording import sort_names
 from pveforensics.setup.dependencies.disks import name_thin_pool, parse_mib
 
 _CONTAINER_DATASET = LazyPattern(r"subvol-(?P<vmid>\d+)-disk-\d+$")
@@ -195,7 +196,8 @@ def _full_storage(
         "is_id": not is_path and fields.get("ids", name) == name,
         "path": name if is_path else options.get("path", ""),
         **_locate_pool(context, name, node),
-        "backups": guest_records(context, guests),
+        **context.facts_of_guests(guests),
+        "vmids": ",".join(guest.partition(":")[2] for guest in sort_names(guests)),
         "guests_that_may_fit": [] if is_measured else sorted(guests),
         "knows_pauses": any(context.view.dumps("metrics")),
         "users": fields.get("guests", "").split(),

@@ -107,9 +107,19 @@ def _awaits_cluster(context: StateContext, guest: str) -> bool:
     return context.is_off(node) or (bool(waits) and waits[-1].kind == "guests_waiting_for_quorum")
 
 
+def awaits_backup(context: StateContext, guest: str) -> bool:
+    """Return whether the backup that has shut a guest down is still running. It starts the guest when it ends."""
+    down = context.index.record_of(guest).open_downtime
+    if down is None or down.fields.get("request") != "backup":
+        return False
+    locks = context.index.intervals(f"lock:{guest}@{context.node_of(guest)}", "set")
+    return any(lock.fields["held"] == "yes" for lock in locks)
+
+
 def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
     facts = context.guest_facts(guest)
     facts["awaits_cluster"] = _awaits_cluster(context, guest)
+    facts["awaits_backup"] = awaits_backup(context, guest)
     if unstarted := context.index.record_of(guest).unstarted:
         facts["cleared"] = unstarted.fields["cleared"]
     for outage in context.index.outages_of(guest)[-1:]:

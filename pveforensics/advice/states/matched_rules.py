@@ -38,8 +38,7 @@ def _open_matches(finding: Finding) -> list[RuleMatch]:
 
 def _facts_of(context: StateContext, finding: Finding, match: RuleMatch) -> dict[str, Fact]:
     guests = sort_names(match.guests)
-    records = [context.guest_facts(guest) for guest in guests]
-    of_guest = records[0] if len(records) == 1 else {}
+    of_guest = context.guest_facts(guests[0]) if len(guests) == 1 else {}
     return {
         **dict(list_facts(match)),
         **of_guest,
@@ -47,8 +46,7 @@ def _facts_of(context: StateContext, finding: Finding, match: RuleMatch) -> dict
         "node": match.first.node,
         "guest_node": of_guest.get("node", ""),
         "guests": guests,
-        "has_fuse_guest": any(record["allows_fuse"] for record in records),
-        "guest_records": records,
+        **context.facts_of_guests(guests),
     }
 
 

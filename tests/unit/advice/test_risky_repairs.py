@@ -11,6 +11,7 @@ from collected_state import PACK
 from edited_node import EditedNode
 from lived_in import lived_in_case
 from msgspec.structs import replace
+from repaired_recordings import recorded_case
 
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states.context import Need
@@ -127,6 +128,110 @@ def test_no_repeated_backup_freezes_a_container_with_fuse(procedure, example):
     assert "--mode" not in text
 
 
+def test_stop_mode_is_not_advised_for_a_container_that_ha_keeps_running():
+    files = {
+        "alpha/etc/pve/nodes/alpha/lxc/300.conf": "hostname: cloud\nfeatures: fuse=1\n",
+        "alpha/etc/pve/ha/resources.cfg": "ct: 300\n\tstate started\n",
+    }
+    text = repair_text("repeat-backups", "the job is killed at its first guest", files)
+    assert "Shut down CT 300, and start it again after a backup" in text
+    assert "CT 300 in stop mode" not in text
+
+
+def test_only_one_fragment_repeats_a_backup():
+    steps = ((procedure.id, step) for procedure in PROCEDURES.values() for step in procedure.steps)
+    assert {name for name, step in steps if "vzdump {" in " ".join(step.commands)} == {"back-up-again"}
+
+
+def test_a_fragment_reads_the_facts_that_it_is_given():
+    given = {"old": "{port}", "new": "{successor}", "file": "/etc/network/interfaces"}
+    procedure = Procedure(id="new", steps=(StepTemplate(include="replace-nic", given=given),))
+    assert "Replace eno1 with eno2" in text_of(
+        planned.step for planned in write(procedure, {"port": "eno1", "successor": "eno2"}).steps
+    )
+    (stop,) = write(procedure, {"port": "eno1", "new": "unrelated"}).steps
+    assert stop.step.text.startswith("Stop here.")
+
+
+@pytest.mark.parametrize(
+    ("entry", "command"),
+    [
+        ("/srv/disk.img /mnt/old-disk ext4 loop 0 2", "ls -ld /srv/disk.img; lsblk -f"),
+        ("/srv/media\t/mnt/old-disk\tnone\tro,bind", "ls -ld /srv/media; lsblk -f"),
+        ("tank/media /mnt/old-disk zfs defaults 0 0", "lsblk -f"),
+        ("/dev/sdb1 /mnt/old-disk ext4 defaults 0 2", "lsblk -f"),
+    ],
+)
+def test_a_mount_that_blocks_the_boot_can_have_any_source(entry, command):
+    fstab = f"/dev/pve/root / ext4 defaults 0 1\n#/srv/old.img /mnt/old-disk ext4 loop 0 2\n{entry}\n"
+    (repair,) = edited_example("boot-mount", "a disk was unplugged", {"alpha/etc/fstab": fstab}).repairs
+    assert [step.command for step in repair.steps[:2]] == ["sed -n 3p /etc/fstab", command]
+
+
+@pytest.mark.slow
+def test_a_guest_is_given_its_new_bridge_only_once():
+    case = recorded_case("network-edit", "during")
+    (repair,) = (repair for repair in case.repairs if "vm:110" in repair.guests)
+    assert "qm set 110 --net0" in text_of(repair.steps)
+    assert "guests-without-network" in {finding.rule for finding in case.findings if finding.id in repair.findings}
+
+
+@pytest.mark.parametrize(
+    ("procedure", "example", "error"),
+    [
+        ("stale-lock", "an interrupted backup", "VM is locked (backup)"),
+        ("requirement-kvm", "the device is missing", "KVM virtualisation configured, but not available."),
+    ],
+)
+def test_the_cause_of_an_ha_error_is_removed_only_once(procedure, example, error):
+    log = (
+        "Mar 14 02:20:05 alpha pve-ha-lrm[900]: <root@pam> end task "
+        f"UPID:alpha:00000F00:00001000:69B4C5D5:qmstart:100:root@pam: {error}\n"
+        "Mar 14 02:20:05 alpha pve-ha-lrm[900]: unable to start service vm:100\n"
+        "Mar 14 02:20:15 alpha pve-ha-crm[800]: service 'vm:100': state changed from 'started' to 'error'\n"
+    )
+    repairs = edited_example(procedure, example, {**HA, "alpha/var/log/daemon.log": log}).repairs
+    assert [repair.procedure for repair in repairs] == [procedure, "ha-error-state"]
+    assert "Remove the cause" not in text_of(repairs[-1].steps)
+
+
+def test_a_guest_that_its_running_backup_has_shut_down_is_only_verified():
+    files = {
+        "alpha/etc/pve/nodes/alpha/lxc/300.conf": "hostname: web\nlock: backup\nonboot: 1\n",
+        "alpha/commands/pct-list.txt": (
+            "### [alpha] pct list ###\n# began 2026-03-14T02:30:00+0000, limit 20 s\n"
+            "VMID Status  Lock   Name\n300  stopped backup web\n"
+        ),
+        "alpha/var/log/pve/tasks/active": (
+            "UPID:alpha:00001000:00002000:69B4C378:vzdump:300:root@pam: 0\n"
+            "UPID:alpha:00001100:00008000:69B4C5D0:vzstart:300:root@pam: 1 69B4C5D0 CT is locked (backup)\n"
+        ),
+        "alpha/var/log/syslog": (
+            "Mar 14 02:00:00 alpha pvedaemon[900]: <root@pam> end task "
+            "UPID:alpha:00000F00:00001000:69B4C120:vzstart:300:root@pam: OK\n"
+            "Mar 14 02:10:00 alpha pvedaemon[4096]: INFO: Starting Backup of VM 300 (lxc)\n"
+            "Mar 14 02:10:05 alpha systemd[1]: pve-container@300.service: Deactivated successfully.\n"
+            "Mar 14 02:20:00 alpha pvedaemon[900]: <root@pam> end task "
+            "UPID:alpha:00001100:00008000:69B4C5D0:vzstart:300:root@pam: CT is locked (backup)\n"
+            "Mar 14 02:29:00 alpha CRON[2301]: (root) CMD (true)\n"
+        ),
+    }
+    case = case_of_example(Example(name="stop mode", files=files, fires=True), shipped_pack())
+    steps = [step.text for repair in case.repairs for step in repair.steps]
+    assert steps == ["Verify that the running backup has started CT 300 again."]
+
+
+def test_no_step_is_typed_on_the_former_name_of_a_standalone_node():
+    dead_agent = (
+        "root@alpha:~# ha-manager status\nquorum OK\nmaster alpha (active, Sat Mar 14 02:19:58 2026)\n"
+        "lrm attic (old timestamp - dead?, Sat Mar 14 02:11:58 2026)\nservice vm:100 (attic, started)\n"
+    )
+    case = edited_example("renamed-node", "HA manages a guest of the old name", {"alpha/ha.txt": dead_agent})
+    (repair,) = case.repairs
+    assert {step.node for step in repair.steps} == {"alpha"}
+    assert "lrm-dead" in {finding.rule for finding in case.findings if finding.id in repair.findings}
+
+
 def test_the_balloon_is_lowered_with_the_memory():
     files = {
         VM: "memory: 9000000\nballoon: 8000000\nonboot: 1\n",
@@ -230,7 +335,7 @@ def test_new_ticket_keys_are_loaded_on_every_node():
 def test_ha_is_not_asked_to_stop_a_guest_whose_disk_works_again(procedure):
     facts = {"tool": "qm", "vmid": "100", "guest": "vm:100", "is_ha": True, "need.fields.defect": "damaged"}
     commands = [planned.step.command for planned in write(PROCEDURES[procedure], facts).steps]
-    assert commands[:2] == ["qm status 100", "ha-manager set vm:100 --state disabled"]
+    assert commands[:3] == ["qm status 100", "qm config 100 | grep ^lock", "ha-manager set vm:100 --state disabled"]
 
 
 @pytest.mark.parametrize("is_vm", [True, False])

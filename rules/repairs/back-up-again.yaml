@@ -1,0 +1,37 @@
+# Every repair repeats a backup through this fragment, which is given `vmids`, `target`, and any `mode` of the job.
+id: back-up-again
+steps:
+  - role: check
+    text: Check that the backup is still needed.
+    on: "{node}"
+    command: pvenode task list --source all --typefilter vzdump --limit 5
+    expect: No backup is running, and no later one has saved these guests.
+    otherwise: Wait for a running backup, and leave out the guests that have a new one.
+  # Every mode except stop freezes the container, and then hangs on its FUSE mounts (pve-docs:pct.adoc).
+  - role: change
+    each: guest_records
+    when: allows_fuse
+    unless: is_ha
+    risks: guest_stop
+    text: Back up {every_guest} in stop mode, which shuts a container down. It may have FUSE mounts, with which the other modes can leave it frozen.
+  # vzdump refuses stop mode for a guest that HA keeps running (pve-manager:PVE/VZDump.pm).
+  - role: change
+    each: guest_records
+    when: [allows_fuse, is_ha]
+    risks: guest_stop
+    text: Shut down {every_guest}, and start it again after a backup. HA refuses stop mode, and the other modes can leave a running container with FUSE mounts frozen.
+  - role: change
+    each: guest_records
+    when: has_fuse_guest
+    unless: allows_fuse
+    text: Back up {every_guest} separately, in the usual mode.
+  - role: change
+    unless: [vmids, has_fuse_guest]
+    text: Select the job under Datacenter > Backup, and click "Run now".
+  # With `--remove 0`, vzdump refuses to run once the retention limit is reached (pve-manager:PVE/VZDump.pm).
+  - role: change
+    when: vmids
+    unless: has_fuse_guest
+    text: Back up the guests now. This run prunes no older backups.[[ The job's {disruptive_mode} mode interrupts running guests.]]
+    on: "{node}"
+    command: "vzdump {vmids} --storage {target}[[ --mode {mode}]] --compress zstd --prune-backups keep-all=1"
