@@ -17,7 +17,7 @@ steps:
     expect: "`FAILED` or `INCOMPLETE`."
     otherwise: Stop. With replies, only its time service has failed. Without any, check `ip rule` and the packet filter.
   - role: check
-    unless: route.fields.problem=suspect
+    unless: route.fields.problem=silent|suspect
     text: Check that the failure persists, by pinging your workstation and a host behind the router from {node}.
     expect: at least one of them does not respond.
     otherwise: Stop, because these steps could cut off a working connection.
