@@ -45,7 +45,9 @@ def normalised(name: str, limit: int) -> str:
     """
     if len(name) > limit or len(name.encode("utf-8", "surrogatepass")) > limit:
         raise UnsafeNameError(f"limit: the file name is longer than {limit:,} bytes")
-    parts = [part for part in name.split("/") if part not in ("", ".")]
+    parts = name.split("/")
+    if "" in parts or "." in parts:
+        parts = [part for part in parts if part not in ("", ".")]
     if ".." in parts:
         raise UnsafeNameError("unsafe name: the path contains '..' and points outside the bundle")
     if not parts:

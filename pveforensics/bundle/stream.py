@@ -12,6 +12,9 @@ from pveforensics.bundle.limits import ExpansionMeter
 PIECE = 1 << 20
 """The largest number of bytes that is requested at once."""
 
+SMALL = 1 << 16
+"""A file of fewer bytes is a small file."""
+
 
 class StreamFault(Struct, frozen=True):
     """The reason why a stream ended early or lost data. `damage` is False if no evidence is lost."""
@@ -132,6 +135,9 @@ def count_and_hash(reader: StreamReader) -> tuple[StreamReader, SizeAndHash]:
     if reader.tally is not None:
         return reader, reader.tally
     tally = SizeAndHash()
+    if len(content := reader.peek(SMALL)) < SMALL:  # This spares thousands of small files a second stream.
+        tally.add(content)
+        return reader, tally
 
     def pieces() -> Iterator[bytes]:
         while piece := reader.take():

@@ -3,7 +3,7 @@
 import re
 import tarfile
 from collections.abc import Generator, Iterator
-from typing import Any, Self
+from typing import Any
 
 from pveforensics.bundle.compression import Step, unpack_steps
 from pveforensics.bundle.entry import DIRECTORY, FILE, HARDLINK, SPECIAL, SYMLINK, ArchiveEntry, NoteProblem, sane_mtime
@@ -136,23 +136,26 @@ def _find_header(window: bytes) -> int:
     return -1
 
 
-class _Header(tarfile.TarInfo):
-    """Takes only the name, size and time from a plain header. Parsing all fields takes longer than reading a small file."""
+def _read_plain_header(archive: Any, reader: StreamReader) -> Any:
+    """Return the next member with only its name, size and time, or None to leave an unusual header to `tarfile`.
 
-    __slots__ = ()
-
-    @classmethod
-    def frombuf(cls, buf: bytes | bytearray, encoding: str, errors: str) -> Self:
-        """Parse a header. `tarfile` handles any that is unusual or damaged."""
-        plain = _PLAIN_HEADER.fullmatch(buf)
-        # The checksum counts its own field as spaces. Most bytes are zeros, which need not be added.
-        if plain is None or int(plain["checksum"], 8) != sum(buf.translate(None, b"\0")) - sum(
-            buf[_CHECKSUM]
-        ) + 8 * ord(" "):
-            return super().frombuf(buf, encoding, errors)
-        header = cls(plain["name"].partition(b"\0")[0].decode(encoding, errors))
-        header.size, header.mtime = int(plain["size"], 8), int(plain["mtime"], 8)
-        return header
+    Parsing all fields takes longer than reading a small file.
+    """
+    padding = archive.offset - reader.position
+    if archive.firstmember or archive.pax_headers or not 0 <= padding < BLOCK:
+        return None
+    header = reader.peek(padding + BLOCK)[padding:]
+    plain = _PLAIN_HEADER.fullmatch(header)
+    # The checksum counts its own field as spaces. Most bytes are zeros, which need not be added.
+    checksum = sum(header.translate(None, b"\0")) - sum(header[_CHECKSUM]) + 8 * ord(" ")
+    if plain is None or int(plain["checksum"], 8) != checksum:
+        return None
+    member = tarfile.TarInfo(decode_name(plain["name"].partition(b"\0")[0]))
+    member.size, member.mtime = int(plain["size"], 8), int(plain["mtime"], 8)
+    reader.take(padding + BLOCK)
+    archive.fileobj.last = header
+    archive.offset = reader.position + member.size + -member.size % BLOCK
+    return member
 
 
 class _HeaderFile:
@@ -195,8 +198,8 @@ def _entries(reader: StreamReader) -> Generator[ArchiveEntry, None, tuple[int, b
     begin = next_header = reader.position
     is_cut = False
     try:
-        archive: Any = tarfile.TarFile(fileobj=file, tarinfo=_Header, encoding="utf-8", errors="backslashreplace")
-        while (member := archive.next()) is not None and archive.offset >= reader.position:
+        archive: Any = tarfile.TarFile(fileobj=file, encoding="utf-8", errors="backslashreplace")
+        while (member := _read_plain_header(archive, reader) or archive.next()) and archive.offset >= reader.position:
             archive.members.clear()  # Otherwise `tarfile` keeps all members in memory.
             next_header, file.unread = archive.offset, LONGEST_HEADER
             kind = DIRECTORY if member.name.endswith("/") else _KINDS.get(member.type, FILE)

@@ -16,7 +16,6 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.bundle import tar
-from pveforensics.bundle import zip as zip_
 from pveforensics.bundle.cluster_parts import has_parts, open_part, stated_parts
 from pveforensics.bundle.compression import PIECE, codec_of, decompressed
 from pveforensics.bundle.entry import DIRECTORY, FILE, HARDLINK, SPECIAL, SYMLINK, ArchiveEntry
@@ -26,7 +25,7 @@ from pveforensics.bundle.mail import begins_mail, walk_mails
 from pveforensics.bundle.member import HEAD, BundleMember, ReadJob, StreamPlace, defer_file
 from pveforensics.bundle.names import UnsafeNameError, normalised, shorten_for_message
 from pveforensics.bundle.progress import InputProgress
-from pveforensics.bundle.stream import SizeAndHash, StreamFault, StreamReader, count_and_hash
+from pveforensics.bundle.stream import SMALL, SizeAndHash, StreamFault, StreamReader, count_and_hash
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import NotRead
 
@@ -48,9 +47,6 @@ UNSUPPORTED: tuple[tuple[bytes, str], ...] = (
     (b"LZIP\x01", "lzip data"),
 )
 _UNSUPPORTED_HEADS = tuple(magic for magic, _ in UNSUPPORTED)
-
-SMALL = 1 << 16
-"""A file of fewer bytes is a small file."""
 
 _TASK_LOG = LazyPattern(r"(?:^|/)(?:tasks/[0-9A-F]/|UPID[:_][^/]*$)")
 _IMPORTANT_NAME = LazyPattern(
@@ -200,13 +196,15 @@ def _members_of_archive(
     elif kind == "mail":
         yield from walk(ledger, origin, walk_mails(reader, origin.mtime, ledger.budget, note))
     else:
+        from pveforensics.bundle.zip import walk_zip  # noqa: PLC0415 - Few bundles have a zip archive.
+
         with tempfile.TemporaryFile() as spool:
             try:
                 file, size = _seekable_file(reader, spool, ledger)
             except OSError as error:
                 note(f"a temporary copy of the zip archive could not be written: {error.strerror or error}")
                 return
-            yield from walk(ledger, origin, zip_.walk_zip(file, size, ledger.budget, note))
+            yield from walk(ledger, origin, walk_zip(file, size, ledger.budget, note))
 
 
 def _seekable_file(reader: StreamReader, spool: BinaryIO, ledger: ReadingRecord) -> tuple[BinaryIO, int]:
