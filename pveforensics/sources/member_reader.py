@@ -15,6 +15,7 @@ from msgspec.structs import replace
 
 from pveforensics.bundle.member import HEAD, ReadJob
 from pveforensics.bundle.unpack import read_deferred_file
+from pveforensics.common.free_memory import return_free_memory
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import is_binary
 from pveforensics.errors import NO_MEMORY, UsageError, is_out_of_memory
@@ -52,6 +53,7 @@ from pveforensics.sources.logs.scan.short_search import search_for_short_files
 from pveforensics.sources.members import MadeMember, TextMember
 from pveforensics.sources.readings import Document, ScannedLog, WrittenStamp
 from pveforensics.sources.relayed_lines import without_relayed_states
+from pveforensics.sources.routine_tasks import RoutineTasks
 from pveforensics.sources.saved_text.member import RestoredMember, convert_log_format, restore_member
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.sources.saved_text.unreadable import is_unread_log, reason_not_read
@@ -76,8 +78,8 @@ _LONGEST_KNOWN = 8 << 20
 _LONG_HISTORY = 2 << 20
 """From this size on, a history is identified by its beginning, because scoring all of it takes seconds."""
 
-_MOST_CACHED_TEXTS = 256
-"""For this many task logs, it is remembered whether they need a scan. Most tasks write the same lines each time."""
+_WARM_UP = b"began 2026-01-01T00:00:00\n"
+"""Every format and reader is tried on this text, which compiles their patterns once for all workers."""
 
 _RESAVED = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE, b"<")
 """A task log begins like this only if an editor or a browser saved it."""
@@ -148,7 +150,7 @@ class MemberReader:
         self._searches: dict[bool, tuple[SignatureIndex, Matcher]] = {}
         self._copies = EtcPveCopies()
         self._collected = CollectedFiles()
-        self._is_uneventful = functools.lru_cache(maxsize=_MOST_CACHED_TEXTS)(self._has_nothing_to_scan)
+        self._tasks = RoutineTasks()
 
     def signatures_of_long_logs(self) -> SignatureIndex | None:
         """Return the signatures that long logs were searched for, or None if there were no long logs."""
@@ -156,16 +158,23 @@ class MemberReader:
 
     def prepare_workers(self, workers: int, *, journals: bool, short_files: bool = False) -> None:
         """Build the matchers and import the scanners before forking, so that all workers share them."""
-        self._search(long=True)
         if workers <= 1:
+            self._search(long=True)
             return
         if short_files:
-            self._search(long=False, for_workers=True)
-        require_cpu_for_numpy()
-        importlib.import_module("pveforensics.sources.logs.scan.page_scan")
-        importlib.import_module("numpy.ma")  # Otherwise, the first call of `np.unique` imports it in each worker.
-        if journals:
-            importlib.import_module("pveforensics.sources.logs.journal")
+            from concurrent.futures import ThreadPoolExecutor  # noqa: PLC0415 - Most inputs need no thread.
+
+            # Hyperscan compiles without the interpreter lock, so the workers can start sooner.
+            with ThreadPoolExecutor(1, "compiling") as thread:
+                searches = [thread.submit(self._search, long=long, for_workers=not long) for long in (True, False)]
+                _import_scanners(journals=journals)
+                may_be_evidence(_WARM_UP, "")
+            for search in searches:
+                search.result()
+        else:
+            self._search(long=True)
+            _import_scanners(journals=journals)
+        return_free_memory()  # Compiling a matcher leaves several megabytes, which each worker would inherit.
 
     def read_deferred(self, job: ReadJob) -> tuple[MemberReading, int, str, tuple[NotRead, ...]]:
         """Read one file independently of all others. Return its reading, its size, its hash and what was not read."""
@@ -223,16 +232,23 @@ class MemberReader:
         data = member.head(limit)
         if len(data) >= limit:
             return _DECLINED
+        if document := self._tasks.find(member.path, data):
+            return self._without_messages(member, data, document)
         document = known.read(member.path, data)
         if document is None:
             return _DECLINED
-        if may_quote_messages and not self._is_uneventful(data):
+        if may_quote_messages and not self._has_nothing_to_scan(data):
             return self._scan_known(member, document)
         # A manifest with Windows line ends shows that the files were converted after their collection.
         if document.kind == collect_manifest.KIND and b"\r" not in data:
             self._collected.remember(document)
-        if may_quote_messages and self._sinks is not None:
-            tell_lines(self._sinks(member.path), 1, data.removesuffix(b"\n"))
+        self._tasks.remember(data, document)
+        return self._without_messages(member, data, document)
+
+    def _without_messages(self, member: TextMember, text: bytes, document: Document) -> MemberReading:
+        """Return the reading of a file that needs no scan. The sink still gets the lines of a task log."""
+        if self._sinks is not None and document.kind in QUOTING:
+            tell_lines(self._sinks(member.path), 1, text.removesuffix(b"\n"))
         return _reading_of(member, None, document)
 
     def _scan_known(self, member: TextMember, document: Document) -> MemberReading:
@@ -300,6 +316,13 @@ class MemberReader:
         if self._collected.is_copied_file(stored.path, head):
             return convert_log_format(stored) if _SYSTEM_LOG.search(stored.path) else stored
         return restore_member(stored)
+
+
+def _import_scanners(*, journals: bool) -> None:
+    require_cpu_for_numpy()
+    importlib.import_module("pveforensics.sources.logs.scan.page_scan")
+    if journals:
+        importlib.import_module("pveforensics.sources.logs.journal")
 
 
 def _is_loose_script(path: str, head: bytes) -> bool:
@@ -594,6 +617,5 @@ def _reading_of(stored: TextMember, scan: ScannedLog | None, document: Document 
         "mtime": stored.mtime,
     }
     return MemberReading(
-        scan=replace(mark_senders(scan), **metadata) if scan else None,
-        document=replace(document, **metadata) if document else None,
+        replace(mark_senders(scan), **metadata) if scan else None, replace(document, **metadata) if document else None
     )

@@ -117,6 +117,27 @@ def test_a_copy_is_read_as_if_it_were_the_only_one(parsed, path, text, times_par
     assert copy == new_reader().read(member(file.path, text, 2.0))
 
 
+@pytest.mark.parametrize(
+    ("first_type", "second_type", "text", "times_parsed"),
+    [
+        ("qmstart", "vncproxy", "TASK OK\n", 1),
+        ("qmstart", "qmstart", "task started by HA resource agent\nTASK OK\n", 1),
+        ("qmstart", "vzdump", "TASK OK\n", 2),
+        ("vzdump", "qmstart", "TASK OK\n", 2),
+        ("vncproxy", "qmstart", "TASK ERROR: no route\n", 2),
+    ],
+)
+def test_a_task_log_with_a_repeated_text_is_read_as_if_it_were_the_only_one(
+    parsed, first_type, second_type, text, times_parsed
+):
+    second = f"pve2/var/log/pve/tasks/1/UPID:pve2:00004321:00FEDCBA:69B4C6B1:{second_type}:102:ann@pve:"
+    reader = new_reader()
+    reader.read_by_path(member(TASK_LOG.replace("qmstart", first_type), text))
+    reading = reader.read_by_path(member(second, text, 2.0))
+    assert len(parsed) == times_parsed
+    assert reading == new_reader().read(member(second, text, 2.0))
+
+
 def test_another_path_or_content_is_no_copy():
     reader = new_reader()
     text = ORIGINALS[GUEST]

@@ -1,11 +1,8 @@
 """Readers of task logs, of the lists `index`, `index.1` and `active` in /var/log/pve/tasks, and of typed commands."""
 
-import functools
 import re
 from collections.abc import Sequence
 from itertools import takewhile
-
-from msgspec.structs import replace
 
 from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -105,8 +102,6 @@ _TYPES = {
 """The task types of the commands whose task is not named after them."""
 _MAX_OUTPUT_LINES = 200
 """The number of output lines that are examined for each command."""
-_SHORT_LOG = 1024
-"""Most tasks write only a line or two, and the same ones each time, so logs of up to this many bytes are cached."""
 
 
 def upid_of_file(path: str) -> dict[str, str]:
@@ -170,18 +165,7 @@ def read_task_log(page: DocumentPage) -> DocumentReading:
     Each guest that vzdump backed up has a row with `vmid` and the start time `at`. Other rows have a `kind`.
     """
     upid = upid_of_file(page.path)
-    is_routine = len(page.data) <= _SHORT_LOG and page.lines[-1:] == ("TASK OK",)
-    if not upid or not is_routine or upid["type"] == "vzdump":
-        return _read_log(page.lines, upid, "" if upid else page.name)
-    log = _read_routine_log(page.lines)
-    named = replace(log, node=upid["node"], epoch_us=task_start_us(upid), fields={**log.fields, **upid})
-    return DocumentReading(snapshots=(named,))
-
-
-@functools.lru_cache(maxsize=1024)
-def _read_routine_log(lines: tuple[str, ...]) -> UndatedSnapshot:
-    """Return the snapshot of a successful task other than a backup, with empty fields for the parts of its UPID."""
-    return _read_log(lines, dict.fromkeys(_IN_NAME[0].groupindex, ""), "").snapshots[0]
+    return _read_log(page.lines, upid, "" if upid else page.name)
 
 
 def _read_log(lines: tuple[str, ...], upid: dict[str, str], name: str) -> DocumentReading:
