@@ -254,23 +254,24 @@ def _spell_hints_as_hosts(
     homes = _folders_named_as_hosts(scans)
     spelled: dict[str, str] = {}
 
-    def hint_of(source: ScannedLog | Document) -> str:
-        """Return the corrected node hint of one file, in the letter case in which that name was first seen.
+    @functools.cache  # Thousands of task logs share a few directories.
+    def hint_of(directory: str, node_hint: str) -> str:
+        """Return the corrected node hint of a file, in the letter case in which that name was first seen.
 
         If a directory in the path contains the hint and is named after a logged host, its name is used. If no directory
         contains the hint, a file below one of the `homes`, the directories named after their host, gets that host's
         name.
         """
-        hint = source.node_hint.lower()
-        folder = next((part for part in source.path.split("/")[:-1] if hint and hint in part.lower()), "")
+        hint = node_hint.lower()
+        folder = next((part for part in directory.split("/") if hint and hint in part.lower()), "")
         name = short_host_name(folder)
-        name = name if name.lower() in main_hosts else source.node_hint
+        name = name if name.lower() in main_hosts else node_hint
         if not folder:
-            name = next((host for home, host in homes.items() if source.path.startswith(home)), name)
+            name = next((host for home, host in homes.items() if f"{directory}/".startswith(home)), name)
         return spelled.setdefault(name.lower(), name)
 
     def respell(source: _Source) -> _Source:
-        hint = hint_of(source)
+        hint = hint_of(source.path.rpartition("/")[0], source.node_hint)
         return source if hint == source.node_hint else replace(source, node_hint=hint)
 
     return [respell(scan) for scan in scans], [respell(document) for document in documents]
@@ -433,10 +434,11 @@ def _gather_folder_evidence(
     folders: dict[str, _FolderEvidence] = {}
     hints_with_hosts = {scan.node_hint for scan in scans if scan.hosts}
     for document in documents:
-        folder = folders.setdefault(document.node_hint, _FolderEvidence(document.node_hint, document.path))
+        if document.node_hint not in folders:
+            folders[document.node_hint] = _FolderEvidence(document.node_hint, document.path)
         name = _name_stated_by(document, hints_with_hosts, members)
         if name and not _PLACEHOLDER.fullmatch(name):
-            folder.stated[aliases.get(name.lower(), name)] += 1
+            folders[document.node_hint].stated[aliases.get(name.lower(), name)] += 1
     for scan in scans:
         folder = folders.setdefault(scan.node_hint, _FolderEvidence(scan.node_hint, scan.path))
         own = _count_lines_by_host(scan.hosts, aliases)

@@ -166,6 +166,8 @@ def _page_with_readers(
     heading, page = collect_manifest.split_heading(make_page(path, data, link_target))
     if heading and (reader := queries.find_reader(heading)):
         return heading, page, [(1.0, reader)]
+    if heading and heading.command == "dmesg" and page.is_log():
+        return heading, page, []  # Nobody pasted the output of another command into it.
     if heading and heading.outcome == "ok" and (kinds := kinds_of_command(heading.command)):
         expected = _recognizing_readers(page, [reader for reader in ALL if reader.kind in kinds])
         return heading, page, expected or _recognizing_readers(page)

@@ -14,7 +14,7 @@ import msgspec
 from msgspec import Meta, Struct
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.sources.documents.foreign_database import DAMAGE, MOST_BYTES, has_table, open_foreign_database
+from pveforensics.sources.documents.foreign_database import MOST_BYTES, damage_errors, has_table, open_foreign_database
 
 WAL_MAGIC = (b"\x37\x7f\x06\x82", b"\x37\x7f\x06\x83")
 MOST_WAL = 64 << 20
@@ -194,7 +194,7 @@ def _select_rows(data: bytes, clause: str) -> tuple[dict[int, TreeRow], bool]:
                     rows[row.inode] = row
             # Invalid rows must not hide that the table continues.
             return rows, len(rows) > MOST_ROWS or cursor.fetchone() is None
-    except DAMAGE:
+    except damage_errors():
         return rows, False
 
 

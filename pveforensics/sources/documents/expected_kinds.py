@@ -4,6 +4,7 @@ import re
 
 _BY_COMMAND = {
     "corosync-cmapctl -m stats": ("link_statistics",),
+    "ethtool -S": ("interface_counters",),
     "ha-manager status": ("ha_status",),
     "ip -details -statistics address": ("interface_counters", "ip_addresses"),
     "ps -eo pid,ppid,stat,etimes,": ("processes", "process_waits", "vm_processes"),

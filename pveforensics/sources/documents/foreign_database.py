@@ -1,22 +1,34 @@
 """Opens untrusted SQLite databases in memory, so that they cannot run code, write files or loop indefinitely."""
 
+from __future__ import annotations
+
 import itertools
-import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    import sqlite3
 
 MAGIC = b"SQLite format 3\0"
 MOST_BYTES = 256 << 20
-DAMAGE = (sqlite3.Error, ValueError, OverflowError)
-"""The exceptions that reading a damaged database may raise."""
 
 _MOST_STEPS = 20_000
 """The work limit for a connection, in units of 10,000 SQLite instructions."""
 
 
+def damage_errors() -> tuple[type[Exception], ...]:
+    """Return the exceptions that reading a damaged database may raise."""
+    import sqlite3  # noqa: PLC0415 - Pasted logs need no database library.
+
+    return sqlite3.Error, ValueError, OverflowError
+
+
 @contextmanager
 def open_foreign_database(data: bytes) -> Iterator[sqlite3.Connection]:
-    """Open a read-only connection to the database in `data`. A damaged one raises an exception in `DAMAGE`."""
+    """Open a read-only connection to the database in `data`. A damaged one raises one of `damage_errors`."""
+    import sqlite3  # noqa: PLC0415 - Pasted logs need no database library.
+
     connection = sqlite3.connect(":memory:")
     try:
         connection.deserialize(data)

@@ -7,7 +7,6 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.character_references import resolve_references
 from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange
 from pveforensics.sources.saved_text.rich_text import lines_of_rich_text
-from pveforensics.sources.saved_text.web_pages import is_web_page, lines_of_web_page
 
 _PART = LazyPattern(
     r"(?:\.(?:doc[xm]|dot[xm]|xls[xm]|ppt[xm]|od[tsp]|ott)/|^(?=(?:word|xl|ppt|docProps|customXml)/.+\.xml$|(?:.+/)?_rels/|\[Content_Types\]))(?P<part>.+)$",
@@ -30,6 +29,9 @@ _HIDDEN = LazyPattern(
     re.DOTALL,
 )
 _TAG = LazyPattern(r"<[^<>]*>")
+_WEB_PAGE = LazyPattern(
+    r"(?:<\?xml[^>]*>|<!--.*?-->|\s)*+<(?:!doctype html|html|head|body|pre|table|div|meta)\b", re.IGNORECASE | re.DOTALL
+)
 
 
 def is_side_part(path: str) -> bool:
@@ -54,7 +56,11 @@ def find_change(lines: list[str]) -> LineChange | None:
     head = "\n".join(lines[:40])[:8192]
     if first.startswith("<") and ("<w:document" in head or "<office:document" in head or "<p:sld" in head):
         return _WholeDocument(_lines_of_office_text)
-    return _WholeDocument(lines_of_web_page) if first.startswith("<") and is_web_page(head) else None
+    if not first.startswith("<") or not _WEB_PAGE.match(head):
+        return None
+    from pveforensics.sources.saved_text.web_pages import lines_of_web_page  # noqa: PLC0415 - The parser is slow to load.
+
+    return _WholeDocument(lines_of_web_page)
 
 
 class _WholeDocument(RecordChange):

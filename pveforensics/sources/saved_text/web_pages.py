@@ -4,13 +4,9 @@ import re
 from collections.abc import Iterator
 from html.parser import HTMLParser
 
-from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.character_references import resolve_references, shorten_references
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
-_PAGE = LazyPattern(
-    r"(?:<\?xml[^>]*>|<!--.*?-->|\s)*+<(?:!doctype html|html|head|body|pre|table|div|meta)\b", re.IGNORECASE | re.DOTALL
-)
 _ENDS_LINE = frozenset(
     {
         "p",
@@ -34,11 +30,6 @@ _ENDS_LINE = frozenset(
     }
 )
 _HIDDEN = frozenset({"script", "style", "template", "title", "svg"})
-
-
-def is_web_page(head: str) -> bool:
-    """Return whether a text begins like a web page."""
-    return _PAGE.match(head) is not None
 
 
 def lines_of_web_page(page: str) -> Iterator[str]:

@@ -76,9 +76,11 @@ def read(page: DocumentPage) -> DocumentReading:
             stated = find_date(line)
             fields[found[1]] = stated.with_zone if stated else ""
         elif len(cells) == 3 and line != _COLUMNS:
-            row = {**_manifest_row(*cells), "line": str(number), "text": " ".join(cells)[:300]}
             # Every node lists the configuration of every guest.
-            rows.append({column: sys.intern(value) for column, value in row.items()})
+            row = _manifest_row(*map(sys.intern, cells))
+            row["line"] = sys.intern(str(number))
+            row["text"] = sys.intern(" ".join(cells)[:300])
+            rows.append(row)
     began = find_date(fields["began"])
     epoch = began.epoch_us if began else None
     snapshot = UndatedSnapshot(

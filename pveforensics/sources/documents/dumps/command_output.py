@@ -144,6 +144,13 @@ def _plain(lines: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(strip_mail_marks(line) for line in itertools.islice(filter(str.strip, lines), _LOOKED_AT))
 
 
+@functools.lru_cache(maxsize=1024)  # Several readers go through the same page.
+def _examine_line(line: str) -> tuple[str, str, str | None]:
+    """Return a line without mail marks, the node that it names, and its command if it is a prompt."""
+    node, command = prompt_command(line) or caption_command(line) or (_node_of_heading(line), None)
+    return strip_mail_marks(line), node, command
+
+
 class DumpDraft(Struct):
     """A dump that is still being read. If it has no text of its own, its first row is quoted."""
 
@@ -181,12 +188,7 @@ class CommandOutput:
     def __iter__(self) -> Iterator[str]:
         """Yield the non-blank lines without mail marks, and track the command and the node."""
         for line in self.as_written():
-            prompt = prompt_command(line) or caption_command(line)
-            self.text = strip_mail_marks(line)
-            if prompt is None:
-                node, self.command = _node_of_heading(line), None
-            else:
-                node, self.command = prompt
+            self.text, node, self.command = _examine_line(line)
             self.node = node or self.node
             yield self.text
 

@@ -13,8 +13,8 @@ from pveforensics.sources.documents.cut_lists import limit_rows
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines, score_by_most_lines
 from pveforensics.sources.documents.dumps.dates import WrittenDate, find_date
 from pveforensics.sources.documents.foreign_database import (
-    DAMAGE,
     MOST_BYTES,
+    damage_errors,
     has_table,
     is_database,
     open_foreign_database,
@@ -290,7 +290,7 @@ def read_database(page: DocumentPage) -> DocumentReading:
         with open_foreign_database(page.data) as connection:
             query = "SELECT Type, User, Login, Logout, TTY, RemoteHost FROM wtmp ORDER BY Login DESC"
             records = connection.execute(query).fetchmany(MOST_ROWS + 1) if has_table(connection, "wtmp") else []
-    except DAMAGE as error:
+    except damage_errors() as error:
         return DocumentReading(problems=(f"the wtmpdb database is damaged ({type(error).__name__})",))
     rows: list[dict[str, str]] = []
     end_of_open_boot = "still"

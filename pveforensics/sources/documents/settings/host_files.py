@@ -86,11 +86,11 @@ def read_hosts(page: DocumentPage) -> DocumentReading:
 def score_timezone(page: DocumentPage) -> float:
     """Recognize a single line with a valid time zone. The file name `timezone` confirms the match."""
     content = _content(page)
-    if len(content) != 1 or not _ZONE.fullmatch(content[0]) or load_zone(content[0]) is None:
+    if len(content) != 1 or not _ZONE.fullmatch(content[0]):
         return 0.0
     if "timezone" in page.name.lower():
-        return 0.95
-    return 0.5 if "/" in content[0] else 0.0
+        return 0.95 if load_zone(content[0]) else 0.0
+    return 0.5 if "/" in content[0] and load_zone(content[0]) else 0.0
 
 
 def score_localtime(page: DocumentPage) -> float:

@@ -22,6 +22,10 @@ _TASK_LINE = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d (?!(?:\S+ ){4}-)(?:INFO
 """In the logs of migrations, backups and replications, the time is followed by text that no other format accepts."""
 _MESSAGE_ONLY = tuple(shape for shape in WEAK if shape.name == "message-only")
 
+_UPTIME_LINE = re.compile(r"\[ {0,9}\d{1,9}\.\d{6}\]")
+_AFTER_UPTIME = tuple(shape for shape in (*STRICT, *WEAK) if shape.name in ("short-monotonic", "dmesg"))
+"""Only these formats begin with an uptime. Trying the others would be most of the time that `dmesg` takes to read."""
+
 LONGEST_HEAD = 8_192
 """The number of characters of a line that are parsed. No signature can match beyond it."""
 
@@ -42,6 +46,8 @@ class LineReader:
             return None
         if _TASK_LINE.fullmatch(text) and (found := _first_that_fits(_MESSAGE_ONLY, text)):
             return found
+        if _UPTIME_LINE.match(text):
+            return _first_that_fits(_AFTER_UPTIME, text)
         found = self._stamped(text) if pasted_marks.has_time(text) else None
         return (
             found

@@ -1,5 +1,6 @@
 """Recognizes the line formats and the kind of a log file from its beginning."""
 
+import functools
 import re
 from collections import Counter
 from typing import NamedTuple
@@ -33,6 +34,7 @@ def is_binary_journal(head: bytes) -> bool:
     return head.startswith(_JOURNAL_MAGIC)
 
 
+@functools.lru_cache(maxsize=1)  # A file is recognized once to choose its worker, and again to read it.
 def recognize(head: bytes, path: str = "") -> FileKind:
     """Return the formats and the kind of a file from its first 64 KiB. `path` only decides between similar kinds."""
     if is_binary_journal(head):

@@ -185,7 +185,7 @@ def _share_that_resolves(found: JournalObjects) -> float:
     """Return the share of items that refer to a DATA object, in a sample of entries from the entire file."""
     if not len(found.entry):
         return 0.0
-    sample = np.unique(np.linspace(0, len(found.entry) - 1, 300).astype(np.int64))
+    sample = np.linspace(0, len(found.entry) - 1, min(len(found.entry), 300)).astype(np.int64)
     good = total = 0
     for block in entry_blocks(found, sample):
         found_at = np.searchsorted(found.data, block.objects)

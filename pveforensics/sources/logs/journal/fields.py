@@ -32,7 +32,6 @@ NO_NUMBER = -1
 _OTHER_FIELD, _FIRST_NAME = 1, 2
 _WORD = 8
 _LONGEST_NUMBER = 17
-_TIME_NAME = np.frombuffer(NAMES[-1], np.uint8)
 _PLACE_VALUES = 10 ** np.arange(15, -1, -1, dtype=np.int64)
 """The microseconds since 1970 have had 16 digits since 2001."""
 
@@ -47,7 +46,7 @@ class JournalFields:
         """Classify the DATA objects by the beginning of their payload."""
         self._found = found
         self._classes: npt.NDArray[np.uint8] = np.zeros(len(found.cells), np.uint8)
-        self._buffer = memoryview(buffer)
+        self._buffer = buffer
         self._unpacker = unpacker
         self._head = found.layout.head
         self._classes[found.data] = _OTHER_FIELD
@@ -76,8 +75,7 @@ class JournalFields:
         all_flags = np.where(offsets, cells.take(offsets).astype(np.int64) >> 8 & 0xFF, 0)
         ends = np.where(offsets, starts + cells.take(offsets + 1).astype(np.int64), 0)
         ends = np.where(all_flags, ends, np.minimum(ends, begins + _REACH + 1))
-        slices = map(slice, begins.tolist(), ends.tolist())
-        payloads = map(memoryview.tobytes, map(self._buffer.__getitem__, slices))
+        payloads = (self._buffer[begin:end] for begin, end in zip(begins.tolist(), ends.tolist(), strict=True))
         if not all_flags.any():
             return payloads
         flagged = zip(payloads, all_flags.tolist(), strict=True)
@@ -106,13 +104,13 @@ class JournalFields:
     def _plain_times(self, offsets: Indexes) -> Indexes:
         """Convert in bulk the time that nearly every entry states. Any other field gives `NO_NUMBER`."""
         cells = self._found.cells
-        length = len(_TIME_NAME) + len(_PLACE_VALUES)
+        length = len(NAMES[-1]) + len(_PLACE_VALUES)
         is_uncompressed = cells.take(offsets) >> np.uint64(8) == 0
         rows = np.flatnonzero((offsets != 0) & is_uncompressed & (cells.take(offsets + 1) == self._head + length))
-        windows = np.lib.stride_tricks.sliding_window_view(cells.view(np.uint8), length)
-        names, values = np.hsplit(windows[offsets[rows] * _WORD + self._head], [len(_TIME_NAME)])
-        digits = values - np.uint8(ord("0"))
-        is_time = (names == _TIME_NAME).all(axis=1) & (digits < 10).all(axis=1)
+        windows = np.lib.stride_tricks.sliding_window_view(cells.view(np.uint8), len(_PLACE_VALUES))
+        values = offsets[rows] * _WORD + self._head + len(NAMES[-1])
+        digits = windows[values] - np.uint8(ord("0"))
+        is_time = (windows[values - 1, 0] == ord("=")) & (digits < 10).all(axis=1)
         times = np.full(len(offsets), NO_NUMBER, np.int64)
         times[rows] = np.where(is_time, digits @ _PLACE_VALUES, NO_NUMBER)
         return times

@@ -88,7 +88,8 @@ class LogPage:
     def lines_with_nul_bytes(self) -> list[int]:
         """Return the indexes of the lines with NUL bytes, which show that data was lost."""
         nuls = np.flatnonzero(np.frombuffer(self.data, np.uint8) == 0) if b"\0" in self.data else np.empty(0, np.int64)
-        places: list[int] = np.unique(np.searchsorted(self.ends, nuls)).tolist()
+        lines = np.searchsorted(self.ends, nuls)
+        places: list[int] = lines[np.diff(lines, prepend=-1) != 0].tolist()
         return places
 
     def raw_lines(self, places: Indexes) -> list[bytes]:

@@ -4,7 +4,6 @@ import itertools
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from operator import itemgetter
 
 import numpy as np
 
@@ -253,14 +252,15 @@ class _PageScan:
         size = _FIRST_SAMPLE if self._scan.lines == 0 else _SAMPLE
         sample = page.data if len(page.data) <= size else page.data[: page.data.rfind(b"\n", 0, size)]
         # Without the anchor, the search would start again at each byte of a long line that does not match.
-        written = re.findall(rb"(?m)^(.{%d}\S* +(\S+ +[^\s:\[]+).*)" % (page.column + MINUTE + 3), sample)
-        counts = Counter(map(itemgetter(1), written))
-        if not counts.keys() <= self._heads.keys():
-            if len(self._heads) > _MOST_HEADS:
-                self._heads.clear()
-            for line, head in written:
-                if head not in self._heads:
-                    self._heads[head] = self._scan.reader.read(line.decode("utf-8", "replace").rstrip("\r"))
+        written = re.finditer(rb"(?m)^.{%d}\S* +(\S+ +[^\s:\[]+).*" % (page.column + MINUTE + 3), sample)
+        if len(self._heads) > _MOST_HEADS:
+            self._heads.clear()
+        counts: Counter[bytes] = Counter()
+        for line in written:
+            head = line[1]
+            counts[head] += 1
+            if head not in self._heads:
+                self._heads[head] = self._scan.reader.read(line[0].decode("utf-8", "replace").rstrip("\r"))
         known = [(read, count) for head, count in counts.items() if (read := self._heads.get(head)) is not None]
         # The lines of the page are divided in proportion to the sample. Dividing only what remains keeps the total
         # exact despite rounding.

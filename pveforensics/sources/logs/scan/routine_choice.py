@@ -33,9 +33,8 @@ class PageHits:
         codes = codes[np.append(codes[1:] != codes[:-1], np.ones(min(1, len(codes)), np.bool_))]
         lines, literals = codes >> LITERAL_BITS, codes & LITERAL_MASK
         self.leveled = lines[literals == known + LEVELED]
-        self.separators: list[int] = np.unique(
-            lines[(literals >= known + SEPARATORS) & (literals < known + ALARMING)]
-        ).tolist()
+        is_separator = (literals >= known + SEPARATORS) & (literals < known + ALARMING)
+        self.separators: list[int] = sorted(set(lines[is_separator].tolist()))
         self.alarming = lines[literals == known + ALARMING]
         # Tasks yield thousands of time hints, so RoutineChoice examines only one per hour.
         wanted = (literals < known) & ((literals < len(index.texts)) | (literals >= len(index.texts) + TASK_HINTS))

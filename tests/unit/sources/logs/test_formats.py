@@ -353,6 +353,17 @@ def test_no_head_raises(head):
     assert 0 <= recognize(head, "x").score <= 1
 
 
+def test_the_shortcut_for_uptimes_changes_no_result(monkeypatch):
+    draw = random.Random(1)
+    stamps = ["[    0.002500]", "[12345.000001] ", "[ 7.123456]  "]
+    words = ["alpha", "kernel:", "corosync[7]:", "[TOTEM]", "Mar 14 02:13:07", "2026-03-14T02:13:07Z", "sd", "-", ""]
+    lines = [draw.choice(stamps) + " ".join(draw.choices(words, k=4)) for _ in range(1_000)]
+    with_shortcut = [LineReader().read(line) for line in lines]
+    assert {shape.name for shape, _ in with_shortcut} == {"dmesg", "short-monotonic"}
+    monkeypatch.setattr("pveforensics.sources.logs.formats.line_reader._UPTIME_LINE", re.compile(r"never"))
+    assert [LineReader().read(line) for line in lines] == with_shortcut
+
+
 def test_the_shortcut_for_task_logs_changes_no_result(monkeypatch):
     draw = random.Random(1)
     words = ["INFO:", "100-0:", "start", "VM", "kernel:", "corosync", "[TOTEM]", "a[1]:", "7", "-", "user.info", ""]
