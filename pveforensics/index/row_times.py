@@ -27,16 +27,19 @@ def row_time(view: TimelineIndex, node: str, text: str, boot_id: str = "") -> In
     The text may be RFC 3339, seconds since the epoch, or a local time in the node's time zone.
     """
     word = text.strip()
-    clock = view.timeline.clocks.get(node, NodeClock())
     if _EPOCH.fullmatch(word):
         own: Instant | None = Instant(int(float(word) * SECOND))
     else:
-        own = stated_moment(word) or _local_moment(word, clock.timezone or "")
-    if own is None:
-        return None
+        own = stated_moment(word) or _local_moment(word, view.timeline.clocks.get(node, NodeClock()).timezone or "")
+    return None if own is None else from_node_clock(view, node, own, boot_id)
+
+
+def from_node_clock(view: TimelineIndex, node: str, own: Instant, boot_id: str = "") -> Instant:
+    """Convert a time that the clock of a node showed to the common clock."""
     if node in view.timeline.misdated_boots:
         own = _correct_boot_clock(view, node, own, boot_id)
-    return own.plus(-clock.offset_s) if clock.offset_s else own
+    clock = view.timeline.clocks.get(node)
+    return own.plus(-clock.offset_s) if clock and clock.offset_s else own
 
 
 def _correct_boot_clock(view: TimelineIndex, node: str, at: Instant, boot_id: str) -> Instant:

@@ -1,5 +1,6 @@
 """Finds the reason of a failed operation in its output: the most specific error, and the node that reported it."""
 
+import functools
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
@@ -286,6 +287,7 @@ def is_shortened_command(error: str) -> bool:
     return _SHORTENED_COMMAND.fullmatch(error) is not None
 
 
+@functools.lru_cache(maxsize=256)  # Thousands of tasks have the same result.
 def unwrap_reason(line: str) -> str:
     """Return the core of an error in at most 300 characters.
 

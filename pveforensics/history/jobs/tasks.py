@@ -13,7 +13,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_changes import name_guest, settle_guest_types
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
-from pveforensics.index.row_times import row_time
+from pveforensics.index.row_times import from_node_clock
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Snapshot
 from pveforensics.resources import read_table
@@ -235,7 +235,7 @@ def is_outside_window(view: TimelineIndex, task: NodeTask) -> bool:
 
 def upid_of(fields: Mapping[str, str]) -> str:
     """Return the parts of a UPID that identify a task in every source."""
-    return ":".join(fields.get(key, "") for key in ("node", "pid", "pstart", "starttime", "type", "tid"))
+    return ":".join([fields.get(key, "") for key in ("node", "pid", "pstart", "starttime", "type", "tid")])
 
 
 def lines_of_backup(view: TimelineIndex, task: NodeTask, *kinds: str) -> list[Event]:
@@ -306,8 +306,9 @@ def storage_of_backup_job(start: Event) -> str:
 
 def _time_of_hex(view: TimelineIndex, node: str, digits: str | None) -> Instant | None:
     """Return the time that a UPID or a task list states as hexadecimal seconds since the epoch."""
-    at = row_time(view, node, str(int(digits or "0", 16)))
-    return replace(at, error_us=SECOND) if at is not None else None
+    seconds = int(digits or "0", 16)
+    is_plausible = 10**8 <= seconds < 10**11
+    return from_node_clock(view, node, Instant(seconds * SECOND, SECOND)) if is_plausible else None
 
 
 def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Event]]:

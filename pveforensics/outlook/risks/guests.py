@@ -221,7 +221,7 @@ def _journals(view: TimelineIndex) -> Iterator[Interval]:
     nodes_with_syslog = {
         each.node
         for each in view.timeline.sources
-        if re.search(r"(?:^|/)var/log/(?:syslog|messages|daemon\.log)(?:\.|$)", each.path)
+        if re.search(r"/var/log/(?:syslog|messages|daemon\.log)(?:\.|$)", f"/{each.path}")
     }
     nodes_with_persistent_journal = {each.node for each in view.timeline.sources if "var/log/journal/" in each.path}
     found: dict[str, Interval] = {}
