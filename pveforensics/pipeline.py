@@ -21,7 +21,6 @@ from pveforensics.bundle.progress import ShowBytes
 from pveforensics.case.compile import compile_case
 from pveforensics.case.document import load_document, make_document
 from pveforensics.case.recognize import is_json_report
-from pveforensics.case.restore import restore_case
 from pveforensics.case.schema import Document
 from pveforensics.clocks import DatedEvents, date_alarming_lines, date_events
 from pveforensics.clocks.align import apply_manual_offsets
@@ -73,9 +72,7 @@ from pveforensics.sources.readings import NodeNames
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.annotations import make_annotations
 from pveforensics.summary.assemble import choose_opening, settle_case, write_summary
-from pveforensics.summary.lead_up.assemble import make_lead_ups
 from pveforensics.summary.leads import add_leads
-from pveforensics.summary.one_guest.restrict import restrict_to_guest
 from pveforensics.summary.stories.teller import Storyteller
 
 if TYPE_CHECKING:
@@ -279,6 +276,8 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     planner = RepairPlanner(pack.procedures, reconstruction.view)
     teller = Storyteller(pack.stories, reconstruction.view)
     if options.guest is not None:
+        from pveforensics.summary.one_guest.restrict import restrict_to_guest  # noqa: PLC0415 - Few runs need it.
+
         case = _add_lead_ups(restrict_to_guest(case, assessment, options.guest, planner, teller))
     else:
         case = add_downtimes(write_summary(case, assessment, choose_opening, planner, teller))
@@ -299,6 +298,8 @@ def _add_lead_ups(case: Case) -> Case:
     """Return the case with the metrics around its incidents. If they fail, the case only gains a note."""
     if not case.metric_store:
         return case
+    from pveforensics.summary.lead_up.assemble import make_lead_ups  # noqa: PLC0415 - Only metrics need it.
+
     notes = list(case.notes)
     lead_ups = attempt(notes, case.metrics, make_lead_ups, case, loss="the charts of the metrics were left out")
     return replace(case, metrics=lead_ups, notes=tuple(notes))
@@ -357,9 +358,11 @@ def _add_next_failure(case: Case, reconstruction: Reconstruction) -> Case:
 
 
 def _predict(case: Case, reconstruction: Reconstruction) -> Case:
+    state = reconstruction.cluster_state()
+    if not state.nodes:
+        return case
     from pveforensics.whatif.next_failure import predict_next_failure  # noqa: PLC0415 - Only clusters need it.
 
-    state = reconstruction.cluster_state()
     accepted = [finding for finding in case.findings if finding.accepted]
     case = replace(case, next_failure=predict_next_failure(state, accepted))
     if not any(step.remedy.goal and step.remedy.step == "later" for step in case.steps):
@@ -437,6 +440,8 @@ def load_or_analyze(
     document = load_document(Path(path).read_bytes(), path)
     if not entries:
         return document
+    from pveforensics.case.restore import restore_case  # noqa: PLC0415 - An analysis does not need it.
+
     case = restore_outages(restore_case(document))
     case = accept_findings(case, entries, findings_of_outages(case))
     accepted = {finding.id: finding.accepted for finding in case.findings}

@@ -11,7 +11,6 @@ from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs, c
 
 if TYPE_CHECKING:
     from pveforensics.model import Case, Event
-    from pveforensics.rulepack import RulePack
 
 
 def analyze(
@@ -74,6 +73,7 @@ def analyze(
     from pveforensics.pipeline import finish_case
     from pveforensics.report.content import ReportContent
     from pveforensics.rulepack import load_pack
+    from pveforensics.rulepack.parsed_form import forget_loaded_forms
     from pveforensics.sources.workers import cores
 
     output, markdown = reports.sort_by_name(output, markdown)
@@ -111,6 +111,9 @@ def analyze(
         collecting.run_collection(collection, options, quiet=quiet)
     with redaction.reading(quiet=quiet) as hooks:
         case = run(bundles, pack, options, **hooks)
+    pack_size = f"{len(pack.signatures)} signatures, {len(pack.rules)} rules"
+    del pack  # The reports reuse its memory.
+    forget_loaded_forms()
     case, document = finish_case(case, redaction.redactor)
     case = case if timeline or verbose else drop_events(case)
     return_free_memory()
@@ -134,7 +137,7 @@ def analyze(
     if show:
         reports.open_in_browser(report)
     if verbose:
-        _print_details(case, pack, html, report)
+        _print_details(case, pack_size, html, report)
     raise typer.Exit(_exit_code(case, fail_on, quiet=quiet))
 
 
@@ -181,7 +184,7 @@ def _exit_code(case: "Case", fail_on: str | None, *, quiet: bool) -> int:
     return 0 if case.complete else outputs.EXIT_PARTIAL
 
 
-def _print_details(case: "Case", pack: "RulePack", html: bytes, report: str) -> None:
+def _print_details(case: "Case", pack_size: str, html: bytes, report: str) -> None:
     import hashlib
 
     from pveforensics.sources.logs.scan import matcher_name
@@ -189,7 +192,7 @@ def _print_details(case: "Case", pack: "RulePack", html: bytes, report: str) -> 
     counts = (
         f"{len(case.sources)} sources, {sum(source.lines for source in case.sources)} lines, {len(case.events)} events"
     )
-    rules = f"{len(pack.signatures)} signatures, {len(pack.rules)} rules (search engine: {matcher_name()})"
+    rules = f"{pack_size} (search engine: {matcher_name()})"
     # The format is that of sha256sum, so that a recipient can verify the report, which cannot contain its own hash.
     outputs.print_notices([f"{hashlib.sha256(html).hexdigest()}  {report}", f"{counts}, {rules}"])
     outputs.print_skipped(case.not_read, case.sources, case.notes)

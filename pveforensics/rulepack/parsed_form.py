@@ -61,6 +61,12 @@ def change_entry_paths(entries: Iterable[Any], change: PathChange) -> tuple[Any,
     return tuple(replace(entry, path=change(entry.path)) for entry in entries)
 
 
+def forget_loaded_forms() -> None:
+    """Let go of the results that are kept for further analyses, because a pack takes several megabytes."""
+    _load_prebuilt.cache_clear()
+    _decode_cached.cache_clear()
+
+
 @functools.cache
 def _hash_loader() -> str:
     """Return a hash of the code that parses rules, which is this package and the shared modules that it imports."""

@@ -106,13 +106,16 @@ def test_a_short_log_needs_no_arrays_and_nothing_that_reads_other_things(loaded,
         "logging",
         "statistics",
         "ctypes",
+        "sqlite3",
+        "html.parser",
     }
     readers = {
+        "pveforensics.bundle.zip",
         "pveforensics.sources.logs.journal",
         "pveforensics.sources.logs.routine.select_lines",
         "pveforensics.sources.logs.scan.page_scan",
     }
-    others = {"pveforensics.timeline", "pveforensics.inventory.stock"}
+    others = {"pveforensics.timeline", "pveforensics.inventory.stock", "pveforensics.summary.one_guest.restrict"}
     assert not modules & (libraries | readers | others)
     if _version("typer") < (0, 29):  # what pyproject.toml asks for; later ones load it for any option
         assert "pydantic" not in modules
@@ -123,6 +126,7 @@ def test_a_long_log_needs_neither_the_reader_of_journals_nor_many_processes(load
     modules, _ = loaded("analyze", "pve1.log", "-o", "r.html")
     assert {"numpy", "pveforensics.sources.logs.scan.page_scan"} <= modules
     assert not modules & {
+        "numpy.ma",
         "numpy.random",
         "pandas",
         "pyarrow",
