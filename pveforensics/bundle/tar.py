@@ -16,11 +16,16 @@ MOST_CANDIDATES = 200_000
 """The maximum number of positions that are tried when searching for a header after damage."""
 LONGEST_HEADER = 1 << 20
 """The size limit for all headers of one member, including long names, PAX records and the sparse map."""
+MOST_EXTENSIONS = 64
+"""`tarfile` recurses for each extended header of a member, and a RecursionError within the stream would end it."""
 
+_EXTENSIONS = (b"x", b"X", b"g", b"L", b"K")
+"""The types of PAX headers and of GNU headers for long names."""
 _MAGIC = re.compile(rb"ustar[\0 ]")
 _OCTAL = re.compile(rb" *[0-7]+[\0 ]*")
 _SIZE = slice(124, 136)
 _CHECKSUM = slice(148, 156)
+_TYPE = slice(156, 157)
 _OPTIONAL_NUMBERS = (slice(100, 108), slice(108, 116), slice(116, 124), slice(136, 148))
 """The mode, owner, group and time of a member."""
 _BEGINS_NUMBER = re.compile(rb"\s*[0-7+\x80]")
@@ -186,6 +191,8 @@ class _HeaderFile:
         if size < 0 or self.unread < 0:
             raise tarfile.ReadError("headers are too long")
         self.last = self._reader.read(size)
+        if self.last[_TYPE] in _EXTENSIONS:
+            self.unread -= LONGEST_HEADER // MOST_EXTENSIONS
         return self.last
 
 
