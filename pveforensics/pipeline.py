@@ -14,7 +14,6 @@ from msgspec.structs import replace
 
 from pveforensics.advice.adapt import give_advice
 from pveforensics.advice.backup_server_steps import drop_node_steps
-from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
 from pveforensics.bundle.progress import ShowBytes
@@ -71,7 +70,6 @@ from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import NodeNames
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.annotations import make_annotations
-from pveforensics.summary.assemble import choose_opening, settle_case, write_summary
 from pveforensics.summary.leads import add_leads
 from pveforensics.summary.stories.teller import Storyteller
 
@@ -264,6 +262,10 @@ def _conclude_with_placeholders(
 
 def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entries: Sequence[AcceptEntry]) -> Case:
     """Run the stages after dating, which write the sentences of the case."""
+    # These take several megabytes, which the workers that read the logs would otherwise inherit.
+    from pveforensics.advice.repairs import RepairPlanner  # noqa: PLC0415
+    from pveforensics.summary.assemble import choose_opening, settle_case, write_summary  # noqa: PLC0415
+
     reconstruction = reconstruct_with_state(given.timeline, given.names)
     history = reconstruction.history
     case = _find_failures(given, reconstruction, pack, options)
