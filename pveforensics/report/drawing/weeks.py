@@ -35,9 +35,7 @@ class PeriodMark(NamedTuple):
 def draw_weeks(report: ReportContent) -> tuple[Canvas, Canvas] | None:
     """Return the chart for a wide page and for a phone, or None if there is no overview and only a few incidents."""
     worst_first = sorted(report.summary.incidents, key=lambda incident: -_RANKS.get(incident.impact_level, 0))
-    dated = [(incident, mark) for incident in worst_first if (mark := _mark_of(report, incident))]
-    placed = [(node, mark) for incident, mark in dated for node in incident.nodes or ["Cluster"]]
-    placed += (loss for incident, mark in dated if mark.label for loss in _other_lost_nodes(report, incident))
+    placed = [entry for incident in worst_first for entry in _marks_by_lane(report, incident)]
     marks = group_by_key(placed)
     if not marks or (len(worst_first) < _LEAST_INCIDENTS and not report.summary.overview.rows):
         return None
@@ -47,6 +45,17 @@ def draw_weeks(report: ReportContent) -> tuple[Canvas, Canvas] | None:
     for canvas in (wide, narrow):
         _draw(canvas, lanes)
     return wide, narrow
+
+
+def _marks_by_lane(report: ReportContent, incident: schema.IncidentSummary) -> Iterator[tuple[str, PeriodMark]]:
+    """Yield the marks of a dated incident, each with the name of its lane."""
+    mark = _mark_of(report, incident)
+    if mark is None:
+        return
+    for node in incident.nodes or ["Cluster"]:
+        yield node, mark
+    if mark.label:
+        yield from _other_lost_nodes(report, incident)
 
 
 def _mark_of(report: ReportContent, incident: schema.IncidentSummary) -> PeriodMark | None:
@@ -62,7 +71,7 @@ def _mark_of(report: ReportContent, incident: schema.IncidentSummary) -> PeriodM
 
 def _other_lost_nodes(report: ReportContent, incident: schema.IncidentSummary) -> Iterator[tuple[str, PeriodMark]]:
     """Yield a mark for each node that went down in an outage which is drawn in the lane of another node."""
-    for finding in report.look_up(report.incidents[incident.incident].findings):
+    for finding in report.look_up([key for role in incident.roles for key in role.findings]):
         start = time_us(finding.start)
         if start is None or finding.class_ not in NODE_ENDING_CLASSES:
             continue
