@@ -78,7 +78,7 @@ class CopyAtNode(NamedTuple):
 class VolumePair(NamedTuple):
     """A volume on the guest's own node (`home`) and on the job's target (`away`).
 
-    `sync` is the replication state on the guest's own node.
+    `sync` is the replication state on the guest's own node, and `has_state_file` says whether its file was collected.
     """
 
     guest: Guest
@@ -88,11 +88,22 @@ class VolumePair(NamedTuple):
     home: CopyAtNode
     away: CopyAtNode
     sync: ReplicationState
+    has_state_file: bool
 
     @property
     def recorded(self) -> int:
         """The start of the last successful run that the source recorded, in epoch seconds, or 0 if unknown."""
         return self.sync.last.us // SECOND if self.sync.last is not None else 0
+
+    @property
+    def was_source(self) -> bool:
+        """Whether the target made the last run itself, so that the guest ran on what is now the replica.
+
+        A migration takes the record of that run along. A recovery or a moved configuration does not.
+        """
+        has_common_run = self.away.newest in self.home.runs
+        lacks_record = self.sync.last is None and (self.sync.last_known or self.has_state_file)
+        return has_common_run and lacks_record and not self.sync.running
 
     def has_arrived(self, run: int) -> bool:
         """Return whether the target's list was collected after the run that started at `run` had finished.
@@ -214,13 +225,15 @@ def _volume_pairs(
     view: TimelineIndex, configuration: Configuration, guest: Guest, job: ReplicationJob
 ) -> Iterator[VolumePair]:
     """Yield the source and the replica of each replicated disk that exists on the job's target."""
+    sync = configuration.sync(guest.vmid, guest.node, job.target)
+    has_state_file = bool(view.snapshots_of(guest.node, "replication_state"))
     for disk in _replicated_disks(guest):
         if not configuration.holds(job.target, disk):
             continue
         dataset = configuration.dataset(disk)
         home = _copy_at(view, configuration, guest.node, dataset, job)
         away = _copy_at(view, configuration, job.target, dataset, job)
-        yield VolumePair(guest, disk, job, dataset, home, away, configuration.sync(guest.vmid, guest.node, job.target))
+        yield VolumePair(guest, disk, job, dataset, home, away, sync, has_state_file)
 
 
 def _copy_at(
@@ -392,8 +405,9 @@ def _copy_was_written_to(pair: VolumePair) -> Iterator[CopyFault]:
         return  # ZFS then counts all data of the volume as written.
     written = pair.away.listing.datasets.get(pair.dataset, {}).get("written", "")
     # The replica of a container is mounted, and merely reading it writes a small amount of data.
+    # Where the container has run since the snapshot, even a small amount is its own.
     is_container_volume = pair.disk.name.startswith(("subvol", "basevol"))
-    tolerated_bytes = 1024 * 1024 if is_container_volume else 0
+    tolerated_bytes = 1024 * 1024 if is_container_volume and not pair.was_source else 0
     if _bytes_of(written) > tolerated_bytes:
         lines = distinct_lines(pair.away.listing.evidence.get(pair.dataset))
         facts = {

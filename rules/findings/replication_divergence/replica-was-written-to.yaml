@@ -49,6 +49,38 @@ examples:
         rpool/data/vm-100-disk-0	8715763712	0
         rpool/data/vm-9-disk-0	8715763712	0
     expect: {fires: false}
+  - name: small writes to the replica of a container
+    base: replicated-ha-guest
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/200.conf: "rootfs: local-zfs:subvol-200-disk-0,size=8G\n"
+      alpha/etc/pve/replication.cfg: "local: 200-0\n\ttarget beta\n\tsource alpha\n"
+      alpha/pvesr-status.txt: |
+        JobID  Enabled  Target      LastSync             NextSync  Duration  FailCount  State
+        200-0  No       local/beta  2026-03-14_00:15:00  -         2.5       0          OK
+      alpha/zfs-list.txt: |
+        NAME  WRITTEN  TYPE
+        rpool/data/subvol-200-disk-0  4M  filesystem
+        rpool/data/subvol-200-disk-0@__replicate_200-0_1773447300__  0  snapshot
+      beta/zfs-list.txt: |
+        NAME  WRITTEN  TYPE
+        rpool/data/subvol-200-disk-0  96K  filesystem
+        rpool/data/subvol-200-disk-0@__replicate_200-0_1773447300__  0  snapshot
+    expect: {fires: false}
+  - name: small writes on the node from which the container was moved
+    base: replicated-ha-guest
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/200.conf: "rootfs: local-zfs:subvol-200-disk-0,size=8G\n"
+      alpha/etc/pve/replication.cfg: "local: 200-0\n\ttarget beta\n\tsource alpha\n"
+      alpha/var/lib/pve-manager/pve-replication-state.json: "{}"
+      alpha/zfs-list.txt: |
+        NAME  WRITTEN  TYPE
+        rpool/data/subvol-200-disk-0  4M  filesystem
+        rpool/data/subvol-200-disk-0@__replicate_200-0_1773447300__  0  snapshot
+      beta/zfs-list.txt: |
+        NAME  WRITTEN  TYPE
+        rpool/data/subvol-200-disk-0  96K  filesystem
+        rpool/data/subvol-200-disk-0@__replicate_200-0_1773447300__  0  snapshot
+    expect: {fires: {nodes: [beta]}}
   - name: no list of snapshots
     base: replicated-ha-guest
     expect: {could_not_check: true}
