@@ -10,6 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
+from pveforensics.sources.task_types import is_task_success
 from pveforensics.timebase import Instant
 
 _SAME_START_S = 60
@@ -59,12 +60,14 @@ def _containers_on(view: TimelineIndex, node: str) -> Iterator[GuestProcess]:
     if newest is None or newest.at is None:
         return
     for row in (row for row in newest.rows if row.get("type") == "ct"):
-        tasks = view.events_with(node, "tid", row["vmid"], "task.end")
-        starts = [(at, task) for at, task in tasks if at <= newest.at and _has_started_container(task)]
+        starts = [(at, task) for at, task in _container_starts(view, node, row["vmid"]) if at <= newest.at]
         for at, start in starts[-1:]:
             lines = (*start.evidence[:1], *lines_of_rows(newest, row))
             yield GuestProcess(f"ct:{row['vmid']}", node, at, newest.at, lines)
 
 
-def _has_started_container(task: Event) -> bool:
-    return task.fields.get("type") == "vzstart" and task.fields.get("status", "").startswith(("OK", "WARNINGS"))
+def _container_starts(view: TimelineIndex, node: str, vmid: str) -> list[tuple[Instant, Event]]:
+    """Return the last line of each start that did not fail. A bulk start, as at boot, does not log how they end."""
+    lines = view.events_with(node, "tid", vmid, "task.start", "task.end")
+    by_task = {task.fields.get("upid"): (at, task) for at, task in lines if task.fields.get("type") == "vzstart"}
+    return [(at, task) for at, task in by_task.values() if is_task_success(task.fields.get("status", "OK"))]

@@ -117,3 +117,25 @@ examples:
         Mar 14 01:15:00 beta pct[680]: <root@pam> end task UPID:beta:00001000:00002000:69B4B694:vzstart:210:root@pam: OK
         Mar 14 01:40:00 beta CRON[2101]: (root) CMD (true)
     expect: {fires: {nodes: [beta]}}
+  - name: the first container was started at boot, which logs no end of the task
+    files:
+      alpha/commands/guest-processes.txt: |
+        ### [alpha] query guest_processes ###
+        # began 2026-03-14T01:40:00+0000, limit 10 s
+        vmid=210	type=ct	pid=478	state=S
+        # ended 2026-03-14T01:40:00+0000, ok, exit 0
+      beta/commands/guest-processes.txt: |
+        ### [beta] query guest_processes ###
+        # began 2026-03-14T01:40:00+0000, limit 10 s
+        vmid=210	type=ct	pid=687	state=S
+        # ended 2026-03-14T01:40:00+0000, ok, exit 0
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha pve-guests[470]: <root@pam> starting task UPID:alpha:00001000:00002000:69B4B310:vzstart:210:root@pam:
+        Mar 14 01:20:00 alpha pvestatd[1501]: status update time (6.1 seconds)
+        Mar 14 01:30:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 01:40:00 alpha systemd[1]: Started x.service.
+      beta: |
+        Mar 14 01:15:00 beta pct[680]: <root@pam> end task UPID:beta:00001000:00002000:69B4B694:vzstart:210:root@pam: OK
+        Mar 14 01:40:00 beta CRON[2101]: (root) CMD (true)
+    expect: {fires: {nodes: [beta]}}
