@@ -53,3 +53,12 @@ examples:
   - name: the guest has run on the replica
     base: recovered-onto-replica
     expect: {repair: false}
+  - name: it ran after an earlier recovery, on the node whose log is missing
+    base: failed-on-replica
+    files:
+      beta/var/log/daemon.log: |
+        Mar 14 00:10:00 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'fence'
+        Mar 14 00:11:00 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'fence' to 'recovery'
+        Mar 14 00:11:00 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'gamma' to node 'alpha'
+        Mar 14 00:11:00 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'recovery' to 'started'  (node = alpha)
+    expect: {commands: [/etc/pve/nodes/alpha/qemu-server/], never: [/etc/pve/nodes/gamma]}

@@ -8,7 +8,7 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.pve_versions import VERSIONS_WITH_HA_GROUPS
-from pveforensics.history.guests.guest_changes import GuestChangeKind, guest_changes
+from pveforensics.history.guests.guest_changes import GuestChangeKind, guest_changes, since_last_run
 from pveforensics.model import Finding, GuestState
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.outlook.cluster_state.ha_manager import find_ha_manager
@@ -162,13 +162,9 @@ class _HaGuests:
 
     def _home(self, guest: str) -> str:
         """Return the node from which HA first recovered the guest after it last ran, or an empty string."""
-        home = ""
-        for change in self._changes[guest]:
-            if change.what == GuestChangeKind.STARTED:
-                home = ""
-            elif change.what == GuestChangeKind.RECOVERED and not home:
-                home = change.was
-        return home
+        restarts = filter(None, (outage.down_to for outage in self._context.index.outages_of(guest)))
+        changes = since_last_run(self._changes[guest], restarts)
+        return next((change.was for change in changes if change.what == GuestChangeKind.RECOVERED), "")
 
     def _local_disks(self, guest: str) -> list[Disk]:
         """Return the data disks that are not known to be available on all nodes."""

@@ -3,6 +3,7 @@
 import math
 from collections.abc import Iterator, Sequence
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.diagnosis.replicas.data_on_old_node import (
     find_saved_volumes,
     has_no_job_left,
@@ -11,7 +12,7 @@ from pveforensics.diagnosis.replicas.data_on_old_node import (
 )
 from pveforensics.diagnosis.replication_runs import GRACE_S, INTERVALS
 from pveforensics.history.guests.data_ages import RecoveredGuest, find_recovery, name_of_guest, recovered_by
-from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest
+from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest, since_last_run
 from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
@@ -139,16 +140,20 @@ def track_unused_replicas(
     (pve-guest-common:src/PVE/ReplicationState.pm).
     Such a guest never started on the replica, so all its data is still on the old node.
     """
-    outages = (interval for interval in intervals if interval.state == "down" and interval.end is None)
-    down = {outage.guest for outage in outages}
-    for sid in sorted(down.intersection(configuration.guests)):
-        yield from _unused_replica(view, configuration, configuration.guests[sid])
+    outages = group_by_key((interval.guest, interval) for interval in intervals if interval.state == "down")
+    for sid in sorted(outages.keys() & configuration.guests.keys()):
+        if any(outage.end is None for outage in outages[sid]):
+            restarts = filter(None, (outage.end for outage in outages[sid]))
+            changes = since_last_run(changes_by_guest(view).get(sid, ()), restarts)
+            yield from _unused_replica(view, configuration, configuration.guests[sid], changes)
 
 
-def _unused_replica(view: TimelineIndex, configuration: Configuration, guest: Guest) -> Iterator[Interval]:
+def _unused_replica(
+    view: TimelineIndex, configuration: Configuration, guest: Guest, changes: Sequence[GuestChange]
+) -> Iterator[Interval]:
     sid = guest.sid
     node = guest.current_node
-    recovery = _failed_recovery(changes_by_guest(view).get(sid, ()))
+    recovery = _failed_recovery(changes)
     if recovery is None or recovery.was == node:
         return
     moves = moves_of(view, sid).between(MoveKind.HA_RECOVERY, recovery.at.us, recovery.at.us)
@@ -165,13 +170,11 @@ def _unused_replica(view: TimelineIndex, configuration: Configuration, guest: Gu
 
 
 def _failed_recovery(changes: Sequence[GuestChange]) -> GuestChange | None:
-    """Return the first recovery since a guest last ran, if a start has failed after it."""
+    """Return the first recovery among the changes, if a start has failed after it."""
     recovery = None
     has_failed = False
     for change in changes:
-        if change.what in (GuestChangeKind.STARTED, GuestChangeKind.SEEN):
-            recovery = None
-        elif change.what is GuestChangeKind.RECOVERED and recovery is None:
+        if change.what is GuestChangeKind.RECOVERED and recovery is None:
             recovery = change
             has_failed = False
         elif change.what is GuestChangeKind.FAILED or (change.was, change.to) == ("started", "error"):

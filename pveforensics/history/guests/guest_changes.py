@@ -3,7 +3,7 @@
 import enum
 import re
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -429,3 +429,18 @@ def _starts_during_process(view: TimelineIndex, since: GuestChange, start: Guest
     )
     is_reliable = start.at.error_us <= SLACK_S * SECOND and not stepped and not rebooted
     return is_reliable and start.at.seconds_since(since.at) > doubt and end.at.seconds_since(start.at) > doubt
+
+
+def since_last_run(changes: Sequence[GuestChange], restarts: Iterable[Instant]) -> list[GuestChange]:
+    """Return the changes of a guest since it last ran.
+
+    `restarts` are the ends of its outages. They also cover a start on a node whose log is missing.
+    """
+    restarted_us = max((restart.us for restart in restarts), default=0)
+    recent: list[GuestChange] = []
+    for change in changes:
+        if change.what in (GuestChangeKind.STARTED, GuestChangeKind.SEEN):
+            recent.clear()
+        elif change.at.us > restarted_us:
+            recent.append(change)
+    return recent
