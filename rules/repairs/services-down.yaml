@@ -47,3 +47,23 @@ examples:
              Loaded: loaded (/lib/systemd/system/pve-guests.service; enabled; preset: enabled)
              Active: inactive (dead)
     expect: {repair: false}
+  - name: the HA agent is active on a node without quorum
+    base: three-nodes
+    files:
+      beta/ha-manager-status.txt: |
+        quorum OK
+        master beta (active, Sat Mar 14 02:14:20 2026)
+        lrm alpha (old timestamp - dead?, Sat Mar 14 02:10:00 2026)
+        lrm beta (active, Sat Mar 14 02:14:18 2026)
+        service vm:100 (beta, started)
+      alpha/units.txt: |
+        * pve-ha-lrm.service - PVE Local HA Resource Manager Daemon
+             Loaded: loaded (/lib/systemd/system/pve-ha-lrm.service; enabled; preset: enabled)
+             Active: active (running) since Sat 2026-03-14 01:00:03 UTC; 1h ago
+    lines:
+      alpha: |
+        Mar 14 02:10:02 alpha systemd[1]: Stopping corosync.service - Corosync Cluster Engine...
+        Mar 14 02:10:03 alpha pmxcfs[1411]: [status] notice: node lost quorum
+        Mar 14 02:10:03 alpha systemd[1]: Stopped corosync.service - Corosync Cluster Engine.
+        Mar 14 02:14:20 alpha pmxcfs[1411]: [quorum] crit: quorum_initialize failed: 2
+    expect: {repair: false}

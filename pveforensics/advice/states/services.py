@@ -33,6 +33,7 @@ _FindingsByUnit = Mapping[str, Sequence[Finding]]
 def find_failed_services(context: StateContext) -> Iterator[Need]:
     """Yield a need for each running node with services that may still be out of order."""
     findings = _without_blocked_units(context, context.open_findings(*_RULES_OF_ANY_UNIT, *_UNIT_OF_RULE))
+    findings = (finding for finding in findings if not _is_lrm_waiting_for_quorum(context, finding))
     by_node = group_by_key(
         (node, each) for each in findings if _unit_of_finding(each) in PROXMOX_UNITS for node in each.nodes
     )
@@ -62,6 +63,14 @@ def _without_blocked_units(context: StateContext, findings: Sequence[Finding]) -
             (node, unit) in blocked or listed_service(context.view, node, unit).is_waiting for node in finding.nodes
         ):
             yield finding
+
+
+def _is_lrm_waiting_for_quorum(context: StateContext, finding: Finding) -> bool:
+    """Return whether the status of an LRM is outdated because its node cannot write to /etc/pve."""
+    if finding.rule != "lrm-dead":
+        return False
+    is_running = all(listed_service(context.view, node, _LRM).active == "active" for node in finding.nodes)
+    return is_running and all(node in context.without_quorum for node in finding.nodes)
 
 
 def find_suspended_daemons(context: StateContext) -> Iterator[Need]:
