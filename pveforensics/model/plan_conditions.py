@@ -7,6 +7,8 @@ from typing import NamedTuple
 class ConditionKind(enum.StrEnum):
     """Something that holds in a healthy cluster."""
 
+    # There is no subject.
+    HA_MASTER = "ha_master"
     # The subject is a node.
     ONLINE = "online"
     QUORUM = "quorum"

@@ -10,7 +10,7 @@ cautions:
   - text: If the new address is intended, restore the old one first anyway. corosync.conf can be changed only with quorum.
     when: link.fields.problem=changed
 forbids: [pvecm expected]
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a mistyped address in corosync.conf was tested, before any peer had restarted corosync."}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a changed interface and a mistyped corosync.conf were tested. No peer had restarted corosync."}
 steps:
   - {include: check-still-outside, when: link.fields.peer}
   - {include: before-power-on}
@@ -113,7 +113,7 @@ steps:
 examples:
   - name: the interface has another address
     base: readdressed-member
-    expect: {commands: [sed -i 3s/10.0.0.11/192.0.2.11/ /etc/network/interfaces, ifreload -a]}
+    expect: {commands: [corosync-cfgtool -s, sed -i 3s/10.0.0.11/192.0.2.11/ /etc/network/interfaces, ifreload -a]}
   - name: the peers refused a mistyped address in their subnet
     base: three-nodes
     files:

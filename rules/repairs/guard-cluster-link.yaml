@@ -5,8 +5,9 @@ cautions:
     when: is_membership_unknown
     unless: is_pending
 steps:
+  # A node that was outside the cluster may have rejoined since the collection.
   - role: check
-    when: may_have_quorum
+    when: is_cluster_node
     unless: is_pending
     text: Check that the change cannot cut {node} off from the cluster, because active HA would then reset it.
     on: "{node}"

@@ -17,13 +17,6 @@ steps:
     command: corosync-cfgtool -n
     expect: every other node is listed, and each link shows `connected`.
     otherwise: Leave HA stopped until the network is stable.
-  - role: check
-    when: [unit=pvescheduler, may_be_overwritten]
-    text: Check that no replica holds data of its own, because the scheduler runs replication.
-    on: every node
-    command: zfs list -o name,written | grep -e -disk-
-    expect: the last column is 0 for each disk of a guest on another node.
-    otherwise: Stop until you have saved the data of that replica.
   - role: change
     when: startup=masked
     text: Unmask {every_unit}.

@@ -15,6 +15,7 @@ from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.model.wording import name_guests
 
 _WORDS = {
+    ConditionKind.HA_MASTER: ("an HA manager (CRM)", "active"),
     ConditionKind.ONLINE: ("{}", "online"),
     ConditionKind.QUORUM: ("/etc/pve on {}", "writable"),
     ConditionKind.SCHEDULER: ("pvescheduler on {}", "running"),
@@ -28,7 +29,7 @@ _WORDS = {
 }
 """The subject of each condition, and what is said about it."""
 
-_MAY_RETURN = (ConditionKind.ONLINE, ConditionKind.QUORUM)
+_MAY_RETURN = (ConditionKind.ONLINE, ConditionKind.QUORUM, ConditionKind.HA_MASTER)
 
 
 def start_checker(context: StateContext, needs: Sequence[Need]) -> PlanChecker:
@@ -44,6 +45,8 @@ def _state_of_cluster(context: StateContext) -> Iterator[PlanCondition]:
         yield PlanCondition(ConditionKind.QUORUM, node, holds=False)
     if {node.state for node in context.nodes.values() if not context.is_off(node.name)} == {NodeState.NO_QUORUM}:
         yield PlanCondition(ConditionKind.QUORUM, ANY_NODE, holds=False)
+    if context.open_findings("master-dead", "stuck-in-fence"):
+        yield PlanCondition(ConditionKind.HA_MASTER, holds=False)
     for job in context.configuration.jobs or ():
         yield PlanCondition(ConditionKind.JOB_ENABLED, job.id, holds=not job.disabled)
     for guest in context.case.at_end.guests:

@@ -25,7 +25,7 @@ def rejoin_facts(context: StateContext, node: str, held_jobs: Collection[str] = 
         "returning_node": node,
         "may_be_overwritten": jobs is None or any(job not in held_jobs for job in jobs.get(node, ())),
         "is_quorum_missing": bool(context.without_quorum) and not context.nodes_in(NodeState.ONLINE),
-        "may_have_quorum": not is_outside,
+        "is_cluster_node": True,
         "is_member": not is_outside and _is_listed_as_member(context, node),
     }
 

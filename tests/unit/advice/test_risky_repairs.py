@@ -107,9 +107,31 @@ def test_a_command_is_guarded_once_in_any_repair(command, guards):
     manual = StepTemplate(role=StepRole.CHANGE, text=f"Run `{command}`.")
     typed = StepTemplate(role=StepRole.CHANGE, text="Repeat it.", on="{node}", commands=(command,))
     procedure = Procedure(id="new", steps=(manual, typed))
-    in_cluster = write(procedure, {"may_be_overwritten": True, "may_have_quorum": True})
+    in_cluster = write(procedure, {"may_be_overwritten": True, "is_cluster_node": True})
     assert [planned.step.command for planned in in_cluster.steps] == [*guards, None, command]
     assert bool(write(procedure, {"is_membership_unknown": True}).cautions) == bool(guards)
+
+
+@pytest.mark.parametrize(("has_jobs", "guards"), [(True, ["zfs list -o name,written | grep -e -disk-"]), (False, [])])
+def test_the_jobs_are_checked_before_the_scheduler_starts(has_jobs, guards):
+    command = "systemctl start pvestatd pvescheduler"
+    start = StepTemplate(role=StepRole.CHANGE, text="Start it.", on="{node}", commands=(command,))
+    writer = write(Procedure(id="new", steps=(start,)), {"may_be_overwritten": has_jobs})
+    assert [planned.step.command for planned in writer.steps] == [*guards, command]
+
+
+def test_the_maintenance_mode_is_ended_after_an_ha_manager_is_started():
+    status = (
+        "quorum OK\n"
+        "master alpha (old timestamp - dead?, Sat Mar 14 02:14:00 2026)\n"
+        "lrm alpha (active, Sat Mar 14 02:20:00 2026)\n"
+        "lrm beta (maintenance mode, Sat Mar 14 02:20:00 2026)\n"
+        "service vm:105 (alpha, started)\n"
+    )
+    case = edited_example("end-maintenance", "a request during the maintenance", {"alpha/ha-status.txt": status})
+    master, maintenance = case.repairs
+    assert (master.procedure, maintenance.procedure) == ("ha-without-master", "end-maintenance")
+    assert master.id in maintenance.requires
 
 
 @pytest.mark.parametrize(
