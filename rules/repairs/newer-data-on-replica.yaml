@@ -15,7 +15,6 @@ afterward:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: The sync was started with `pvesr run` instead of by the scheduler.
 steps:
   - {include: hold-replication}
   - {include: rename-replica}
@@ -57,7 +56,7 @@ examples:
         - zfs rename rpool/data/vm-100-disk-1 rpool/data/old-vm-100-disk-1
         - pvesr enable 100-0
       never: [vm-100-disk-2, schedule-now]
-      says: [Bring alpha back online, is still trying to]
+      says: [Bring alpha back online, is still trying to, is already the new replica, the pool's]
   - name: automatic rebalancing
     base: recovered-onto-replica
     files:

@@ -28,9 +28,12 @@ steps:
   - role: check
     text: Check that all disks are renamed and that {target} has space for a full sync.
     on: "{target}"
-    command: zfs list -o name,used,avail,written | grep -e NAME -e -{vmid}-disk-
-    expect: the name of each replicated disk begins with `old-`, and `AVAIL` exceeds the sum of `USED`.
-    otherwise: Keep the job disabled until you have renamed the remaining disks or freed up space.
+    # The `AVAIL` of a container's volume is only what its quota leaves, so the pools are listed too.
+    command: zfs list -o name,used,avail,written | grep -e '^[^/]*$' -e -{vmid}-disk-
+    expect: the name of each replicated disk begins with `old-`, and the pool's `AVAIL` exceeds the sum of their `USED`.
+    otherwise: >-
+      If `LastSync` above is later than the collection, the disk under its original name is already the new replica, so continue.
+      In any other case, keep the job disabled until you have given the remaining disks unused `old-` names or freed up space.
   - role: change
     text: Enable replication again. Its next run is a full sync.
     on: "{source}"
