@@ -6,6 +6,13 @@ table: {Guest: guest, Node: node}
 tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a running VM that had been removed from HA was tested."}
 steps:
   - role: check
+    when: is_running
+    text: Check that {guest} is still running on {node}, because HA starts a stopped guest.
+    on: "{node}"
+    command: "{tool} status {vmid}"
+    expect: "`status: running`."
+    otherwise: Stop, and collect again.
+  - role: check
     when: is_replicated
     text: Check that replication works, because HA may move {every_guest} to a replica.
     on: "{node}"
@@ -38,7 +45,7 @@ examples:
       alpha/etc/pve/ha/resources.cfg: "vm: 101\n\tstate started\n"
       alpha/var/log/daemon.log: |
         Mar 14 02:12:00 alpha pve-ha-crm[1950]: removing stale service 'vm:100' (no config)
-    expect: {commands: [ha-manager add vm:100 --state started]}
+    expect: {commands: [qm status 100, ha-manager add vm:100 --state started]}
   - name: added again
     base: repaired-start
     files:
@@ -54,4 +61,13 @@ examples:
       alpha/var/log/daemon.log: |
         Mar 14 02:12:00 alpha pve-ha-crm[1950]: removing stale service 'vm:102' (no config)
         Mar 14 02:50:00 alpha pve-ha-crm[1950]: removing stale service 'vm:100' (no config)
+    expect: {repair: false}
+  - name: removed because its disk exists on one node only
+    base: repaired-start
+    files:
+      alpha/etc/pve/storage.cfg: "dir: local\n\tpath /var/lib/vz\n\tcontent images\n"
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: "name: web\nonboot: 1\nscsi0: local:100/vm-100-disk-0.raw\n"
+      alpha/etc/pve/ha/resources.cfg: "vm: 101\n\tstate started\n"
+      alpha/var/log/daemon.log: |
+        Mar 14 02:12:00 alpha pve-ha-crm[1950]: removing stale service 'vm:100' (no config)
     expect: {repair: false}

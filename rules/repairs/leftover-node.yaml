@@ -3,16 +3,23 @@ stage: leftovers
 goal: Move {label} back to {home}, unless it is meant to stay on {node}. It was moved at {at}.
 goal_many: Move {subjects} back, unless they are meant to stay on their new nodes.
 table: {Guest: guest, Node: node, Former node: home}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a VM was tested."}
+tested: {extent: repair, version: Proxmox VE 9.1.7}
 steps:
+  # A container is stopped and moved before anything notices that it cannot start there.
+  - role: check
+    text: Check that the fault on {home} is fixed, and that the node has the storages and bridges of {every_guest}.
+    on: "{home}"
+    command: timeout -k 5 20 pvesm status; ip -br link show type bridge
+    expect: each of those storages is `active`, and each of those bridges is listed.
+    otherwise: Stop. A container that cannot start on {home} stays down after its migration.
   - role: change
     when: is_vm
-    text: Migrate {every_guest} once the fault on the former node is fixed.
+    text: Migrate {every_guest}.
     on: "{node}"
     command: qm migrate {vmid} {home} --online
   - role: change
     unless: is_vm
-    text: Migrate {every_guest} once the fault on the former node is fixed. This restarts a container.
+    text: Migrate {every_guest}. This restarts a container.
     on: "{node}"
     command: pct migrate {vmid} {home} --restart
   - role: verify
@@ -34,4 +41,4 @@ examples:
       beta: |
         Mar 14 02:20:02 beta pvedaemon[900]: <root@pam> end task UPID:beta:00001004:000121D0:69B4C5D0:qmstart:100:root@pam: OK
         Mar 14 02:30:00 beta pmxcfs[1411]: [status] notice: node has quorum
-    expect: {commands: [qm migrate 100 alpha --online]}
+    expect: {commands: [pvesm status, qm migrate 100 alpha --online]}

@@ -6,7 +6,7 @@ table: {Guest: guest, Source: source, Target: target}
 tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a local ISO image and an unreachable target were tested."}
 steps:
   # HA can retry by itself, and a migration runs even a disabled replication job.
-  - {include: check-replica, when: has_replica}
+  - {include: check-replica, each: replicas}
   - {include: correct-transfer, each: corrections}
   - role: change
     when: [target, is_vm]
@@ -51,3 +51,13 @@ examples:
         2026-03-14 01:15:00 can't migrate local disk 'local:iso/a.iso': can't live migrate attached local disks without with-local-disks option
         TASK ERROR: migration aborted
     expect: {commands: ["qm set 100 --ide2 none,media=cdrom", qm migrate 100 beta --online]}
+  - name: a replicated guest, and a failure that does not name the target
+    base: missing-migration-network
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: "memory: 512\nscsi0: local-zfs:vm-100-disk-0\n"
+      alpha/etc/pve/replication.cfg: "local: 100-0\n\ttarget beta\n\tsource alpha\n"
+      "alpha/var/log/pve/tasks/0/UPID:alpha:00001234:00015F90:69B4B694:qmigrate:100:root@pam:": |
+        2026-03-14 01:15:00 conntrack state migration not supported or disabled, active connections might get dropped
+        could not get migration ip: no IP address configured on local node for network '10.9.0.0/24'
+        TASK ERROR: command '/usr/bin/ssh -e none root@192.0.2.12 pvecm mtunnel -migration_network 10.9.0.0/24 -get_migration_ip' failed: exit code 255
+    expect: {commands: [pvesr status --guest 100, zfs list], says: [Start the migration]}

@@ -121,10 +121,16 @@ def _guests_outside_ha(context: StateContext) -> Iterator[_Override]:
     actions = (action for action in context.case.history.actions if action.verb in (Verb.REMOVE, Verb.DISABLE))
     for guest, action in {action.guest: action for action in actions if not action.part}.items():
         state = states.get(guest, "removed")
-        if guest in configuration.guests and state in ("removed", "ignored", "disabled"):
-            facts = {**context.guest_facts(guest), "state": state, "is_running": guest in running}
-            facts["is_replicated"] = bool(configuration.jobs_of(configuration.guests[guest].vmid))
-            yield _Override("leftover-ha-guest", guest, action.at, facts, [guest])
+        configured = configuration.guests.get(guest)
+        if configured is None or state not in ("removed", "ignored", "disabled"):
+            continue
+        is_replicated = bool(configuration.jobs_of(configured.vmid))
+        storages = map(configuration.storage, configured.storages)
+        if not is_replicated and any(storage and not storage.shared for storage in storages):
+            continue  # The next recovery would move the guest away from its disks.
+        facts = {**context.guest_facts(guest), "state": state, "is_running": guest in running}
+        facts["is_replicated"] = is_replicated
+        yield _Override("leftover-ha-guest", guest, action.at, facts, [guest])
 
 
 def _ha_modes(context: StateContext) -> Iterator[_Override]:

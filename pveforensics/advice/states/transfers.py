@@ -83,10 +83,12 @@ def _linked_findings(context: StateContext, failure: Finding) -> tuple[Sequence[
 def _migration_facts(context: StateContext, guest: Guest, target: str) -> RepairFacts:
     configuration = context.configuration
     storages = (configuration.storage(disk.storage) for disk in guest.disks if disk.kind != "cdrom")
+    # An early failure does not name the target, which can then be that of any job.
+    jobs = [job.id for job in configuration.jobs_of(guest.vmid) if target in (job.target, "")]
     return {
         **context.guest_facts(guest.sid),
         "source": guest.node,
         "target": target,
         "with_local_disks": "1" if any(storage and not storage.shared for storage in storages) else "",
-        "has_replica": any(job.target == target for job in configuration.jobs_of(guest.vmid)),
+        "replicas": list(_replicas(context, jobs)),
     }
