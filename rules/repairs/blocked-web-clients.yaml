@@ -3,7 +3,7 @@ rules: [web-clients-blocked]
 subject: "{block.fields.needs}"
 stage: services
 goal: Restore access to the web interface[[ of {node}]]. Use the console.
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only LISTEN_IP, a rule of pve-firewall and a rule of nftables were tested."}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only LISTEN_IP and rules of pve-firewall, iptables and nftables were tested."}
 steps:
   - role: check
     when: block.fields.problem=policy|rule|blacklist|access_list|listen|filter|replies|loopback|banned

@@ -9,7 +9,7 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: Its listing ran only on the source.
+  limits: The comparison ran on both nodes only for a replica that was in sync.
 steps:
   - role: check
     risks: data_loss

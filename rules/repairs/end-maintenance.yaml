@@ -3,7 +3,7 @@ rules: move-refused-in-maintenance
 subject: "{node}"
 stage: services
 goal: End the HA maintenance mode of {node} if the work on it is complete.[[ It began at {at}.]]
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "No guest was replicated."}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "No replicated guest returned to the node."}
 steps:
   - role: check
     when: may_be_overwritten

@@ -8,7 +8,7 @@ table: {Job: job}
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: It covered a mount point that cannot be replicated. The sync was started with `pvesr run` instead of by the scheduler.
+  limits: It covered a mount point that cannot be replicated.
 steps:
   - role: check
     when: target

@@ -6,7 +6,7 @@ table: {Guest: guest, Job: job, Source: source, Target: target}
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: It covered a full target. The sync was started with `pvesr run` instead of by the scheduler.
+  limits: It covered a full target, and a storage that was not enabled on the target.
 steps:
   # A job retries by itself, so removing the cause of its failure already overwrites the replica.
   - {include: check-replica}

@@ -12,7 +12,7 @@ forbids:
   - "migrate {vmid}"
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "A split cluster and replication were not tested."}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "A split cluster was not tested."}
 steps:
   # `qm status` and `pct status` fail on a node that does not own the configuration.
   - role: check

@@ -11,7 +11,7 @@ cautions:
     unless: [is_brought_back, is_pacemaker, is_standalone]
 forbids:
   - {text: pvecm expected, when: lacks_quorum}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "The power loss was simulated, and no guest was replicated."}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "The power loss was simulated."}
 steps:
   - role: check
     when: [may_be_back, peer]

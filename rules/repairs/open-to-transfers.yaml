@@ -1,7 +1,7 @@
 id: open-to-transfers
 stage: services
 goal: Restore migration and replication to {node}.
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a wrong address in /etc/hosts was tested, without replication."}
+tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a wrong address in /etc/hosts and a migration network without addresses were tested."}
 steps:
   - role: check
     each: replicas
