@@ -8,7 +8,11 @@ goal: Restore the Proxmox VE services[[ on {node}]].
 cautions:
   - text: Use the console if SSH refuses your key, because the authorized keys are in /etc/pve.
     when: part.fields.unit=pve-cluster
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a masked pve-cluster, a stopped pvescheduler and an unusable custom key were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a masked pve-cluster, a stopped pvescheduler and an unusable custom key were tested.
+  stopped_when: the key had been replaced, and when a replica had writes of its own
 steps:
   - role: change
     when: part.fields.problem=masked|disabled

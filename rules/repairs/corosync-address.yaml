@@ -10,7 +10,11 @@ cautions:
   - text: If the new address is intended, restore the old one first anyway. corosync.conf can be changed only with quorum.
     when: link.fields.problem=changed
 forbids: [pvecm expected]
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a changed interface and a mistyped corosync.conf were tested. No peer had restarted corosync."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a changed interface and a mistyped corosync.conf were tested. No peer had restarted corosync.
+  stopped_when: the node had rejoined the cluster
 steps:
   - {include: check-still-outside, when: link.fields.peer}
   - {include: before-power-on}

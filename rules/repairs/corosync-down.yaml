@@ -3,7 +3,10 @@ stage: quorum
 goal: Start corosync[[ on {node}]].
 goal_many: Start corosync on {subjects}.
 table: {Node: node}
-tested: {extent: repair, version: Proxmox VE 9.1.7}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  stopped_when: corosync.conf was invalid
 steps:
   - role: check
     text: Check the configuration of corosync.

@@ -12,7 +12,11 @@ cautions:
     when: setup.fields.problem=rejected_everywhere
   - {text: Check first that the work for which corosync was stopped is complete., when: setup.fields.problem=unit}
 forbids: [pvecm expected]
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a missing authkey and a stopped service were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a missing authkey and a stopped service were tested.
+  stopped_when: the node had rejoined the cluster
 steps:
   - {include: check-still-outside}
   - {include: before-power-on}

@@ -10,7 +10,11 @@ table: {Node: node}
 cautions:
   - Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
 forbids: [pvecm expected]
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a wrong prefix length, and rules of iptables and of pve-firewall on the isolated node, were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a wrong prefix length, and rules of iptables and of pve-firewall on the isolated node, were tested.
+  stopped_when: the node had rejoined the cluster
 steps:
   - role: check
     when: path.fields.problem=disabled|filter|peer_filter|firewall

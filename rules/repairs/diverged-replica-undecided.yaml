@@ -10,6 +10,7 @@ tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
   limits: The comparison ran on both nodes only for a replica that was in sync.
+  stopped_when: both sides had a common snapshot again
 steps:
   - role: check
     risks: data_loss

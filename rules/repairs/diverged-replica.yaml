@@ -8,6 +8,7 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  stopped_when: the guest was running on its replica
 steps:
   - role: check
     each: disks

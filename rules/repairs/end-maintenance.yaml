@@ -3,7 +3,11 @@ rules: move-refused-in-maintenance
 subject: "{node}"
 stage: services
 goal: End the HA maintenance mode of {node} if the work on it is complete.[[ It began at {at}.]]
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "No replicated guest returned to the node."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: No replicated guest returned to the node.
+  stopped_when: a replica on the node had writes of its own
 steps:
   - role: check
     when: may_be_overwritten

@@ -9,6 +9,7 @@ tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
   limits: It covered a mount point that cannot be replicated.
+  stopped_when: the replica had writes of its own
 steps:
   - role: check
     when: target

@@ -7,6 +7,7 @@ tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
   limits: It covered a full target, and a storage that was not enabled on the target.
+  stopped_when: the replica had writes of its own
 steps:
   # A job retries by itself, so removing the cause of its failure already overwrites the replica.
   - {include: check-replica}

@@ -12,7 +12,11 @@ forbids:
   - "migrate {vmid}"
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "A split cluster was not tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: A split cluster was not tested.
+  stopped_when: one instance had ended, and when the other node owned the guest
 steps:
   # `qm status` and `pct status` fail on a node that does not own the configuration.
   - role: check

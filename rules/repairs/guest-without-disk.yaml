@@ -6,7 +6,11 @@ table: {Guest: guest, Configuration on: node, Disks on: home}
 cautions:
   - "Do not create a new disk for {guest} or restore a backup over it until you have checked for its data[[ on {home}]]."
 forbids: ["ha-manager set {guest} --state started", "retry start of {vmid}"]
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "The VM was not replicated."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: The VM was not replicated.
+  stopped_when: the former node no longer had the disk
 steps:
   - role: check
     text: "Find the disks of {guest}. Do not start it before you know which node has the current ones."

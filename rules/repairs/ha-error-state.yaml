@@ -5,7 +5,11 @@ goal_many: "Clear the HA error state of {subjects}."
 table: {Guest: guest, Node: node, State: state}
 cautions:
   - {text: "Do not create a new disk for {guest} or restore a backup over it until you have checked the other nodes for its data.", when: lacks_disk}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "No guest was replicated."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: No guest was replicated.
+  stopped_when: the guest was running again
 steps:
   - role: check
     text: "Check that the disks of {guest} are available on its node again."

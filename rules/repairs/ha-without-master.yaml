@@ -4,7 +4,10 @@ unless: stuck.fields.lacks_quorum=yes
 subject: HA manager
 stage: services
 goal: Start an HA manager (CRM).
-tested: {extent: repair, version: Proxmox VE 9.1.7}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  stopped_when: a master was active again
 steps:
   - role: check
     text: Check that the cluster has quorum but no working HA master.

@@ -1,7 +1,10 @@
 id: leftover-disarmed-ha
 stage: leftovers
 goal: Arm HA again. It has been disarmed since {at}.
-tested: {extent: repair, version: Proxmox VE 9.1.7}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  stopped_when: a node was unreachable
 steps:
   - role: check
     text: Check the cluster network, because armed HA resets a node that loses quorum.

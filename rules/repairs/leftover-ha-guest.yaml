@@ -3,7 +3,11 @@ stage: leftovers
 goal: Let HA manage {label} again. It was taken out at {at}.
 goal_many: Let HA manage {subjects} again.
 table: {Guest: guest, Node: node}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a running VM that had been removed from HA was tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a running VM that had been removed from HA was tested.
+  stopped_when: the guest had stopped
 steps:
   - role: check
     when: is_running

@@ -3,7 +3,10 @@ stage: leftovers
 goal: Move {label} back to {home}, unless it is meant to stay on {node}. It was moved at {at}.
 goal_many: Move {subjects} back, unless they are meant to stay on their new nodes.
 table: {Guest: guest, Node: node, Former node: home}
-tested: {extent: repair, version: Proxmox VE 9.1.7}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  stopped_when: the former node still lacked the bridge
 steps:
   # A container is stopped and moved before anything notices that it cannot start there.
   - role: check

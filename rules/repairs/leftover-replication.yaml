@@ -6,6 +6,7 @@ table: {Job: job, Source: source, Target: target}
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  stopped_when: the replica had writes of its own
 steps:
   - include: check-replica
   - include: enable-replication

@@ -15,6 +15,7 @@ afterward:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  stopped_when: the job was still syncing
 steps:
   - {include: hold-replication}
   - {include: rename-replica}

@@ -14,6 +14,7 @@ tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
   limits: It covered a target that was down.
+  stopped_when: the job was still syncing
 steps:
   - {include: hold-replication}
   - role: check

@@ -4,7 +4,11 @@ goal: Restore quorum[[ on {nodes}]].
 cautions:
   - Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
 forbids: [pvecm expected]
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "A QDevice was not tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: A QDevice was not tested.
+  stopped_when: HA had recovered a replicated guest from the node
 steps:
   - role: check
     when: may_be_back

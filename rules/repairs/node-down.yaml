@@ -11,7 +11,11 @@ cautions:
     unless: [is_brought_back, is_pacemaker, is_standalone]
 forbids:
   - {text: pvecm expected, when: lacks_quorum}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "The power loss was simulated."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: The power loss was simulated.
+  stopped_when: the job of a guest from that node was enabled
 steps:
   - role: check
     when: [may_be_back, peer]

@@ -2,7 +2,11 @@
 id: node-stays-down
 stage: quorum
 goal: If {lost} cannot come back, continue on the rest of the cluster instead.
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "HA groups and the restore of a VM were not tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: HA groups and the restore of a VM were not tested.
+  stopped_when: the node had returned
 steps:
   - role: check
     text: Check that {lost} {lost:has|have} not returned.

@@ -1,7 +1,11 @@
 id: open-to-transfers
 stage: services
 goal: Restore migration and replication to {node}.
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a wrong address in /etc/hosts and a migration network without addresses were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a wrong address in /etc/hosts and a migration network without addresses were tested.
+  stopped_when: the replica had writes of its own
 steps:
   - role: check
     each: replicas

@@ -6,7 +6,11 @@ cautions:
     unless: [obstacle, was_stopped]
   - text: Do not change or delete config.db before you have a copy of it.
     when: obstacle=database
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a damaged database on a cluster member was tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a damaged database on a cluster member was tested.
+  stopped_when: the node had no corosync.conf
 steps:
   - role: check
     unless: [obstacle=hosts|space]

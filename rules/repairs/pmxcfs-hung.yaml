@@ -5,7 +5,11 @@ cautions:
   - {text: Do not restart pve-cluster on several nodes at once., when: is_clustered, unless: is_suspended}
   - text: A node with an armed HA watchdog resets if pve-cluster is down for 60 seconds.
     unless: [is_suspended, has_no_ha]
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a stopped process and a failed database write were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a stopped process and a failed database write were tested.
+  stopped_when: the file system was still full
 steps:
   - role: change
     when: is_suspended

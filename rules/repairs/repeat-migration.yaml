@@ -3,7 +3,11 @@ stage: guests
 goal: Repeat the migration of {label} if it is still needed.
 goal_many: Repeat the migrations of {subjects} if they are still needed.
 table: {Guest: guest, Source: source, Target: target}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only a local ISO image and an unreachable target were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only a local ISO image and an unreachable target were tested.
+  stopped_when: the replica had writes of its own
 steps:
   # HA can retry by itself, and a migration runs even a disabled replication job.
   - {include: check-replica, each: replicas}

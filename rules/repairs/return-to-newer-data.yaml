@@ -10,6 +10,7 @@ tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
   limits: It covered a container under HA.
+  stopped_when: the replica had writes of its own
 steps:
   - {include: clear-ha-error, when: is_ha}
   - role: check

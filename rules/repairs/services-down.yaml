@@ -4,7 +4,11 @@ goal: Restore the Proxmox VE services[[ on {node}]].
 forbids:
   - {text: systemctl restart pve-ha-lrm, when: lrm}
   - {text: systemctl kill pve-ha-lrm, when: lrm}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only pvestatd and pvescheduler were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only pvestatd and pvescheduler were tested.
+  stopped_when: a replica had writes of its own
 steps:
   - {include: start-units}
 examples:

@@ -8,7 +8,11 @@ cautions:
     when: rejoins
 forbids:
   - {text: pvecm expected, when: rejoins}
-tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only changed management and corosync addresses were tested."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: Only changed management and corosync addresses were tested.
+  stopped_when: the node had rejoined the cluster
 steps:
   - role: change
     text: Restore the previous `{key}` of {name}[[, which was {old}]].
