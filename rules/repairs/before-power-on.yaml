@@ -8,14 +8,14 @@ steps:
     text: Before the node[[ {returning_node}]] rejoins, check that no replication job can overwrite newer data on it.
     on: "{any_node}"
     command: pvesr list
-    expect: "no guest that HA recovers or that was moved manually from that node has an enabled job, unless you have renamed its disks there."
+    expect: "no guest that is recovered or moved from that node has an enabled job, unless you have renamed its disks there."
     otherwise: Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved the disks on that node. Then wait until `pvesr status` on their nodes shows none as `SYNCING`.
   - role: check
     when: [may_be_overwritten, is_quorum_missing]
     text: Before the nodes reconnect, check that no replication job can overwrite newer data on one of them.
     on: "{any_node}"
     command: pvesr list
-    expect: "no guest that was recovered by HA or moved manually from a separated node has an enabled job."
+    expect: "no guest that was recovered or moved from a separated node has an enabled job."
     otherwise: >-
       Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved the disks on that
       node. Without quorum, stop pvescheduler on the other nodes, and start it again once the jobs are disabled.

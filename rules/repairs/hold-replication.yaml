@@ -40,7 +40,7 @@ steps:
     on: "{source}"
     command: pvesr status --guest {vmid}
     expect: "`LastSync` is `-` or earlier than the recovery."
-    otherwise: A later `LastSync` is no reason to stop, but it means that the newer data is lost, unless you had renamed the disks.
+    otherwise: A later `LastSync` is no reason to stop, but disks that you had not renamed are lost.
   - role: check
     when: [was_recovered, target_is_down]
     unless: source_is_down

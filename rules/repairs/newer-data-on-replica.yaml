@@ -57,7 +57,7 @@ examples:
         - zfs rename rpool/data/vm-100-disk-1 rpool/data/old-vm-100-disk-1
         - pvesr enable 100-0
       never: [vm-100-disk-2, schedule-now]
-      says: [Bring alpha back online, is still trying to, is already the new replica, the pool's]
+      says: [Bring alpha back online, is still trying to, is the new replica, the pool's]
   - name: automatic rebalancing
     base: recovered-onto-replica
     files:

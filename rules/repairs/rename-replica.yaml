@@ -30,10 +30,8 @@ steps:
     on: "{target}"
     # The `AVAIL` of a container's volume is only what its quota leaves, so the pools are listed too.
     command: zfs list -o name,used,avail,written | grep -e '^[^/]*$' -e -{vmid}-disk-
-    expect: the name of each replicated disk begins with `old-`, and the pool's `AVAIL` exceeds the sum of their `USED`.
-    otherwise: >-
-      If `LastSync` above is later than the collection, the disk under its original name is already the new replica, so continue.
-      In any other case, keep the job disabled until you have given the remaining disks unused `old-` names or freed up space.
+    expect: each replicated disk has the prefix `old-`, and the pool's `AVAIL` exceeds their `USED`.
+    otherwise: If `LastSync` was after the collection, a disk without it is the new replica, so continue. If not, rename it or free up space first.
   - role: change
     text: Enable replication again. Its next run is a full sync.
     on: "{source}"
