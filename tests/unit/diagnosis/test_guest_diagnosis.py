@@ -151,6 +151,7 @@ def test_a_specific_error_is_the_cause_and_a_missing_bridge_the_next_obstacle(fi
     commands = commands_of(result)
     assert set(commands[: commands.index("qm start 101")]) == {
         "qm set 101 --ide2 none,media=cdrom",
+        r"sed '/^\[/q' /etc/pve/qemu-server/101.conf | grep ^net0",
         "qm set 101 --net0 virtio=BC:24:11:00:01:01,bridge=vmbr0",
     }
     stored = restore_case(make_document(result)).requirements

@@ -199,7 +199,8 @@ def test_an_invalid_id_map_is_not_removed():
     output = 'Failed to parse config file "/var/lib/lxc/200/config" at line "lxc.idmap = u 0 100000"'
     result, commands = analyze(failed_start("ct", "lxc.idmap: u 0 100000", output))
     assert "lxc.idmap" in result.summary.headline
-    assert "sed" not in commands
+    check = r"sed '/^\[/q' /etc/pve/lxc/200.conf | grep ^lxc.idmap"
+    assert [command for command in commands.splitlines() if "sed" in command] == [check]
 
 
 def test_simultaneous_failures_with_different_causes_stay_apart():
