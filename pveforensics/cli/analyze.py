@@ -71,7 +71,6 @@ def analyze(
     from pveforensics.model import Options
     from pveforensics.pipeline import analyze as run
     from pveforensics.pipeline import finish_case
-    from pveforensics.report.content import ReportContent
     from pveforensics.rulepack import load_pack
     from pveforensics.rulepack.parsed_form import forget_loaded_forms
     from pveforensics.sources.workers import cores
@@ -114,6 +113,8 @@ def analyze(
     pack_size = f"{len(pack.signatures)} signatures, {len(pack.rules)} rules"
     del pack  # The reports reuse its memory.
     forget_loaded_forms()
+    from pveforensics.report.content import ReportContent  # Until here, the workers would have inherited it.
+
     case, document = finish_case(case, redaction.redactor)
     case = case if timeline or verbose else drop_events(case)
     return_free_memory()
