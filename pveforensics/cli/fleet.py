@@ -116,8 +116,7 @@ def fleet(
     if is_redaction_requested(redact_map, redact=redact):
         options = _add_redaction(options, redact_map, request, scheduler)
         jobs = 1  # Each analysis extends the map that the next one reads.
-    inputs = [*(root.location for root in request.roots), *filter(None, [listing, accept, options.redact_map])]
-    check_outputs([json], inputs)
+    check_outputs([json], [*request.locations, *filter(None, [listing, accept, options.redact_map])])
     engine = LocalEngine(jobs or cores()) if scheduler is None else make_dask_engine(scheduler, warn_during_progress)
     with cleaning_up(engine.close), show_run_progress(quiet=quiet) as show_progress:
         result = run_fleet(request, options, engine, show_progress)
@@ -130,8 +129,7 @@ def fleet(
     if show:
         _open_overview(options.output)
     if verbose:
-        files = (*result.document.unread, *result.document.partial, *result.document.duplicates)
-        outputs.print_notices(f"{file.path}: {file.reason}" for file in files)
+        _list_files_left_out(result)
     raise typer.Exit(_exit_code(result, request, fail_on, quiet=quiet))
 
 
@@ -202,8 +200,7 @@ def _add_redaction(
 
     if scheduler is not None:
         raise UsageError("--redact cannot be used with --scheduler, because the workers cannot share one map.")
-    inputs = [root.location for root in request.roots]
-    redaction = Redaction(inputs, map_path or default_map(options.output), None, redact=True)
+    redaction = Redaction(request.locations, map_path or default_map(options.output), None, redact=True)
     return replace(options, redact_map=os.path.abspath(redaction.map_path or ""))  # noqa: PTH100 - Sources keep links too.
 
 
@@ -217,6 +214,11 @@ def _parse_timeout(text: str) -> float:
     if seconds <= 0:
         raise UsageError(f"--timeout {text}: The duration is not valid. Use a value such as 90s, 15m or 1h.")
     return seconds
+
+
+def _list_files_left_out(result: "RunResult") -> None:
+    files = (*result.document.unread, *result.document.partial, *result.document.duplicates)
+    outputs.print_notices(f"{file.path}: {file.reason}" for file in files)
 
 
 def _open_overview(directory: str) -> None:

@@ -35,6 +35,11 @@ class RunRequest(Struct, frozen=True):
     retry: bool = False
     forget: tuple[str, ...] = ()
 
+    @property
+    def locations(self) -> list[str]:
+        """The directories, files and URLs that are searched."""
+        return [root.location for root in self.roots]
+
 
 class WorstFinding(Struct, frozen=True):
     """The most severe finding of the case at `location`. `rule` is empty if an older release analyzed the case."""

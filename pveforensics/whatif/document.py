@@ -7,6 +7,7 @@ from msgspec.structs import asdict, replace
 from pveforensics.case.cited_lines import CitedLines, sorted_evidence
 from pveforensics.case.document import make_document
 from pveforensics.case.secrets import remove_from_lines
+from pveforensics.common.grouping import only_name
 from pveforensics.common.masking import collect_secrets, mask_texts
 from pveforensics.model import Case, Finding
 from pveforensics.model.known_secrets import KnownSecrets
@@ -45,14 +46,14 @@ def make_whatif_document(
         scenarios, fixes = add_fixes(state, outcomes, scenarios, counted)
         memory_note = describe_unchecked_memory(outcomes)
         guest_note = "" if state.guests else "The bundle has no guest configuration, so no guest was simulated."
-        options = {"fail": [str(failure) for failure in chosen], "redact": False}
-        zones = {node.timezone for node in report.nodes if node.timezone}
+        options = {"fail": list(map(str, chosen)), "redact": False}
+        zone = only_name({node.timezone for node in report.nodes if node.timezone})
         document = WhatIfDocument(
             schema=SCHEMA,
             generator=replace(report.generator, options=options),
             complete=report.complete,
             as_of=state.as_of.iso() if state.as_of else None,
-            timezone=zones.pop() if len(zones) == 1 else None,
+            timezone=zone or None,
             mode="chosen" if chosen else "single_failures",
             headline=scenarios[0].title
             if chosen
