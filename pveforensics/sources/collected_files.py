@@ -5,7 +5,6 @@ import codecs
 from pveforensics.bundle.member import HEAD
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps import collect_manifest
-from pveforensics.sources.documents.dumps.tasks.task_files import is_stored_task_log
 from pveforensics.sources.members import MadeMember, TextMember
 from pveforensics.sources.readings import Document
 
@@ -20,19 +19,16 @@ class CollectedFiles:
 
     def __init__(self) -> None:
         self._paths: set[str] = set()
-        self._folders: set[str] = set()
 
     def remember(self, manifest: Document) -> None:
         """Add the files that a manifest lists, which are relative to the directory of its node."""
         folder = collect_manifest.STORED.sub("", manifest.path)
-        self._folders.add(folder)
         for dump in manifest.snapshots:
             self._paths.update(folder + row["what"] for row in dump.rows if row["outcome"] in ("taken", "masked"))
 
     def is_copied_file(self, path: str, head: bytes) -> bool:
         """Return whether a file is an unchanged copy of a log or a configuration file of a node."""
-        is_task_log = is_stored_task_log(path) and path.partition("var/log/pve/tasks/")[0] in self._folders
-        return (is_task_log or path in self._paths) and not head.startswith(_BYTE_ORDER_MARKS)
+        return path in self._paths and not head.startswith(_BYTE_ORDER_MARKS)
 
 
 def is_collected_output(path: str, head: bytes) -> bool:

@@ -138,16 +138,6 @@ def test_a_task_log_with_a_repeated_text_is_read_as_if_it_were_the_only_one(
     assert reading == new_reader().read(member(second, text, 2.0))
 
 
-def test_a_collected_task_log_needs_no_row_in_the_manifest():
-    reader = new_reader()
-    listed = TASK_LOG.removeprefix("pve1/")
-    text = f"{ORIGINALS[MANIFEST]}taken\t{listed}\t8 bytes\nleft out\t{listed}\tno space (--max-size)\n"
-    rows = reader.read_by_path(member(MANIFEST, text)).document.snapshots[0].rows
-    assert [row["outcome"] for row in rows] == ["ok", "left out"]
-    assert reader.is_collected(member(TASK_LOG, "waiting\n"))
-    assert not reader.is_collected(member(f"pve2/{listed}", "waiting\n"))
-
-
 def test_another_path_or_content_is_no_copy():
     reader = new_reader()
     text = ORIGINALS[GUEST]

@@ -52,8 +52,6 @@ _LOGIN_PROBLEMS = {
     "closed by remote host": "closed",
 }
 """Why a node could not be collected. Any other reason, such as a full disk, may lie with the collecting node."""
-_TAKEN_TASK_LOG = LazyPattern(r"taken\tvar/log/pve/tasks/[0-9A-F]/UPID:")
-"""Thousands of these lines show only that a task log is in the bundle, so they get no rows."""
 _MOST_NAMED_LOGS = 2
 _COLUMNS = "outcome\twhat\twhy"
 
@@ -77,7 +75,7 @@ def read(page: DocumentPage) -> DocumentReading:
         if found := _MOMENT.match(line):
             stated = find_date(line)
             fields[found[1]] = stated.with_zone if stated else ""
-        elif len(cells) == 3 and line != _COLUMNS and not _TAKEN_TASK_LOG.match(line):
+        elif len(cells) == 3 and line != _COLUMNS:
             # Every node lists the configuration of every guest.
             row = _manifest_row(*map(sys.intern, cells))
             row["line"] = sys.intern(str(number))
