@@ -63,7 +63,9 @@ def name_nodes(scans: Sequence[ScannedLog], documents: Sequence[Document]) -> No
     for name in (*nodes, *_nodes_under_ha(documents)):
         aliases.setdefault(name.lower(), name)
     ids = _names_by_node_id(documents, members, aliases, node_of_path)
-    nodes = tuple(dict.fromkeys((*nodes, *(ids[nodeid] for nodeid in sorted(ids)), *_nodes_under_ha(documents))))
+    # HA keeps listing the former name of a renamed node.
+    under_ha = (aliases[name.lower()] for name in _nodes_under_ha(documents))
+    nodes = tuple(dict.fromkeys((*nodes, *(ids[nodeid] for nodeid in sorted(ids)), *under_ha)))
     # Add each name in its original case, so that both exact and lower-case lookups succeed.
     aliases |= {node: node for node in aliases.values()}
     notes = _describe_renamed_folders(folders)

@@ -442,6 +442,12 @@ def test_all_names_in_the_journal_of_one_machine_are_one_node(hosts):
     assert name_nodes([journal("pve2", *hosts)], []).nodes == ("pve2",)
 
 
+def test_a_former_name_that_ha_still_lists_is_no_node():
+    rows = tuple({"type": "lrm", "name": name} for name in ("attic", "beta", "gamma"))
+    status = document("attic/ha-status.txt", "attic", snapshots=(UndatedSnapshot("ha_status", 1, "", rows=rows),))
+    assert name_nodes([journal("attic", "beta", "attic")], [status]).nodes == ("attic", "gamma")
+
+
 def test_a_renamed_member_keeps_its_name_in_the_cluster():
     cluster = document("attic/corosync.conf", "attic", clusters=(config("alpha", "beta"),))
     naming = name_nodes([journal("attic", "beta", "attic")], [cluster])
