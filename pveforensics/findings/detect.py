@@ -4,6 +4,8 @@ import os
 from collections.abc import Iterable, Sequence
 from itertools import chain
 
+from msgspec.structs import replace
+
 from pveforensics.findings.apply_rule import FindingDraft, apply_to_match
 from pveforensics.findings.causes import first_evidence
 from pveforensics.findings.checks import find_inconclusive_check, qualify_checks, withhold_pass, write_checks
@@ -73,6 +75,19 @@ def _apply_rule(rule: Rule, run: RuleRun) -> Verdicts:
     """Return the findings of one rule, its rows in the list of checks, and the limits that it reached."""
     if rule.applies and isinstance(evaluate(rule.applies.clause, run.context("", {})), DoesNotHold):
         return Verdicts(checks=(Check(rule.id, Outcome.NOT_APPLICABLE, rule.applies.because),))
+    absence = run.kind_of_absence(rule.find[0].clause)
+    if absence is None:
+        return _evaluate_rule(rule, run)
+    # Most rules look for something that the bundle does not have. Their rows differ only by these keys of the rule.
+    key = (absence, rule.check_conditions, bool(rule.check), bool(rule.component))
+    rows = run.checks_without_facts.get(key)
+    if rows is None:
+        rows = run.checks_without_facts[key] = _evaluate_rule(rule, run).checks
+    return Verdicts(checks=tuple(replace(row, rule=rule.id) for row in rows))
+
+
+def _evaluate_rule(rule: Rule, run: RuleRun) -> Verdicts:
+    """Return the results of a rule that applies to the installation."""
     primaries = run.first_matches(rule.find[0].clause)
     results = [apply_to_match(rule, matches, run) for matches in primaries.matches]
     doubts = [*primaries.doubts, *(result for result in results if isinstance(result, CannotTell))]

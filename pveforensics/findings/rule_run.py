@@ -9,6 +9,7 @@ from pveforensics.findings.causes import QuestionAnswer, weigh_hypotheses
 from pveforensics.findings.context import Holds, Result, RuleContext
 from pveforensics.findings.evaluate import evaluate
 from pveforensics.findings.index import CannotTell, FactIndex, FactMatch
+from pveforensics.model import Check
 from pveforensics.rulepack import clauses
 from pveforensics.rulepack.clauses import Clause, Question
 
@@ -37,6 +38,8 @@ class RuleRun:
         self._answers: dict[tuple[object, ...], QuestionAnswer] = {}
         self._subjects: dict[str, FirstMatches] = {}
         self._without_facts: dict[Hashable, FirstMatches] = {}
+        self.checks_without_facts: dict[Hashable, tuple[Check, ...]] = {}
+        """The rows of the rules whose first step has no facts, by everything that decides them."""
 
     def context(
         self, node: str, bound: Mapping[str, FactMatch], missing: Mapping[str, Result] | None = None
@@ -50,14 +53,14 @@ class RuleRun:
             return replace(self._of_question(clause.question), matches=[(match,) for match in self._verdicts(clause)])
         if isinstance(clause, clauses.SettingClause) and clause.differs:
             return self._matches_across_nodes(clause)
-        absence = self._kind_of_absence(clause)
+        absence = self.kind_of_absence(clause)
         if absence is None:
             return self._matches_by_node(clause)
         if absence not in self._without_facts:
             self._without_facts[absence] = self._matches_by_node(clause)
         return self._without_facts[absence]
 
-    def _kind_of_absence(self, clause: Clause) -> Hashable | None:
+    def kind_of_absence(self, clause: Clause) -> Hashable | None:
         """Return a key if the bundle has no fact of the kinds that a first step looks for, which is the usual case.
 
         The result then depends only on which logs and files would have shown one, so steps with equal keys share it.
@@ -68,7 +71,7 @@ class RuleRun:
             case clauses.StateClause(between=None) if self.index.states.keys.isdisjoint(clause.states):
                 return "state", clause.count, clause.seen_by_peers, *clause.shown_by.items()
             case clauses.AnyClause():
-                of_parts = tuple(map(self._kind_of_absence, clause.parts))
+                of_parts = tuple(map(self.kind_of_absence, clause.parts))
                 return None if None in of_parts else of_parts
             case _:
                 return None
