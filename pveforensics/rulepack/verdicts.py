@@ -113,7 +113,16 @@ def add_verdicts(
     The rules of an error also include those whose first step names its event kind.
     """
     starting = group_by_key((kind, rule.id) for rule in rules for kind in _kinds_of_first_step(rule))
-    return tuple(_with_verdict(signature, entries, starting.get(signature.kind, ())) for signature in signatures)
+    positions = group_by_key(
+        (name, position) for position, entry in enumerate(entries) for name in (*entry.kinds, *entry.signatures)
+    )
+    judged = []
+    for signature in signatures:
+        # Trying every entry on every signature would take a quarter of the time that a pack needs to load.
+        naming = sorted({*positions.get(signature.kind, ()), *positions.get(signature.id, ())})
+        candidates = [entries[position] for position in naming]
+        judged.append(_with_verdict(signature, candidates, starting.get(signature.kind, ())))
+    return tuple(judged)
 
 
 def _kinds_of_first_step(rule: Rule) -> set[str]:
