@@ -71,8 +71,9 @@ def test_each_inconclusive_example_is_inconclusive_by_the_steps_of_its_rule(anal
 
 def test_the_report_of_each_example_agrees_with_itself(analyzed):
     for example, case in analyzed.cases:
-        # The outputs of an example that does not fire have no text of its rule.
-        assert find_contradictions(case, renders=bool(example.fires)) == [], example.name
+        # The rows of the hundreds of other rules are rendered with their own examples.
+        own_checks = tuple(check for check in case.checks if check.rule == analyzed.rule.id)
+        assert find_contradictions(case, rendered=replace(case, checks=own_checks)) == [], example.name
 
 
 def test_an_example_is_decided_the_same_with_scrambled_sentences(analyzed):
