@@ -15,6 +15,11 @@ OPTIONS = {
     "resultTypes": ["violations"],  # Describing each element that passed takes longer than checking it.
 }
 
+COLOR_RULES = ("color-contrast", "link-in-text-block")
+"""The color schemes differ only in their colors, which no other rule reads."""
+LAYOUT_RULES = ("heading-order", "target-size")
+"""These rules compare an element with its visible neighbors, which change when a section is folded."""
+
 
 def needed(file: Path) -> None:
     if not file.exists() or not shutil.which("node"):
@@ -22,12 +27,13 @@ def needed(file: Path) -> None:
         pytest.skip(f"needs {file.name} (npm; run tests/browser/install)")
 
 
-def violations(page) -> list[str]:
-    """Return the axe violations, one line per rule and location.
+def violations(page, rules: tuple[str, ...] = ()) -> list[str]:
+    """Return the violations of the given axe rules, or of all, one line per rule and location.
 
     Axe cannot judge the chart labels that overlap bars.
     """
     if page.evaluate("typeof axe === 'undefined'"):
         page.evaluate(AXE.read_text(encoding="utf-8"))
-    found = page.evaluate("options => axe.run(document, options).then(result => result.violations)", OPTIONS)
+    options = OPTIONS | {"runOnly": list(rules)} if rules else OPTIONS
+    found = page.evaluate("options => axe.run(document, options).then(result => result.violations)", options)
     return [f"{each['id']}: {node['html'][:140]}" for each in found for node in each["nodes"][:3]]

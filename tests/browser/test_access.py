@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import itertools
 import json
 import re
 import subprocess
@@ -11,7 +10,7 @@ from pathlib import Path
 import cases
 import golden_cases
 import pytest
-from axe_core import AXE, VALIDATE, needed, violations
+from axe_core import AXE, COLOR_RULES, LAYOUT_RULES, VALIDATE, needed, violations
 
 from pveforensics.case import document
 from pveforensics.report.html import report_html
@@ -19,13 +18,16 @@ from pveforensics.report.html import report_html
 pytestmark = pytest.mark.browser
 
 
-@pytest.mark.parametrize(("name", "scheme"), list(zip(golden_cases.GOLDEN, itertools.cycle(["light", "dark"]))))
-def test_axe_finds_nothing(open_report, name, scheme):
-    """With everything open. The reports share their styles, so each is checked in one color scheme."""
+@pytest.mark.parametrize("name", golden_cases.GOLDEN)
+def test_axe_finds_nothing(open_report, name):
+    """All rules run on the open page in light mode. The other states get the rules that they can affect."""
     needed(AXE)
-    page = open_report(golden_cases.GOLDEN[name](), scheme=scheme)
+    page = open_report(golden_cases.GOLDEN[name]())
+    assert violations(page, LAYOUT_RULES) == []
     page.evaluate("document.querySelectorAll('details').forEach(e => { e.open = true; })")
     assert violations(page) == []
+    page.emulate_media(color_scheme="dark")
+    assert violations(page, COLOR_RULES) == []
 
 
 def test_axe_finds_nothing_with_everything_folded(open_report):
