@@ -344,6 +344,13 @@ def test_exit_codes_are_the_same_without_standard_streams(tmp_path, scenarios, s
     assert "<html" in (tmp_path / "r.html").read_text()
 
 
+@pytest.mark.parametrize(("streams", "error_lines"), [("<&-", 1), ("2>&-", 0)])
+def test_one_closed_stream_does_not_affect_the_others(tmp_path, streams, error_lines):
+    call = ["/bin/sh", "-c", f'"$0" -P -m pveforensics analyze - {streams}', sys.executable]
+    done = subprocess.run(call, cwd=tmp_path, input=b"", capture_output=True, check=False, timeout=120)
+    assert (done.returncode, done.stdout, done.stderr.count(b"\n")) == (3, b"", error_lines), done.stderr
+
+
 STOPS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
 
