@@ -67,26 +67,26 @@ def test_a_terminal_obeys_no_name_of_a_file(tmp_path, scenarios):
     assert (tmp_path / "]0;title[31mredreport: fake.html-postmortem.html").is_file()
 
 
-def analyze_fenced_node(scenarios, folder):
+def analyze_fenced_node(scenarios, folder, run_command):
     """Return the report and the JSON report of one scenario, generated at a fixed time."""
     call = ["analyze", scenarios / "isolated-node-fenced" / "bundle", "--now", NOW, "--json", "case.json", "-q"]
-    assert (done := run_process(*call, cwd=folder)).returncode == 0, done.stderr
+    assert (done := run_command(*call, cwd=folder)).returncode == 0, done.stderr
     return folder
 
 
 @pytest.fixture(scope="module")
 def fenced(scenarios, tmp_path_factory):
-    return analyze_fenced_node(scenarios, tmp_path_factory.mktemp("fenced"))
+    return analyze_fenced_node(scenarios, tmp_path_factory.mktemp("fenced"), run_process)
 
 
 def test_two_runs_with_one_now_give_the_same_bytes(fenced, tmp_path, scenarios):
-    analyze_fenced_node(scenarios, tmp_path)
+    analyze_fenced_node(scenarios, tmp_path, run)
     for file in ("case.json", "bundle-postmortem.html"):
         assert (fenced / file).read_bytes() == (tmp_path / file).read_bytes()
 
 
 def test_render_draws_the_same_report_from_the_case_document(fenced, tmp_path):
-    done = run_process("render", fenced / "case.json", "-o", "again.html", cwd=tmp_path)
+    done = run("render", fenced / "case.json", "-o", "again.html", cwd=tmp_path)
     assert done.returncode == 0, done.stderr
     assert (fenced / "bundle-postmortem.html").read_bytes() == (tmp_path / "again.html").read_bytes()
 

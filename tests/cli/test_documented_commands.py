@@ -102,11 +102,15 @@ def check_options(arguments: list[str]) -> None:
     typer.main.get_command(app).commands[name].make_context(name, options)
 
 
-@pytest.mark.parametrize("page", [page for page in PAGES if commands_of(page)], ids=lambda page: page.name)
-@pytest.mark.usefixtures("inline_fleet")
-def test_the_commands_of_a_page_succeed_in_their_order(page, inputs, tmp_path, monkeypatch):
-    shutil.copytree(inputs, tmp_path, dirs_exist_ok=True)
+@pytest.fixture
+def without_browser(monkeypatch):
     monkeypatch.setattr(webbrowser, "open", lambda _address: True)
+
+
+@pytest.mark.parametrize("page", [page for page in PAGES if commands_of(page)], ids=lambda page: page.name)
+@pytest.mark.usefixtures("inline_fleet", "without_browser")
+def test_the_commands_of_a_page_succeed_in_their_order(page, inputs, tmp_path):
+    shutil.copytree(inputs, tmp_path, dirs_exist_ok=True)
     for token in parse(page):
         if token.info in FILE_OF_LANGUAGE:
             (tmp_path / FILE_OF_LANGUAGE[token.info]).write_text(token.content, encoding="utf-8")

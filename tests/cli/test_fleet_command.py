@@ -101,7 +101,7 @@ def test_a_stopped_run_keeps_its_work_and_leaves_no_worker(run, tmp_path, stop, 
         write_bundle(tmp_path / f"in/{day}.tgz", SMALL._replace(day=f"2026-03-0{day}"))
     scratch = tmp_path / "scratch"
     scratch.mkdir()
-    command = [sys.executable, "-m", "pveforensics", "fleet", "in", "--jobs", "1"]
+    command = [sys.executable, "-P", "-m", "pveforensics", "fleet", "in", "--jobs", "1"]
     with subprocess.Popen(
         command,
         stderr=subprocess.PIPE,

@@ -1,13 +1,14 @@
 """`fleet --scheduler` on a real Dask cluster."""
 
 import subprocess
-import sys
 
+import command_line
 import pyarrow.parquet as pq
+import pytest
 from dask_cluster import dask_cluster, wait_until
 from fleet_bundles import Fault, Visit, write_bundle
 
-FLEET = (sys.executable, "-P", "-m", "pveforensics", "fleet", "--now", "2026-04-01T00:00:00Z")
+FLEET = ("fleet", "--now", "2026-04-01T00:00:00Z")
 BUNDLES = 10
 
 
@@ -22,6 +23,7 @@ def count_reports(output):
     return len(list(output.glob("cases/*/*.json.gz")))
 
 
+@pytest.mark.usefixtures("inline_fleet")
 def test_a_cluster_that_loses_a_worker_gives_the_tables_of_a_local_run(tmp_path):
     bundles, output = tmp_path / "bundles", tmp_path / "on-dask"
     for number in range(BUNDLES):
@@ -34,9 +36,10 @@ def test_a_cluster_that_loses_a_worker_gives_the_tables_of_a_local_run(tmp_path)
     with dask_cluster(tmp_path / "cluster") as cluster:
         victim = cluster.start_worker()
         cluster.start_worker()
-        subprocess.run([*FLEET, "-q", "--jobs", "1", bundles, "-o", tmp_path / "local"], check=True)
+        local = command_line.run(*FLEET, "-q", bundles, "-o", tmp_path / "local", cwd=tmp_path)
+        assert local.returncode == 0, local.stderr
         cluster.wait_for_workers(2)
-        command = [*FLEET, bundles, "-o", output, "--scheduler", cluster.address]
+        command = command_line.command(*FLEET, bundles, "-o", output, "--scheduler", cluster.address)
         with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True) as run:
             try:
                 wait_until(lambda: count_reports(output) >= BUNDLES // 3 or run.poll() is not None)

@@ -80,7 +80,7 @@ def test_the_commands_that_read_bundles_use_no_call_that_windows_lacks(folder):
         "timeline syslog --all -o lines.csv",
     ]
     result = subprocess.run(
-        [sys.executable, "-c", WITHOUT_POSIX, *commands], capture_output=True, text=True, check=False
+        [sys.executable, "-P", "-c", WITHOUT_POSIX, *commands], capture_output=True, text=True, check=False
     )
     assert result.returncode == 0, result.stderr
     assert (folder / "second.html").stat().st_size

@@ -6,15 +6,15 @@ import pty
 import random
 import re
 import subprocess
-import sys
 import tarfile
 
 import pytest
+from command_line import command, run
 
 from pveforensics.bundle.unpack import LARGE_ARCHIVE
 
 LINE = "2026-03-14T02:13:07+00:00 {} watchdog-mux[15]: client watchdog expired - disable watchdog updates\n"
-ANALYZE = [sys.executable, "-P", "-m", "pveforensics", "analyze", "--now", "2026-04-01T00:00:00Z"]
+ANALYZE = ["analyze", "--now", "2026-04-01T00:00:00Z"]
 ERASE_LINE = "\r\x1b[K"
 
 
@@ -37,7 +37,7 @@ def on_terminal(directory, *arguments, stdin=None):
     shown = b""
     environment = os.environ | {"COLUMNS": "80", "NO_COLOR": "1", "PYTHONIOENCODING": "utf-8"}
     streams = {"stdin": stdin, "stdout": subprocess.DEVNULL, "stderr": follower}
-    with subprocess.Popen([*ANALYZE, *arguments], cwd=directory, env=environment, **streams) as running:
+    with subprocess.Popen(command(*ANALYZE, *arguments), cwd=directory, env=environment, **streams) as running:
         os.close(follower)
         with contextlib.suppress(OSError):  # Linux reports the end of a terminal's output as an error.
             while piece := os.read(leader, 1 << 16):
@@ -52,8 +52,8 @@ def test_a_terminal_shows_a_bar_and_workers_give_the_same_bytes(tmp_path):
     shown = on_terminal(tmp_path, "bundle", "--jobs", "2", "-o", "2.html", "--json", "2.json")
     assert re.search(r"━{20}.* 100%  (\S+ KiB) of \1  alpha.tgz", shown)
     assert shown.endswith(ERASE_LINE)
-    command = [*ANALYZE, "bundle", "--jobs", "1", "-o", "1.html", "--json", "1.json"]
-    assert subprocess.run(command, cwd=tmp_path, capture_output=True, check=True).stderr == b""
+    done = run(*ANALYZE, "bundle", "--jobs", "1", "-o", "1.html", "--json", "1.json", cwd=tmp_path)
+    assert (done.returncode, done.stderr) == (0, "")
     for suffix in ("html", "json"):
         assert (tmp_path / f"1.{suffix}").read_bytes() == (tmp_path / f"2.{suffix}").read_bytes()
 

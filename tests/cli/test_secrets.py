@@ -1,9 +1,6 @@
 """Secrets in a bundle or in an old case document are in no output; who logged in from where is."""
 
-import os
-import subprocess
-import sys
-
+import command_line
 import pytest
 
 SECRET = "Xk7pLq92"
@@ -20,8 +17,9 @@ LOG = f"""\
 
 
 def run(*arguments, cwd):
-    call = [sys.executable, "-m", "pveforensics", *arguments]
-    return subprocess.run(call, cwd=cwd, capture_output=True, text=True, check=True, env=os.environ)
+    done = command_line.run(*arguments, cwd=cwd)
+    assert done.returncode == 0, done.stderr
+    return done
 
 
 @pytest.fixture

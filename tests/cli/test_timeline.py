@@ -2,8 +2,6 @@
 
 import gzip
 import json
-import os
-import pty
 import stat
 import subprocess
 from datetime import datetime
@@ -101,31 +99,17 @@ def test_a_closed_pipe_is_not_an_error(tmp_path):
 
 
 def test_a_terminal_gets_colors_unless_they_are_disabled(tmp_path, bundle):
-    def seen(**environment):
-        ours, theirs = pty.openpty()
-        with os.fdopen(ours, "rb", buffering=0) as screen:
-            variables = (
-                {name: value for name, value in os.environ.items() if name != "NO_COLOR"}
-                | {"TERM": "xterm"}
-                | environment
-            )
-            arguments = command("timeline", bundle, "--kind", "boot_started", "-q")
-            process = subprocess.Popen(arguments, cwd=tmp_path, stdout=theirs, stderr=subprocess.DEVNULL, env=variables)
-            os.close(theirs)
-            parts = []
-            try:
-                while part := screen.read(65_536):
-                    parts.append(part)
-            except OSError:
-                pass
-            process.wait(60)
-        return b"".join(parts)
+    def seen(**variables):
+        environment = {"TERM": "xterm", "NO_COLOR": "", **variables}
+        return run(
+            "timeline", bundle, "--kind", "boot_started", "-q", cwd=tmp_path, on_terminal=True, **environment
+        ).stdout
 
-    assert b"\x1b[" in seen()
+    assert "\x1b[" in seen()
     plain = seen(NO_COLOR="1")
-    assert b"\x1b[" not in plain
+    assert "\x1b[" not in plain
     assert plain.split()[1].isalpha(), "A terminal shows the name of the month."
-    assert b"\x1b[" not in seen(TERM="dumb")
+    assert "\x1b[" not in seen(TERM="dumb")
 
 
 def test_an_archive_from_stdin_is_read_once(tmp_path, bundle):

@@ -24,7 +24,7 @@ def kernel_oops_and_equal_failures():
 def reports_with_seed(bundle, seed):
     html = bundle.with_name("report.html")
     options = ["-q", "--now", "2026-03-15T00:00:00Z", "--json", "-", "-o", html]
-    command = [sys.executable, "-m", "pveforensics", "analyze", bundle, *options]
+    command = [sys.executable, "-P", "-m", "pveforensics", "analyze", bundle, *options]
     done = subprocess.run(command, env=os.environ | {"PYTHONHASHSEED": seed}, capture_output=True, check=True)
     return done.stdout, html.read_bytes()
 
