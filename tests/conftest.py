@@ -1,6 +1,5 @@
 """Shared test setup: the scenario bundles, shared work, the garbage collector and the Hypothesis settings."""
 
-import functools
 import gc
 import inspect
 import os
@@ -9,11 +8,8 @@ import tempfile
 import compose
 import pytest
 from hypothesis import HealthCheck, settings
-from shared_cases import FOLDER_VARIABLE
+from shared_cases import FOLDER_VARIABLE, shared_case, shared_folder
 from shared_work import sharing_work
-
-from pveforensics.pipeline import analyze
-from pveforensics.rulepack import load_pack
 
 # No test may depend on the current speed of the machine.
 settings.register_profile("no clock", deadline=None, suppress_health_check=[HealthCheck.too_slow])
@@ -75,15 +71,12 @@ def pytest_collection_finish():
 
 
 @pytest.fixture(scope="session")
-def scenarios(tmp_path_factory):
-    """Return a directory with the bundle of each scenario, composed for this run: `<scenario>/bundle`."""
-    folder = tmp_path_factory.mktemp("scenarios")
-    compose.write_bundles(folder)
-    return folder
+def scenarios():
+    """Return a directory with the bundle of each scenario, composed for this run: `<scenario>/bundle`. Do not change it."""
+    return shared_folder("scenarios", compose.write_bundles)
 
 
 @pytest.fixture(scope="session")
 def scenario_case(scenarios):
     """Return a function that gives the case of a scenario by its name. Each scenario is analyzed only once."""
-    pack = load_pack(examples=False)
-    return functools.cache(lambda name: analyze([str(scenarios / name / "bundle")], pack))
+    return lambda name: shared_case(scenarios / name / "bundle")
