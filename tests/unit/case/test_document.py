@@ -15,6 +15,7 @@ from pveforensics.case import document, schema
 from pveforensics.errors import UsageError
 from pveforensics.model import Event, Options
 from pveforensics.report.content import ReportContent
+from pveforensics.report.content import read_report
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_summary
@@ -275,11 +276,14 @@ _VALUES = st.recursive(
 )
 
 
+_FENCED = document.document_json(document.case_document(cases.fenced()))
+
+
 @settings(max_examples=150)
-@given(st.sampled_from(sorted(document.case_document(cases.fenced()))), st.integers(0, 9), _VALUES, st.text(max_size=6))
+@given(st.sampled_from(sorted(json.loads(_FENCED))), st.integers(0, 9), _VALUES, st.text(max_size=6))
 @pytest.mark.slow
 def test_a_document_with_one_damaged_value_draws_or_is_refused(part, place, value, key):
-    whole = json.loads(document.document_json(document.case_document(cases.fenced())))
+    whole = json.loads(_FENCED)
     target = whole[part]
     if isinstance(target, list) and target:
         one = target[place % len(target)]
@@ -295,9 +299,10 @@ def test_a_document_with_one_damaged_value_draws_or_is_refused(part, place, valu
         loaded = document.load_document(json.dumps(whole).encode("utf-8", "surrogatepass"))
     except UsageError:
         return
-    assert report_html(loaded).startswith("<!doctype html>")
-    assert len(markdown_summary(loaded)) <= 4000
-    terminal_summary(loaded)
+    report = read_report(loaded)
+    assert report_html(report).startswith("<!doctype html>")
+    assert len(markdown_summary(report)) <= 4000
+    terminal_summary(report)
 
 
 def test_a_summary_with_a_long_list_is_written_in_small_pieces_that_form_the_same_json():

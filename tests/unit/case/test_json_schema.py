@@ -26,7 +26,7 @@ def report():
 
 def shortened(report):
     """Return the report without the long lists that take most of the time to validate."""
-    return report | {"events": [], "checks": [], "log_excerpts": [], "sources": []}
+    return report | {"events": [], "checks": [], "log_excerpts": [], "sources": [], "evidence": {}, "intervals": []}
 
 
 def test_the_schema_is_valid_and_describes_every_object(validator):

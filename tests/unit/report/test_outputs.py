@@ -30,11 +30,12 @@ def test_the_ticket_summary_stays_below_its_limit(name):
 def test_the_first_sentence_is_the_same_everywhere_and_short(name):
     whole = document.case_document(EVERY[name]())
     sentence = first_sentence(whole)
+    report = read_report(whole)
     assert len(sentence.split()) <= 30
-    assert " ".join(terminal_summary(whole).partition("\n\n")[0].split()) == sentence
-    plain = re.sub(r"\\(.)", r"\1", markdown_summary(whole).partition("\n\n")[0].replace("**", ""))
+    assert " ".join(terminal_summary(report).partition("\n\n")[0].split()) == sentence
+    plain = re.sub(r"\\(.)", r"\1", markdown_summary(report).partition("\n\n")[0].replace("**", ""))
     assert plain == sentence
-    heading = re.sub(r"<[^>]+>", "", re.search(r"<h1>(.*?)</h1>", report_html(whole), re.DOTALL)[1])
+    heading = re.sub(r"<[^>]+>", "", re.search(r"<h1>(.*?)</h1>", report_html(report), re.DOTALL)[1])
     assert " ".join(heading.split()) == " ".join(sentence.replace("&", "&amp;").split())
 
 

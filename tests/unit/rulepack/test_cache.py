@@ -7,10 +7,11 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from pveforensics import resources
+from pveforensics import resources, rulepack
 from pveforensics.resources import hash_rule_files
 from pveforensics.rulepack import cache, load, load_pack, read_rule_files, rule_folders
 
+PACK = load_pack()
 RULE = """
 - id: lamp
   kind: lamp_lit
@@ -35,6 +36,12 @@ def extra(tmp_path):
     (tmp_path / "pack" / "events").mkdir(parents=True)
     (tmp_path / "pack" / "events" / "lamp.yaml").write_text(RULE)
     return tmp_path / "pack"
+
+
+@pytest.fixture
+def instant_parser(monkeypatch):
+    """Replace the parsing of the shipped files by its result, for the tests that are only about the cache."""
+    monkeypatch.setattr(rulepack, "_FULL_PACK", rulepack._FULL_PACK._replace(parse=lambda *_: PACK))
 
 
 def only_from_files(monkeypatch):
@@ -77,7 +84,7 @@ def test_a_changed_file_is_seen(extra):
 @pytest.mark.parametrize(
     "damage", [lambda _: b"", lambda data: data[:-9], lambda data: data[:40] + bytes(4) + data[44:]]
 )
-@pytest.mark.slow
+@pytest.mark.usefixtures("instant_parser")
 def test_a_damaged_entry_is_passed_over(folder, damage):
     first = load_pack()
     (entry,) = folder.iterdir()
@@ -85,13 +92,11 @@ def test_a_damaged_entry_is_passed_over(folder, damage):
     assert load_pack() == first
 
 
-@pytest.mark.usefixtures("folder")
+@pytest.mark.usefixtures("folder", "instant_parser")
 @pytest.mark.parametrize("entry", [(), (1, 2, 3), "text", ((), (), (), ()), ((1,), (), (), (), "")])
-@pytest.mark.slow
 def test_an_entry_of_another_shape_is_passed_over(entry, monkeypatch):
-    first = load_pack()
     monkeypatch.setattr(cache, "load_cached", lambda *_: msgspec.msgpack.encode(entry))
-    assert load_pack() == first
+    assert load_pack() == PACK
 
 
 @pytest.mark.skipif(not hasattr(os, "geteuid"), reason="POSIX only")
