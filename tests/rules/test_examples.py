@@ -13,13 +13,17 @@ from msgspec.structs import replace
 from scrambled_pack import PACK, SCRAMBLED, decisions
 
 from pveforensics.authoring.run_examples import (
+    _with_plain_outcomes,
     case_of_example,
     compare_narrative,
     compare_repairs,
     compare_with_example,
+    example_files,
     run_examples,
 )
+from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import InputError
+from pveforensics.findings.errors.error_series import reads_unrecognized_errors
 from pveforensics.model import Case
 from pveforensics.rulepack.clauses import Example, Rule
 
@@ -37,14 +41,20 @@ class Analyzed(NamedTuple):
 
 @pytest.fixture(scope="module", params=PACK.rules, ids=lambda rule: rule.id)
 def analyzed(request):
-    """Return a rule with the cases of its examples. Only an inconclusive example may be unreadable."""
-    cases = []
-    for example in request.param.examples:
-        try:
-            cases.append((example, case_of_example(example, PACK)))
-        except InputError:
-            assert example.fires is None, example.name
-    return Analyzed(request.param, cases)
+    """Return a rule with the cases of its examples, except the inconclusive ones."""
+    examples = (example for example in request.param.examples if example.fires is not None)
+    return Analyzed(request.param, [(example, case_of_example(example, PACK)) for example in examples])
+
+
+def group_inconclusive_examples():
+    """Return the inconclusive examples with their rules, grouped by input. Hundreds of rules use the same few lines."""
+    examples = ((rule, example) for rule in PACK.rules for example in rule.examples if example.fires is None)
+    by_input = group_by_key(
+        # Only some rules make an example search for error keywords.
+        ((*example_files(example, PACK).items(), reads_unrecognized_errors(rule)), (rule, example))
+        for rule, example in examples
+    )
+    return list(by_input.values())
 
 
 def failures_of(**chosen):
@@ -54,19 +64,24 @@ def failures_of(**chosen):
 
 def test_each_example_gives_the_expected_findings(analyzed):
     differences = [
-        (example.name, compare_with_example(analyzed.rule, example, case))
-        for example, case in analyzed.cases
-        if example.fires is not None
+        (example.name, compare_with_example(analyzed.rule, example, case)) for example, case in analyzed.cases
     ]
     assert [(name, difference) for name, difference in differences if difference] == []
 
 
-def test_each_inconclusive_example_is_inconclusive_by_the_steps_of_its_rule(analyzed):
+@pytest.mark.parametrize("group", group_inconclusive_examples(), ids=lambda group: group[0][0].id)
+def test_each_inconclusive_example_is_unreadable_or_inconclusive_in_a_sound_report(group):
+    _, first = group[0]
+    try:
+        case = case_of_example(first, PACK)
+    except InputError:
+        return
+    assert find_contradictions(case) == []
+
     # A report also qualifies its checks, so these examples need the analysis of `rules test`, which does not.
-    inconclusive = tuple(example for example in analyzed.rule.examples if example.fires is None)
-    own = (replace(analyzed.rule, examples=inconclusive),)
-    results = run_examples(PACK._replace(rules=own), NOTHING._replace(rules=own))
-    assert [result for result in results if not result.ok] == []
+    plain = case_of_example(first, _with_plain_outcomes(PACK))
+    differences = [(rule.id, compare_with_example(rule, example, plain)) for rule, example in group]
+    assert [(name, difference) for name, difference in differences if difference] == []
 
 
 def test_the_report_of_each_example_agrees_with_itself(analyzed):
