@@ -11,9 +11,14 @@ from hypothesis import HealthCheck, settings
 from shared_cases import FOLDER_VARIABLE, shared_case, shared_folder
 from shared_work import sharing_work
 
+from pveforensics.index.tracker_runs import STRICT
+
 # No test may depend on the current speed of the machine.
 settings.register_profile("no clock", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("no clock")
+
+# In a user's analysis, an exception in a tracker or rule only leaves a note. It must fail a test.
+os.environ[STRICT] = "1"
 
 # The command line also raises this threshold. With the default, the search for cycles takes a large share of each test.
 gc.set_threshold(250_000)

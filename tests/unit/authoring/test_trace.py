@@ -120,8 +120,7 @@ hypotheses:
 
 
 @pytest.mark.parametrize("second", [None, 610, 900])
-def test_the_trace_and_the_rule_agree(rule, second, monkeypatch):
-    monkeypatch.setenv("PVEFORENSICS_STRICT", "1")
+def test_the_trace_and_the_rule_agree(rule, second):
     text = TWO.format(second="{as: y, event: expired, between: [x.at, x.at + 1m]}")
     things = [event("lost", second=600), *([event("expired", second=second)] if second else [])]
     made, case = rule(text), facts(*things)

@@ -14,8 +14,7 @@ from hypothesis import strategies as st
 from pveforensics.case import document, schema
 from pveforensics.errors import UsageError
 from pveforensics.model import Event, Options
-from pveforensics.report.content import ReportContent
-from pveforensics.report.content import read_report
+from pveforensics.report.content import ReportContent, read_report
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_summary
