@@ -43,9 +43,9 @@ test: system wheel
 	if [ -e $(EDITABLE) ]; then $(INSTALL) --no-deps --editable . && rm -f $(WHEEL); fi; \
 	exit $$status
 
-# Run the unit tests that are not marked as slow. This uses the checkout.
+# Run the unit tests that are not marked as slow, and list those that need the mark. This uses the checkout.
 test-fast: $(DEV)
-	@PYTHONPATH=$(CURDIR) $(BIN)/python -P -m pytest -q -n auto --dist worksteal -m 'not slow' tests/unit
+	@PYTHONPATH=$(CURDIR) $(BIN)/python -P -m pytest -q -n auto --dist worksteal -m 'not slow' --durations=10 --durations-min=1.5 tests/unit
 
 check: lint types contracts rules
 
