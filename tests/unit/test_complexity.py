@@ -9,8 +9,6 @@ import pytest
 from package_sources import syntax_trees
 from radon.visitors import ComplexityVisitor
 
-pytestmark = pytest.mark.slow
-
 LIMIT = 15
 LIMIT_OF_FLAT_CASES = 25
 FLAT_CASES = {
@@ -37,6 +35,7 @@ def complexities():
     return measured
 
 
+@pytest.mark.slow
 def test_no_function_is_more_complex_than_allowed():
     above_limit = {name: value for name, value in complexities().items() if value > LIMIT}
     assert above_limit.keys() == FLAT_CASES

@@ -39,7 +39,6 @@ def test_every_listed_test_exists():
     assert [test for test in listed if not (quick.CHECKOUT / test).exists()] == []
 
 
-@pytest.mark.slow
 def test_changed_rule_files_select_their_entries_and_the_rules_that_use_them():
     pack = load_pack(examples=False)
 
@@ -76,7 +75,6 @@ def test_committed_edited_and_new_files_count_but_later_work_on_the_base_does_no
     assert quick.changed_files("main", tmp_path) == ["committed", "edited", "new file"]
 
 
-@pytest.mark.slow
 def test_a_changed_fragment_selects_the_repairs_that_include_it():
     changed = ["rules/repairs/guard-directories.yaml", "rules/stories/oom-kill.yaml"]
     assert quick.choose_rules(changed, load_pack(examples=False)) == [

@@ -11,8 +11,6 @@ from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.routine import routine_messages
 
-pytestmark = pytest.mark.slow
-
 PACK = load_pack()
 ROUTINE = routine_messages(PACK)
 HEADER = re.compile(r"(?:[A-Z][a-z]{2} +\d+ [\d:]+ \S+ )?(?P<tag>(?P<program>[\w./()-]+)(?:\[\d+\])?): +(?P<text>.*)")
@@ -73,6 +71,7 @@ def test_no_routine_message_covers_its_counterexamples_or_a_known_failure():
         assert routine is None or not routine.is_harmless, parts[0]
 
 
+@pytest.mark.slow
 def test_analyze_lists_no_line_that_explain_calls_harmless(tmp_path):
     lines = samples_of((*ROUTINE.signatures, *PACK.signatures))
     harmless = [line for line in lines if answer_to(line).entry.verdict == "harmless"]

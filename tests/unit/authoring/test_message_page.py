@@ -19,8 +19,6 @@ from pveforensics.rulepack.verdicts import load_verdicts
 from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
-pytestmark = pytest.mark.slow
-
 EXPIRED = "Mar 14 02:14:06 alpha watchdog-mux[903]: client (PID 2094) watchdog expired - disable watchdog updates"
 TASK_END = "pvedaemon[1]: <root@pam> end task UPID:alpha:003BC91D:0A31F7C2:65E52C97:qmstart:101:root@pam: "
 KETTLE = """\
@@ -84,6 +82,7 @@ def test_every_signature_has_a_verdict_for_all_of_its_lines():
     assert [each.id for each in load_pack().signatures if not any(entry.covers(each) for entry in general)] == []
 
 
+@pytest.mark.slow
 def test_every_sample_is_answered_with_and_without_timestamp_host_and_program():
     for signature, line in samples():
         answer = answer_to(line)
@@ -98,6 +97,7 @@ def test_every_sample_is_answered_with_and_without_timestamp_host_and_program():
 
 
 @pytest.mark.parametrize("stamp", ["Mar 14 02:14:06", "02:14:06", "[Thu Mar 14 02:14:06 2024]"])
+@pytest.mark.slow
 def test_a_timestamp_before_a_bare_message_does_not_hide_it(stamp):
     messages = [form for _, line in samples()[::5] for form in shorter_forms(line)[-1:]]
     assert [each for each in messages if not answer_to(f"{stamp} {each}").signature] == []

@@ -2,7 +2,6 @@
 satisfied.
 """
 
-import pytest
 from written import HEAD
 
 from pveforensics.authoring.lint import lint_pack
@@ -44,13 +43,11 @@ def problems(folder, signatures, rules):
     return sorted(problem.message for problem in lint_pack([str(folder)]))
 
 
-@pytest.mark.slow
 def test_errors_are_reported_by_a_rule_and_steps_are_satisfiable(tmp_path):
     signatures = [message("door", "err"), message("window", "notice", shown=True)]
     assert problems(tmp_path, signatures, {"a-rule": "event: door_open", "b-rule": "snapshot: zpool_status"}) == []
 
 
-@pytest.mark.slow
 def test_unreported_errors_and_unsatisfiable_steps_are_listed(tmp_path):
     signatures = [
         message("door", "err", shown=True),
@@ -67,7 +64,6 @@ def test_unreported_errors_and_unsatisfiable_steps_are_listed(tmp_path):
     ]
 
 
-@pytest.mark.slow
 def test_an_unused_warning_needs_a_reason(tmp_path):
     (tmp_path / "events").mkdir()
     explained = message("lid", "warning", shown=True) + "  unused_because: The door is what rules use.\n"

@@ -27,7 +27,6 @@ def test_a_rule_is_shown_in_words_and_as_it_is_written(rule):
         assert re.split(r"[{[]", remedy.text)[0] in words.replace("*", "")
 
 
-@pytest.mark.slow
 def test_the_docs_field_of_a_finding_leads_to_its_rule():
     assert show_entry("docs/rules/self-fence.md") == show_entry("self-fence")
     assert show_entry("docs/rules/question-boot-end.md") == show_entry("boot-end")
@@ -58,7 +57,6 @@ def test_a_signature_is_shown_alone():
         show_entry("no-such")
 
 
-@pytest.mark.slow
 def test_the_page_shows_how_a_rule_is_reported(tmp_path):
     write_skeleton("my-rule", "quorum_loss", str(tmp_path), "corosync_quorum_lost", load_pack())
     page = show_entry("my-rule", [str(tmp_path)]).partition("## YAML source")[0]

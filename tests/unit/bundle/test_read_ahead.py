@@ -19,7 +19,6 @@ def unpacking():
 
 
 @given(st.lists(st.binary(max_size=9), max_size=20))
-@pytest.mark.slow
 def test_the_same_items_come_in_the_same_order(items):
     assert list(read_ahead(iter(items))) == items
     assert not unpacking()

@@ -111,6 +111,7 @@ def test_the_golden_document_of_a_fenced_node():
 
 
 @pytest.mark.parametrize("name", cases.ALL)
+@pytest.mark.slow
 def test_a_document_read_back_draws_the_same_bytes(name):
     whole = document.case_document(cases.ALL[name]())
     again = document.load_document(document.document_json(whole))

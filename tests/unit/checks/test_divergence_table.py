@@ -151,6 +151,7 @@ def test_a_letter_fires(letter):
 
 
 @pytest.mark.parametrize("letter", LETTERS)
+@pytest.mark.slow
 def test_a_similar_fixture_does_not_trigger_the_rule(letter):
     told = LETTERS[letter]
     assert letter not in letters(told.neighbour)

@@ -13,7 +13,7 @@ from pveforensics.errors import PveForensicsWarning, UsageError
 from pveforensics.model import Options
 from pveforensics.rulepack import load_pack
 
-pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::pveforensics.errors.PveForensicsWarning")]
+pytestmark = pytest.mark.filterwarnings("error::pveforensics.errors.PveForensicsWarning")
 
 
 @pytest.fixture(scope="module")

@@ -15,8 +15,6 @@ from pveforensics.case.document import make_document
 from pveforensics.case.restore import restore_case
 from pveforensics.incidents.failures import is_failure
 
-pytestmark = pytest.mark.slow
-
 RECORDINGS = Path(__file__).parents[2] / "fixtures" / "kernel"
 SEEDS = range(int(os.environ.get("RANDOM_BREAKAGES", "4")))
 COLLECTED = "2026-12-21T19:07:34+0100"
@@ -89,6 +87,7 @@ def cause_of(result):
 
 
 @pytest.mark.parametrize("seed", range(len(RENAMES)))
+@pytest.mark.slow
 def test_a_renamed_resource_is_named_with_exactly_its_users(files, seed):
     paths, name, resource, users = RENAMES[seed]
     chance = random.Random(seed)

@@ -11,8 +11,6 @@ from query_outputs import query_output
 
 from pveforensics.pipeline import analyze
 
-pytestmark = pytest.mark.slow
-
 UNITS = ("pve-cluster", "pvedaemon", "pvestatd", "pveproxy", "pve-guests", "pvescheduler")
 SCRIPT = "/usr/share/javascript/proxmox-widget-toolkit/proxmoxlib.js"
 STATIC = "iface vmbr0 inet static\n\taddress 10.0.0.11/24\n\tgateway 10.0.0.1\n\tbridge-ports nic0\n"
@@ -487,6 +485,7 @@ FAULTS = {
 
 
 @pytest.mark.parametrize(("changes", "cause", "corrections"), FAULTS.values(), ids=FAULTS)
+@pytest.mark.slow
 def test_the_headline_names_the_broken_part_and_one_repair_corrects_it(tmp_path, changes, cause, corrections):
     case = report_on(tmp_path, changes)
     assert cause in case.summary.headline
@@ -562,6 +561,7 @@ UNUSUAL = {
 
 
 @pytest.mark.parametrize("changes", UNUSUAL.values(), ids=UNUSUAL)
+@pytest.mark.slow
 def test_an_unusual_setup_that_works_is_no_failure(tmp_path, changes):
     case = report_on(tmp_path, changes)
     assert (case.summary.status, case.requirements) == ("no_failure", ())

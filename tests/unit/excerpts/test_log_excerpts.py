@@ -14,8 +14,6 @@ from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.sources.logs.scan import line_keeper
 
-pytestmark = pytest.mark.slow
-
 START = dt.datetime(2026, 5, 12, 9, 0, tzinfo=dt.UTC)
 COROSYNC_CONF = """nodelist {
   node {

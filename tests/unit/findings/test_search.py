@@ -143,6 +143,7 @@ PIECES = st.lists(
 
 @settings(max_examples=500)
 @given(PIECES, st.booleans(), st.sampled_from(["sda", "a  b", "[[x]]", "{node}"]))
+@pytest.mark.slow
 def test_a_sentence_is_what_substitution_makes_of_its_template(template, dated, dev):
     sentence_words = SentenceWords(
         {"x": FactMatch("alpha", at(5), None, {"dev": dev})}, {"node": "alpha", "nodes": ""}, dated=dated

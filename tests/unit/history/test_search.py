@@ -92,7 +92,6 @@ def unstopped(view, daemon):
 
 @settings(max_examples=200)
 @given(LOGS)
-@pytest.mark.slow
 def test_daemons_that_were_not_stopped(rows):
     view = view_from(rows)
     for daemon in boot_marks._DAEMONS:

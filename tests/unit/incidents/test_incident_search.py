@@ -4,6 +4,7 @@ from bisect import bisect_right
 from collections import defaultdict
 from unittest import mock
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -82,6 +83,7 @@ def every_pair(findings, most):
 
 @settings(max_examples=300)
 @given(FINDINGS, st.sampled_from([2, 64]))
+@pytest.mark.slow
 def test_links_are_those_of_every_pair(findings, most):
     with mock.patch.object(links, "LOOKED_BACK", most):
         assert links._links(findings, PATHS, CausePeriods(), Dependencies()) == every_pair(findings, most)

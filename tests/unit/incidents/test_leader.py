@@ -117,12 +117,14 @@ def test_outages_that_a_limit_left_out_are_counted():
     assert summary.overview.rows[0].title.endswith("at least 2 times")
 
 
+@pytest.mark.slow
 def test_a_second_fault_that_keeps_a_guest_down_is_named_with_its_reason():
     summary = lived_in_case("half-repaired").summary
     assert summary.headline.endswith("CT 200 (dns01) is still down because pve-cluster on hv01 failed to start.")
     assert any("could not resolve the node name" in sentence.text for sentence in summary.narrative)
 
 
+@pytest.mark.slow
 def test_a_risk_that_only_delayed_a_restart_is_not_why_there_was_an_outage():
     summary = lived_in_case("power-loss-and-missing-bridge").summary
     assert "contributing" not in {sentence.role for sentence in summary.narrative}

@@ -7,8 +7,6 @@ from pve import EPOCH, case, corosync, job, placed, state, tree, vm
 
 from pveforensics.timebase import SECOND
 
-pytestmark = pytest.mark.slow
-
 ZFS = "local-zfs:vm-100-disk-0,size=32G"
 REPLICA = "NAME                       USED  AVAIL     REFER  MOUNTPOINT\nrpool/data/vm-100-disk-0  8.12G   120G     8.01G  -\nrpool/data/vm-9-disk-0  8.12G   120G     8.01G  -\n"
 OTHERS = (
@@ -153,6 +151,7 @@ ROWS = {
 
 
 @pytest.mark.parametrize("row", ROWS, ids=str)
+@pytest.mark.slow
 def test_row(row):
     files, expected = ROWS[row]
     found = placed(files)

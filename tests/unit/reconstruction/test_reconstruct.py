@@ -136,6 +136,7 @@ def test_any_order_of_lines_gives_intervals_that_do_not_end_before_they_start(lo
     ),
     st.sampled_from(WORDS),
 )
+@pytest.mark.slow
 def test_fields_of_any_text_raise_nothing(fields, words):
     event_ = event("alpha", 5, words)
     strange = Event(event_.kind, "alpha", at(5), fields, event_.evidence, program=event_.program)
@@ -143,6 +144,7 @@ def test_fields_of_any_text_raise_nothing(fields, words):
 
 
 @pytest.mark.parametrize("words", ["down 2 0", "ring 1.a left 2", "retransmit 9", "members 1 2", "lost"])
+@pytest.mark.slow
 def test_many_lines_are_processed_quickly(words):
     log = [*quiet_start(1), *((10 + k * 3, words) for k in range(3000))]
     begun = time.process_time()

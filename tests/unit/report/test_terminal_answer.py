@@ -14,9 +14,8 @@ from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
-pytestmark = pytest.mark.slow
 
-
+@pytest.mark.slow
 def test_a_recorded_outage_fits_on_one_screen():
     document = make_document(lived_in_case("qemu-process-killed"))
     answer = terminal_answer(document)
@@ -47,6 +46,7 @@ def test_a_saved_summary_is_not_evidence(name):
 
 @pytest.mark.parametrize("command", [["demo"], ["render", "case.json"]], ids=["demo", "render"])
 @pytest.mark.parametrize("mode", ["terminal", "verbose", "pipe"])
+@pytest.mark.slow
 def test_only_a_terminal_without_verbose_gets_the_short_form(tmp_path, monkeypatch, capsys, command, mode):
     (tmp_path / "case.json").write_bytes(document_json(make_document(cases.fenced())))
     options = ["-v"] if mode == "verbose" else []

@@ -85,6 +85,7 @@ def test_a_changed_file_is_seen(extra):
     "damage", [lambda _: b"", lambda data: data[:-9], lambda data: data[:40] + bytes(4) + data[44:]]
 )
 @pytest.mark.usefixtures("instant_parser")
+@pytest.mark.slow
 def test_a_damaged_entry_is_passed_over(folder, damage):
     first = load_pack()
     (entry,) = folder.iterdir()
@@ -94,6 +95,7 @@ def test_a_damaged_entry_is_passed_over(folder, damage):
 
 @pytest.mark.usefixtures("folder", "instant_parser")
 @pytest.mark.parametrize("entry", [(), (1, 2, 3), "text", ((), (), (), ()), ((1,), (), (), (), "")])
+@pytest.mark.slow
 def test_an_entry_of_another_shape_is_passed_over(entry, monkeypatch):
     monkeypatch.setattr(cache, "load_cached", lambda *_: msgspec.msgpack.encode(entry))
     assert load_pack() == PACK

@@ -157,7 +157,6 @@ def describe(unmet):
         ),
     ],
 )
-@pytest.mark.slow
 def test_a_reference_is_followed_down_to_the_broken_part(line, files, expected):
     assert list(map(describe, model(line, files).all_unmet(ResourceKind.GUEST))) == [expected]
 

@@ -34,8 +34,6 @@ from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.one_guest.mentions import numbers_in_event
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 
-pytestmark = pytest.mark.slow
-
 NAMES = {"vm:105": "ledger", "vm:1050": "builder", "vm:110": "intranet", "ct:201": "test", "ct:202": "test"}
 HOMES = {"vm:105": "beta", "vm:1050": "beta", "vm:110": "gamma", "ct:201": "alpha", "ct:202": "beta"}
 

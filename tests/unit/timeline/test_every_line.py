@@ -323,7 +323,6 @@ def test_lines_from_a_fast_clock_are_placed_on_the_common_clock(tmp_path):
     assert {(row[3], row[1]) for row in found} == {("alpha", "stated"), ("beta", "stated"), ("gamma", "aligned")}
 
 
-@pytest.mark.slow
 def test_blocks_of_a_clock_that_was_set_move_by_the_offset_that_held(tmp_path):
     files = {}
     for host, turned in (("alpha", 0), ("beta", 0), ("gamma", 900)):
@@ -413,7 +412,6 @@ def test_an_export_stream_and_the_journal_that_was_made_of_it_say_the_same(tmp_p
     assert plain["x.journal"] == plain["export"]
 
 
-@pytest.mark.slow
 def test_lines_with_the_same_time_come_in_order_and_not_all_at_once(tmp_path):
     """All lines of a log without timestamps have the same position in time, regardless of their number."""
     log = "".join(f"line {number} of a log that never says when\n" for number in range(5_000)).encode()
@@ -425,7 +423,6 @@ def test_lines_with_the_same_time_come_in_order_and_not_all_at_once(tmp_path):
     assert max(map(len, batches)) < 1_000
 
 
-@pytest.mark.slow
 def test_a_file_system_that_lends_no_pages_gives_the_same(tmp_path):
     folder = bundle(tmp_path, {"alpha/var/log/syslog": text_of(5, count=1_000)})
     rows = every_line(folder)

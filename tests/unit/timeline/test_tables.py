@@ -169,7 +169,6 @@ MOMENTS = st.one_of(st.none(), st.integers(-(1 << 47), 1 << 52), st.integers(AT.
     st.lists(st.tuples(MOMENTS, TEXTS, st.integers(0, 99), st.sampled_from([1e-06, 1.0, 300.000001])), max_size=30),
     st.integers(0, 9),
 )
-@pytest.mark.slow
 def test_any_rows_are_written_as_row_by_row(rows, skipped):
     words = lambda values: pa.array(values, pa.string()).dictionary_encode()  # noqa: E731 - used eight times below
     times, texts, numbers, errors = ([row[column] for row in rows] for column in range(4))

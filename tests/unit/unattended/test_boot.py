@@ -26,8 +26,6 @@ from pveforensics.unattended.boot_state import (
 from pveforensics.unattended.limited import AnalysisFailedError
 from pveforensics.unattended.previous_boot import CurrentBoot
 
-pytestmark = pytest.mark.slow
-
 PROGRAMS = {
     "journalctl": "for word; do case $word in --boot=*) boot=${word#*=};; UNIT=*) unit=.sysinit;; "
     "--identifier=*) boot=forwarder;; esac; done\n"
@@ -312,6 +310,7 @@ def test_one_failed_connection_to_the_sender_causes_no_second_mail(fenced):
 
 
 @pytest.mark.parametrize("fate", ["failed", "unreachable", "mailed only its own", "hangs"])
+@pytest.mark.slow
 def test_a_node_takes_over_from_a_sender_that_does_not_cover_it(fenced, monkeypatch, fate):
     monkeypatch.setattr(election, "_POLL_S", 2000)
     changes = {

@@ -23,8 +23,6 @@ from pveforensics.unattended.nightly_text import news_mail
 from pveforensics.unattended.settings import UnattendedSettings
 from pveforensics.unattended.store import BOOT_DIRECTORY, ResultStore
 
-pytestmark = pytest.mark.slow
-
 FENCE = Fault("self-fence", "beta")
 HEALTHY = Visit(links=2)
 SICK = HEALTHY._replace(faults=(FENCE,), full_root=("beta",))
@@ -317,6 +315,7 @@ def test_an_unreadable_state_starts_over_and_says_so(node, content):
     assert "root file system of beta" in mail
 
 
+@pytest.mark.slow
 def test_a_mistake_in_the_accept_file_is_mailed_once_and_does_not_stop_the_check(node, tmp_path, monkeypatch):
     monkeypatch.setattr(nightly_analysis, "_analyze", ANALYZE)
     monkeypatch.setattr(nightly_analysis, "load_pack", lambda *_, **__: rule_pack())
@@ -331,6 +330,7 @@ def test_a_mistake_in_the_accept_file_is_mailed_once_and_does_not_stop_the_check
     assert node.run() == (0, "")
 
 
+@pytest.mark.slow
 def test_a_warning_about_the_accept_file_is_mailed_once_even_if_its_line_moves(node, tmp_path, monkeypatch):
     monkeypatch.setattr(nightly_analysis, "_analyze", ANALYZE)
     monkeypatch.setattr(nightly_analysis, "load_pack", lambda *_, **__: rule_pack())

@@ -13,8 +13,6 @@ from pveforensics.whatif.fixes.draft import FixStep
 from pveforensics.whatif.fixes.texts import write_fix
 from pveforensics.whatif.play import ScenarioPlayer
 
-pytestmark = pytest.mark.slow
-
 DAY_S = 86_400
 ONLY_LOCAL_STORAGE = STORAGE_CFG.partition("nfs: nas")[0]
 NO_ZFS_FOR_VMS = STORAGE_CFG.replace("rpool/data\n\tcontent images,rootdir", "rpool/data\n\tcontent rootdir")

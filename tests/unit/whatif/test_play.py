@@ -9,8 +9,6 @@ from pveforensics.whatif.failures import parse_failures
 from pveforensics.whatif.outcome import Harm, HarmKind, MoveReason, ScenarioOutcome, UncertaintyKind
 from pveforensics.whatif.play import play
 
-pytestmark = pytest.mark.slow
-
 FOUR = ("pve1", "pve2", "pve3", "pve4")
 FIVE = (*FOUR, "pve5")
 MIGRATE = "ha: shutdown_policy=migrate\n"

@@ -16,8 +16,6 @@ from pveforensics.whatif.outcome import Fate, GuestOutcome, StartAttempt
 from pveforensics.whatif.phrases import count_bad_failures, describe_cell
 from pveforensics.whatif.play import ScenarioPlayer
 
-pytestmark = pytest.mark.slow
-
 DAY = 86_400
 GUESTS = (
     SampleGuest("vm:100", "pve2", "db", storage="local-zfs", replicas={"pve3": 540}),

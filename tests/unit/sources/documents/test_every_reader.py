@@ -100,6 +100,7 @@ def test_nothing_much_under_a_known_name(name, content):
 
 @settings(max_examples=200)
 @given(st.binary(max_size=3000), st.sampled_from(sorted(SAMPLES)))
+@pytest.mark.slow
 def test_noise_under_a_known_name(data, path):
     read_document(path, data, None)
     kind_of_container(data)

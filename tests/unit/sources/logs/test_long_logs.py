@@ -221,7 +221,6 @@ def test_a_padded_log_is_not_read_line_by_line():
 
 @given(st.integers(0, 1 << 32), st.sampled_from([1 << 20, 3_000]))
 @settings(max_examples=15)
-@pytest.mark.slow
 def test_times_of_a_long_log_are_those_of_its_lines(seed, page):
     data = text_of(seed, loose=0, changes=False, torn=False)
     long, short = by_page(data, page=page), by_line(data)

@@ -44,7 +44,6 @@ def rules_of(folder: Path, files: dict[str, str]) -> set[str]:
         f"{HEAD}pmxcfs[900]: notice: node lost quorum",
     ],
 )
-@pytest.mark.slow
 def test_a_posted_line_is_recognized(tmp_path: Path, line: str) -> None:
     assert "lost-quorum" in rules_of(tmp_path, {"post.txt": f"{line}\n"})
 

@@ -58,7 +58,6 @@ def test_a_real_journal_says_what_the_stream_says_that_it_was_made_of(tmp_path, 
 
 @pytest.mark.parametrize("compact", [False, True])
 @pytest.mark.parametrize("packing", [0, 1, 2, 4])
-@pytest.mark.slow
 def test_packed_fields_are_searched(compact, packing):
     entries = random_entries(400)
     made = scan(written(entries, compact=compact, packing=packing))
