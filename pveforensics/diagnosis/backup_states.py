@@ -5,8 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.jobs.backup_runs import runs_of_node
-from pveforensics.history.jobs.good_backups import find_good_backups, good_backups_of
-from pveforensics.history.jobs.guest_lives import created_us, first_sign_on_node
+from pveforensics.history.jobs.good_backups import created_us, find_good_backups, first_sign_on_node, good_backups_of
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.finished_tasks import start_of_task_index
 from pveforensics.index.timeline_index import TimelineIndex

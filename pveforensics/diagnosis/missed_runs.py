@@ -6,9 +6,8 @@ from itertools import islice, takewhile
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.jobs.backup_runs import START_DELAY_S, BackupRun, due_times, runs_of_node
-from pveforensics.history.jobs.good_backups import good_backups_of
-from pveforensics.history.jobs.guest_lives import first_sign_on_node
-from pveforensics.history.jobs.task_ends import why_ended
+from pveforensics.history.jobs.good_backups import first_sign_on_node, good_backups_of
+from pveforensics.history.jobs.tasks import why_ended
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.finished_tasks import start_of_task_index
 from pveforensics.index.timeline_index import TimelineIndex

@@ -4,17 +4,17 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.jobs.aborted_runs import interrupted_vmid
-from pveforensics.history.jobs.backup_runs import runs_of_node
+from pveforensics.history.jobs.backup_runs import interrupted_vmid, runs_of_node
 from pveforensics.history.jobs.good_backups import good_backups_of
-from pveforensics.history.jobs.task_ends import killed_at, why_ended
 from pveforensics.history.jobs.tasks import (
     SETTERS,
     NodeTask,
+    killed_at,
     lines_of_backup,
     task_logs_by_upid,
     tasks_of_node,
     when_overtaken,
+    why_ended,
 )
 from pveforensics.index.by_node import first_lines, remembered
 from pveforensics.index.copies_of_etc_pve import written_files

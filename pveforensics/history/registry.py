@@ -1,4 +1,8 @@
-"""The list of the trackers, in the order in which they run."""
+"""The trackers in the order in which they run, and those that add effects according to the setup of their time."""
+
+from collections.abc import Iterable, Sequence
+
+from msgspec.structs import replace
 
 from pveforensics.history.cluster import (
     crm,
@@ -10,16 +14,24 @@ from pveforensics.history.cluster import (
     lost_votes,
     lrm_restarts,
     membership,
-    planned_departures,
     quorum,
     stopped_pmxcfs,
     uncollected_nodes,
     undated_losses,
 )
-from pveforensics.history.guests import detached_ports, downtimes, guest_changes, second_copies, unresponsive_guests
-from pveforensics.history.jobs import backup_server, failed_tasks, replication, zfs_send
+from pveforensics.history.guests import (
+    bridges,
+    downtimes,
+    exclusions,
+    guest_changes,
+    lock_holders,
+    second_copies,
+    unresponsive_guests,
+)
+from pveforensics.history.guests.data_ages import find_data_ages
+from pveforensics.history.guests.starts import find_failed_restarts
+from pveforensics.history.jobs import backup_runs, backup_server, failed_tasks, replication, zfs_send
 from pveforensics.history.network import (
-    link_speeds,
     links,
     network_cards,
     network_episodes,
@@ -38,6 +50,10 @@ from pveforensics.history.nodes import (
     statistics,
 )
 from pveforensics.history.storage import ceph, ceph_settings, damaged_data, disks, storages
+from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.tracker_runs import attempt
+from pveforensics.model import Interval
 
 TRACKERS = (
     node_life.track,
@@ -46,7 +62,7 @@ TRACKERS = (
     links.track,
     network_episodes.track,
     network_cards.track,
-    link_speeds.track,
+    network_cards.track_link_speeds,
     failed_joins.track,
     undated_losses.track,
     ha_daemons.track,
@@ -81,8 +97,37 @@ TRACKERS = (
     packet_sizes.track,
     statistics.track,
     listed_members.track,
-    planned_departures.track_removed_nodes,
+    membership.track_removed_nodes,
     uncollected_nodes.track,
-    planned_departures.track_announced_stops,
-    detached_ports.track,
+    membership.track_announced_stops,
+    bridges.track_detached_ports,
 )
+
+_EFFECT_TRACKERS = (
+    exclusions.track_refused_moves,
+    exclusions.track_maintenance,
+    backup_runs.track_aborted_runs,
+    bridges.track_lost_uplinks,
+    exclusions.track,
+    lock_holders.track,
+)
+_FIELD_FINDERS = (
+    find_failed_restarts,
+    find_data_ages,
+    find_uses,
+    find_ceph_users,
+    backup_runs.find_guests_of_failed_jobs,
+)
+"""Each yields the positions of intervals with further fields for them."""
+
+
+def with_effects(view: TimelineIndex, tracked: Sequence[Interval], notes: list[str]) -> list[Interval]:
+    """Return the tracked intervals in their order and with more fields, followed by those that they imply."""
+    intervals = list(tracked)
+    for find in _FIELD_FINDERS:
+        added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, tracked)
+        for position, fields in added:
+            intervals[position] = replace(intervals[position], fields={**intervals[position].fields, **fields})
+    for tracker in _EFFECT_TRACKERS:
+        intervals += attempt(notes, (), tracker, view, tracked)
+    return intervals

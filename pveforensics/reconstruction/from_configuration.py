@@ -28,12 +28,12 @@ from pveforensics.history.actions.assemble import find_actions
 from pveforensics.history.actions.logins import find_logins
 from pveforensics.history.actions.notifications import find_notifications
 from pveforensics.history.changes.assemble import find_changes, newest_changes
-from pveforensics.history.effects import with_effects
 from pveforensics.history.guests.guest_changes import container_numbers
 from pveforensics.history.guests.guest_listings import listed_names
 from pveforensics.history.guests.starts import find_guest_starts_us
 from pveforensics.history.jobs.good_backups import find_good_backups
 from pveforensics.history.jobs.tasks import names_in_backup_logs
+from pveforensics.history.registry import with_effects
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex

@@ -9,7 +9,7 @@ from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.actions.cluster import MAINTENANCE_MODE
-from pveforensics.history.cluster.disarmed_ha import still_disarmed
+from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, GuestState, NodeState, RepairStage, Status
 from pveforensics.model.actions import Action, Verb

@@ -1,6 +1,10 @@
-"""Names the resource of an action in one way, so that its traces from different sources meet."""
+"""Names the actor and the resource of an action in one way, so that its traces from different sources meet."""
+
+import re
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.model import Evidence
+from pveforensics.model.actions import HA, SCHEDULER
 from pveforensics.model.dependencies import Resource, ResourceKind
 
 _GUEST_FILE = LazyPattern(r"/etc/pve/(?:nodes/[^/]+/|local/)?(?P<type>qemu-server|lxc)/(?P<vmid>\d+)\.conf")
@@ -19,6 +23,14 @@ _KINDS_OF_CLUSTER = frozenset(
 CONFIGURATION = "the configuration"
 """The part of a guest that its file stands for."""
 
+_USER_OF_TASK = re.compile(r"UPID:[\w.-]+:(?:[0-9A-Fa-f]{8,9}:){3}[^:\s]+:[^:\s]*:(?P<user>[^:\s]+@[^:\s]+):")
+_USER_OF_REQUEST = re.compile(r"\]: <(?P<user>[^>\s]+@[^>\s]+)> ")
+_USER_OF_SUDO = re.compile(r"\bsudo(?:\[\d+\])?: +(?P<user>[a-z_][\w.-]*) : .*\bCOMMAND=")
+_SERVICE = LazyPattern(r'\b(?P<name>pve-ha-lrm|pve-ha-crm|pvescheduler|pve-guests)(?:\[\d+\]:|: |")')
+_ACTORS_OF_SERVICES = {"pve-ha-lrm": HA, "pve-ha-crm": HA, "pvescheduler": SCHEDULER, "pve-guests": None}
+"""These services run their tasks as root@pam, although no user asked. pve-guests only follows its node's shutdown."""
+_STARTERS = {"pve-ha-lrm": "ha", "pve-ha-crm": "ha", "pve-guests": "node"}
+
 
 def resource_on(node: str, kind: ResourceKind, name: str) -> Resource:
     """Return a resource as a node sees it. The configuration file of a guest stands for that guest."""
@@ -35,3 +47,21 @@ def resource_on(node: str, kind: ResourceKind, name: str) -> Resource:
 def guest_resource(sid: str) -> Resource:
     """Return a guest such as `vm:100`, wherever it is."""
     return Resource(ResourceKind.GUEST, sid)
+
+
+def actor_of(*lines: Evidence) -> str | None:
+    """Return the user, API token, `SCHEDULER` or `HA` that the lines of one action name, or None."""
+    for line in lines:
+        if service := _SERVICE.search(line.text):
+            return _ACTORS_OF_SERVICES[service["name"]]
+    for line in lines:
+        for pattern in (_USER_OF_TASK, _USER_OF_REQUEST, _USER_OF_SUDO):
+            if found := pattern.search(line.text):
+                return found["user"]
+    return None
+
+
+def starter_of(*lines: Evidence) -> str:
+    """Return `ha` or `node` if HA or the start at boot logged the start of a guest, and otherwise an empty string."""
+    services = filter(None, (_SERVICE.search(line.text) for line in lines))
+    return next((_STARTERS.get(service["name"], "") for service in services), "")

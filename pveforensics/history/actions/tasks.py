@@ -5,8 +5,7 @@ from collections.abc import Iterator
 from msgspec import Struct, convert
 from msgspec.structs import replace
 
-from pveforensics.history.actions.actors import actor_of
-from pveforensics.history.actions.resources import guest_resource, resource_on
+from pveforensics.history.actions.resources import actor_of, guest_resource, resource_on
 from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.index.timeline_index import TimelineIndex

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.actions.actors import actor_of
 from pveforensics.history.actions.cluster import find_maintenance
+from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.jobs.tasks import CHANGES, NodeTask, tasks_of_node
 from pveforensics.index.evidence import lines_of_rows

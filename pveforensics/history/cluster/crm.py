@@ -6,8 +6,7 @@ from msgspec import Struct, field
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster.disarmed_ha import times_disarmed
-from pveforensics.history.cluster.ha_daemons import DaemonStates, events_and_boot_ends
+from pveforensics.history.cluster.ha_daemons import DaemonStates, events_and_boot_ends, times_disarmed
 from pveforensics.history.nodes.states import NodeCondition, state_at, unproven_fence
 from pveforensics.index.by_node import first_lines, for_every_node
 from pveforensics.index.evidence import distinct_lines

@@ -4,8 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.cluster.disarmed_ha import resource_mode, still_disarmed, times_disarmed
-from pveforensics.history.cluster.ha_daemons import watchdog_armed_at
+from pveforensics.history.cluster.ha_daemons import resource_mode, still_disarmed, times_disarmed, watchdog_armed_at
 from pveforensics.history.cluster.membership import unreachable_nodes
 from pveforensics.history.cluster.outdated_copies import has_ended_without_quorum, is_outdated_status
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest, guest_changes

@@ -1,4 +1,7 @@
-"""Finds the nodes that their peers lost, by logs and command output, and the times when corosync was running."""
+"""Finds the nodes that their peers lost or that left as planned, and the times when corosync was running.
+
+The sources are the logs and command output.
+"""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import chain, combinations, pairwise
@@ -10,10 +13,10 @@ from pveforensics.history.cluster.listed_members import is_outdated_mode, member
 from pveforensics.history.cluster.quorum import GAINED, LOST, windows_without_quorum
 from pveforensics.history.nodes.boot_records import runs_by_uptime
 from pveforensics.index.by_node import last_end, remembered, sort_times_by_name
-from pveforensics.index.corosync_runs import corosync_runs
+from pveforensics.index.corosync_runs import ANNOUNCED, corosync_runs
 from pveforensics.index.evidence import distinct_lines, line_of_field, lines_of_rows, whole_number
 from pveforensics.index.rings import RingMembership, leaves_by_node, losses_by_ring, names_in, ring_memberships
-from pveforensics.index.row_times import row_time
+from pveforensics.index.row_times import newest_time, row_time
 from pveforensics.index.sorted_times import SortedSpans, SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Cluster, Event, Evidence, Interval, Snapshot, join_names
@@ -459,3 +462,46 @@ def _last_departures(view: TimelineIndex, peer: str, nodes: Iterable[str]) -> di
         departures.update(dict.fromkeys(sorted(departed), (at, event)))
         before = members
     return departures
+
+
+def track_announced_stops(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return a `stop_announced` interval of `node:<n>` for each line that announces a stop of its corosync.
+
+    Every member logs it with the ID of the node that stops.
+    """
+    return tuple(
+        Interval(f"node:{view.resolve(event.fields['node'])}", "stop_announced", at, at, {}, event.evidence[:1])
+        for at, event in view.events_of_all(ANNOUNCED)
+        if "node" in event.fields
+    )
+
+
+def track_removed_nodes(view: TimelineIndex) -> tuple[Interval, ...]:
+    """Return `node:<n>` removed for each node that has not joined again, as it does after a reinstallation.
+
+    Nobody waits for the return of such a node, so its outage is over.
+    """
+    signs = sorted(_signs_of_removal(view), key=lambda sign: sign.start.us if sign.start else 0)
+    joins = ((ring.at.us, name) for node in view.nodes for ring in ring_memberships(view, node) for name in ring.joined)
+    last_join_us = {name: at_us for at_us, name in sorted(joins)} if signs else {}
+    # A node that is still configured has been added again, or its removal failed.
+    cluster = setup_of(view).votes(newest_time(view)).or_else(Cluster())
+    members = {member.name for member in cluster.members} if cluster.is_from_corosync_conf else set()
+    removals: dict[str, Interval] = {}
+    for sign in signs:
+        if sign.start and sign.start.us > last_join_us.get(sign.node, 0) and sign.node not in members:
+            removals.setdefault(sign.node, sign)
+    return tuple(removals.values())
+
+
+def _signs_of_removal(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield each `pvecm delnode`, and each time that HA found a node missing from the configured members."""
+    for at, event in view.events_of_all("change.node_removed", "crm_node_deleted", "crm_node_state_changed"):
+        if event.fields.get("to", "gone") == "gone":
+            node = view.resolve(event.fields.get("node", ""))
+            yield Interval(f"node:{node}", "removed", at, None, evidence=event.evidence[:1])
+    for dump in view.dumps("manager_status"):
+        for row in dump.rows:
+            if row.get("type") == "node" and row.get("status") == "gone":
+                node = view.resolve(row.get("name", ""))
+                yield Interval(f"node:{node}", "removed", dump.at, None, evidence=lines_of_rows(dump, row))

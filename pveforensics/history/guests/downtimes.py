@@ -35,13 +35,18 @@ from pveforensics.history.guests.guest_listings import (
     guest_sightings,
     listed_processes,
 )
-from pveforensics.history.guests.guest_reports import GuestReport, last_report
-from pveforensics.history.guests.guest_witnesses import find_idle_guests, find_later_guests, witness_of_run
+from pveforensics.history.guests.guest_witnesses import (
+    GuestReport,
+    find_idle_guests,
+    find_later_guests,
+    last_report,
+    witness_of_run,
+)
 from pveforensics.history.guests.moves import find_stays, last_migrations
 from pveforensics.history.guests.running_guests import listed_at_end, running_at_end
 from pveforensics.history.guests.sampled_guests import SampledGuest
 from pveforensics.history.guests.second_copies import remaining_starts, without_second_copies
-from pveforensics.history.guests.start_at_boot import find_unstarted, starts_at_boot
+from pveforensics.history.guests.starts import find_unstarted, starts_at_boot
 from pveforensics.history.guests.tracked_guest import (
     SIGHTING_HOLDS_US,
     NodeDeaths,

@@ -1,6 +1,6 @@
 """Finds the guests that HA froze, usually for the reboot of their node, and did not unfreeze afterward."""
 
-from pveforensics.history.cluster.disarmed_ha import still_disarmed
+from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.nodes.states import losses_of_node
 from pveforensics.index.evidence import lines_of_rows

@@ -6,7 +6,7 @@ from itertools import pairwise, takewhile
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.actions.actors import actor_of
+from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, STOPS
 from pveforensics.history.guests.guest_listings import guests_listed_as_running

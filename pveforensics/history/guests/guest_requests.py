@@ -6,7 +6,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.actions.actors import actor_of
+from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, name_guest
 from pveforensics.history.jobs.tasks import tasks_of_node, upid_of
 from pveforensics.index.by_node import remembered

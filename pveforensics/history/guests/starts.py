@@ -1,17 +1,28 @@
-"""When each guest started, and which reboots of containers failed to start them again."""
+"""When each guest started or failed to, whether it was set to start at boot, and how long it stayed stopped before.
+
+What a boot did outranks a file that was written afterward.
+"""
 
 import itertools
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, name_guest
+from pveforensics.history.guests.guest_listings import guests_listed_as_running
+from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.jobs.tasks import tasks_of_node
-from pveforensics.index.by_node import sort_times_by_name
+from pveforensics.index.by_node import remembered, sort_times_by_name
+from pveforensics.index.finished_tasks import FinishedTask, finished_tasks
+from pveforensics.index.row_times import newest_time
+from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Interval
+from pveforensics.model import Boot, Interval
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.versions.baselines import baseline_versions
 from pveforensics.setup.versions.running_state import RUNNING_GUESTS
-from pveforensics.timebase import SECOND
+from pveforensics.sources.task_types import STARTING_TASKS
+from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _LOGGED_LATE_US = 2 * SECOND
 """If the start is refused at once, the task ends before systemd logs the stop of the container."""
@@ -43,3 +54,93 @@ def find_failed_restarts(_: TimelineIndex, intervals: Sequence[Interval]) -> Ite
         own = stops.get(f"guest:{task.fields['guest']}")
         if own is not None and own.any_between(task.start.us, task.end.us + _LOGGED_LATE_US):
             yield position, {"how": "start"}
+
+
+def starts_at_boot(view: TimelineIndex, guest: str, node: str, at: Instant | None) -> bool | None:
+    """Return whether a guest was set to start with its node at a time, or None if that is unknown."""
+    setup = setup_of(view)
+    option = setup.option(guest, "onboot", at)
+    if option.is_shown or (option.value is not None and option.rewritten is None):
+        return option.value == "1" and setup.option(guest, "template", at).value != "1"
+    is_known_edit = option.value is not None and option.value != setup.option(guest, "onboot", newest_time(view)).value
+    start_of_all = _start_of_all(view, node, at) if at and not is_known_edit else None
+    shown = _was_included(view, guest, start_of_all) if start_of_all else None
+    return option.value == "1" if shown is None and option.value is not None else shown
+
+
+def _start_of_all(view: TimelineIndex, node: str, at: Instant) -> FinishedTask | None:
+    """Return the task that started the guests in the boot that includes a time."""
+    boot = view.boot_at(node, at)
+    if boot is None or boot.start is None:
+        return None
+    task = _starts_of_all(view, node).first_from(boot.start.us)
+    return task if task and view.boot_at(node, task.start) is boot else None
+
+
+@remembered
+def _starts_of_all(view: TimelineIndex, node: str) -> TimeSequence[FinishedTask]:
+    tasks = (task for task in finished_tasks(view, "startall").get("", ()) if task.node == node)
+    return TimeSequence(tasks, lambda task: task.start)
+
+
+def _was_included(view: TimelineIndex, guest: str, task: FinishedTask) -> bool | None:
+    """Return whether the task tried to start a guest, or None if it may have skipped the guest for another reason."""
+    requests = requests_between(view, guest, task.start.us - SECOND, task.end.us + SECOND)
+    if any(request.type in STARTING_TASKS and request.node == task.node for request in requests):
+        return True
+    configured = setup_of(view).guest(guest, task.start).value
+    if configured is None or configured.lock or not view.covered(task.node, task.start, task.end):
+        return None
+    return False if moves_of(view, guest).node_at(task.start, task.node) == task.node else None
+
+
+def find_unstarted(view: TimelineIndex, changes: Sequence[GuestChange], homes: Mapping[str, str]) -> Iterator[Interval]:
+    """Yield `guest:<sid>` not_started, from a boot of the guest's node until its first start, if there is one.
+
+    `homes` maps the guests to their configured nodes. A guest that shows any sign of life without a start is left out.
+    """
+    first_changes = {change.guest: change for change in reversed(changes) if change.to != "backup"}
+    seen_elsewhere = {change.guest for change in changes if change.node != homes.get(change.guest)}
+    running = guests_listed_as_running(view)
+    for guest, node in homes.items():
+        since = _fully_logged_since(view, node)
+        if since is None or since.start is None or guest in seen_elsewhere:
+            continue
+        requests = requests_between(view, guest, since.start.us, FOREVER_US)
+        until = _first_start(requests)
+        first = first_changes.get(guest)
+        if first is not None and (first.what is not GuestChangeKind.STARTED or until is None):
+            continue
+        if until is not None or guest not in running:
+            yield Interval(f"guest:{guest}", "not_started", since.start, until, {"node": node}, since.evidence[:1])
+
+
+def _first_start(requests: Sequence[GuestRequest]) -> Instant | None:
+    return next((request.at for request in requests if request.type in STARTING_TASKS), None)
+
+
+def _is_collected_whole(view: TimelineIndex, node: str, start: Instant, end: Instant) -> bool:
+    """Return whether `collect` saved a boot from the kernel's first line to its completion, which is no excerpt."""
+    marks = (view.times_of(node, kind) for kind in ("boot_started", "boot_finished"))
+    has_both_marks = all(times.any_between(start.us, end.us) for times in marks)
+    return has_both_marks and bool(view.snapshots_of(node, "collect_manifest"))
+
+
+@remembered
+def _fully_logged_since(view: TimelineIndex, node: str) -> Boot | None:
+    """Return the first boot from which on the node's log would show every start of a guest."""
+    first = None
+    for boot in reversed(view.boots_of(node)):
+        end = boot.end or view.last_sign(node)
+        if boot.start is None or end is None:
+            break
+        # Guests start with the task `startall` at the earliest, and a log without it may be an excerpt.
+        tasks = view.events_between(node, boot.start.us, end.us, "pve_guests_stop")
+        started = next((at for at, event in tasks if event.fields.get("type") == "startall"), None)
+        if started is None and _is_collected_whole(view, node, boot.start, end):
+            started = boot.start.plus(1)  # The coverage of a log begins just after the kernel's banner.
+        if started is not None and view.covered(node, started, end):
+            first = boot
+        elif boot.has_ended:
+            break
+    return first

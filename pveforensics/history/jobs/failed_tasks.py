@@ -1,4 +1,7 @@
-"""Finds the failed tasks of each node, with their reasons and their guests."""
+"""Finds the failed tasks of each node, with their reasons and their guests.
+
+Invalid requests, and attempts that soon succeeded, are marked as ordinary work.
+"""
 
 from __future__ import annotations
 
@@ -10,12 +13,13 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.jobs.lock_refusals import blocking_locks
-from pveforensics.history.jobs.ordinary_work import mark_ordinary_work
 from pveforensics.history.jobs.tasks import (
     NO_FAILURE,
     NO_RESULT,
     PURPOSES,
+    TASK_TABLE,
     NodeTask,
     TaskMention,
     is_outside_window,
@@ -35,8 +39,15 @@ from pveforensics.rulepack.errors import look_up_error, what_error_means
 from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
 from pveforensics.sources.documents.dumps.tasks.task_text import step_after_backup
 from pveforensics.sources.identity import UNKNOWN
-from pveforensics.sources.task_types import CONSOLE_TASKS
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning, TimeBasis
+from pveforensics.sources.task_types import CONSOLE_TASKS, STOPPING_TASKS
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning, TimeBasis
+
+_EXCERPT_S = 30 * 60
+"""A complete log that extends this far before or after an error was not cut out for that error."""
+_START_RETRY_US = 15 * MINUTE
+"""If a start succeeds only later than this, its guest had an outage."""
+_RESTART_RETRY_US = MINUTE
+"""The same for a guest that is set to start at boot, and was running before."""
 
 
 @for_every_node
@@ -75,7 +86,7 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
 def _has_failed(task: NodeTask) -> bool:
     if task.type == "vzdump" and task.upid and task.status.endswith(NO_RESULT):
-        return False  # `backups/aborted_runs.py` reports it, with the guests that it skipped.
+        return False  # `backup_runs.py` reports it, with the guests that it skipped.
     return bool(task.status) and task.type not in CONSOLE_TASKS and not task.status.startswith(NO_FAILURE)
 
 
@@ -332,3 +343,65 @@ def _error_of_hook(view: TimelineIndex, node: str, task: NodeTask) -> str:
 def _hook_messages(view: TimelineIndex, node: str) -> Mapping[str, list[Event]]:
     """Return the messages of container hooks by VMID, sorted by time with the undated ones last."""
     return group_by_key((event.fields["vmid"], event) for event in view.events_of(node, "guest.container_hook_said"))
+
+
+def mark_ordinary_work(view: TimelineIndex, task: NodeTask) -> NodeTask:
+    """Set the detail `ordinary` if a failed task was an invalid request (`refused`) or then succeeded (`repeated`)."""
+    # A failed backup leaves a gap between restore points, and HA makes no typing mistakes.
+    is_unattended = PURPOSES.get(task.type) == "backup" or task.details.get("started_by") == "ha"
+    failed_at = task.end or task.start
+    if is_unattended or "guest_stopped" in task.details or failed_at is None:
+        return task
+    if _is_picked_by_user(view, task.node, failed_at):
+        return task
+    known = look_up_error(task.reason)
+    error_id = known.meaning.id if known else ""
+    if not {"*", task.type}.isdisjoint(TASK_TABLE["invalid_requests"].get(error_id, "").split()):
+        return replace(task, details={**task.details, "ordinary": "refused"})
+    retry = _successful_retry(view, task, failed_at)
+    if retry is None or error_id in TASK_TABLE["retries"]["serious_errors"]:
+        return task
+    lines = distinct_lines(*task.evidence[:3], *retry.evidence[:1])
+    return replace(task, details={**task.details, "ordinary": "repeated"}, evidence=lines)
+
+
+def _is_picked_by_user(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether the input is only an excerpt around an error. That error is then what the user asks about."""
+    if view.snapshots_of(node, "collect_manifest"):
+        return False
+    return not view.covered(node, at.plus(-_EXCERPT_S), at) and not view.covered(node, at, at.plus(_EXCERPT_S))
+
+
+def _successful_retry(view: TimelineIndex, task: NodeTask, failed_at: Instant) -> NodeTask | None:
+    """Return the task that soon completed the same operation, unless a guest may have been needed in between."""
+    successes = _successes_by_id(view, task.node).get(task.tid)
+    if successes is None or not (task.tid or task.type in TASK_TABLE["retries"]["types_without_id"]):
+        return None
+    is_start = PURPOSES.get(task.type) == "start"
+    if is_start and not _was_off_on_purpose(view, task.node, successes, failed_at):
+        return None
+    last_us = failed_at.us + (_tolerated_delay_us(view, task, successes.last_until(failed_at.us)) if is_start else DAY)
+    return next((later for later in successes.between(failed_at.us + 1, last_us) if later.type == task.type), None)
+
+
+def _tolerated_delay_us(view: TimelineIndex, start: NodeTask, previous: NodeTask | None) -> int:
+    is_restart = previous is not None and previous.type in STOPPING_TASKS
+    was_in_service = is_restart and starts_at_boot(view, start.guest, start.node, start.start)
+    return _RESTART_RETRY_US if was_in_service else _START_RETRY_US
+
+
+def _was_off_on_purpose(view: TimelineIndex, node: str, successes: TimeSequence[NodeTask], at: Instant) -> bool:
+    """Return whether the last task of a guest left it stopped, and its node has not rebooted since."""
+    last = successes.last_until(at.us)
+    if last is None or last.end is None or last.type not in TASK_TABLE["retries"]["types_that_leave_stopped"]:
+        return False
+    return not view.starts_of_boots(node).any_between(last.end.us, at.us)
+
+
+@remembered
+def _successes_by_id(view: TimelineIndex, node: str) -> Mapping[str, TimeSequence[NodeTask]]:
+    """Return the successful tasks of a node by the ID in their UPID, for queries by their end."""
+    tasks = [task for task in tasks_of_node(view, node) if task.has_succeeded and task.type not in CONSOLE_TASKS]
+    tasks.sort(key=lambda task: task.end.us if task.end else 0)
+    by_id = group_by_key((task.tid, task) for task in tasks)
+    return {tid: TimeSequence(own, lambda task: task.end) for tid, own in by_id.items()}

@@ -1,10 +1,11 @@
-"""Finds the backups that were written, in every source that shows one."""
+"""Finds the backups that were written, in every source that shows one, and since when each guest could have had one."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.jobs.guest_lives import created_us
-from pveforensics.history.jobs.tasks import storage_of_backup_job, tasks_of_node
+from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.moves import MoveKind, moves_of
+from pveforensics.history.jobs.tasks import NodeTask, storage_of_backup_job, tasks_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
@@ -12,7 +13,10 @@ from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import GoodBackup
 from pveforensics.sources.documents.dumps.tasks.task_text import step_after_backup
+from pveforensics.sources.task_types import REMOVING_TASKS
 from pveforensics.timebase import MINUTE, Instant
+
+_CREATIONS = ("qmcreate", "vzcreate")
 
 
 @remembered
@@ -90,3 +94,37 @@ def _backups_in_dumps(view: TimelineIndex) -> Iterator[GoodBackup]:
                     storage=row.get("storage") or dump.fields.get("target", ""),
                     has_later_error=bool(row.get("failed_step")),
                 )
+
+
+@remembered
+def _tasks_by_vmid(view: TimelineIndex) -> Mapping[str, list[tuple[Instant, NodeTask]]]:
+    tasks = (task for node in view.nodes for task in tasks_of_node(view, node))
+    dated = [(task.start, task) for task in tasks if task.start and task.guest and task.has_succeeded]
+    dated.sort(key=lambda pair: pair[0].us)
+    return group_by_key((task.tid, (at, task)) for at, task in dated)
+
+
+def _tasks_of(view: TimelineIndex, vmid: str) -> Sequence[tuple[Instant, NodeTask]]:
+    return _tasks_by_vmid(view).get(vmid, ())
+
+
+def created_us(view: TimelineIndex, vmid: str) -> int:
+    """Return when the guest that has an ID now was created, or 0. Earlier backups are those of another guest."""
+    return max((at.us for at, task in _tasks_of(view, vmid) if task.type in _CREATIONS), default=0)
+
+
+def last_removal(view: TimelineIndex, vmid: str) -> NodeTask | None:
+    """Return the last task that destroyed a guest with this ID."""
+    return next((task for _, task in reversed(_tasks_of(view, vmid)) if task.type in REMOVING_TASKS), None)
+
+
+def first_sign_on_node(view: TimelineIndex, vmid: str, node: str, signs: Sequence[Instant]) -> Instant | None:
+    """Return since when a guest has been on a node, from its tasks and other `signs` of its presence."""
+    tasks = _tasks_of(view, vmid)
+    migrations = moves_of(view, name_guest(view, vmid)).between(MoveKind.MIGRATION, 0)
+    removals = (at for at, task in tasks if task.type in REMOVING_TASKS)
+    absent_us = max((at.us for at in (*removals, *(move.at for move in migrations))), default=0)
+    arrivals = [move.at.plus(1) for move in migrations if move.target == node]
+    # HA requests can be made on any node.
+    local = (at for at, task in tasks if task.node == node and not task.type.startswith("ha"))
+    return min((at for at in (*local, *arrivals, *signs) if at.us > absent_us), default=None)

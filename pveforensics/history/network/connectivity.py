@@ -32,7 +32,7 @@ from msgspec.structs import replace
 from pveforensics.history.network import links
 from pveforensics.history.network.network_outages import EpisodeEnd, sign_ends_us
 from pveforensics.history.network.network_signs import NetworkSign, Pair, node_pair
-from pveforensics.history.network.stuck_messages import find_stuck_message, probe_path_mtu
+from pveforensics.history.network.packet_sizes import find_stuck_message, probe_path_mtu
 from pveforensics.history.nodes.states import state_at
 from pveforensics.index.by_node import remembered
 from pveforensics.index.rings import RingMembership, ring_memberships

@@ -19,8 +19,7 @@ from pveforensics.history.network.links import ALL as ALL_LINKS
 from pveforensics.history.network.network_cards import HANGS, LOST
 from pveforensics.history.network.network_outages import count_outages, find_end, links_that_failed_apart, mark_mirrors
 from pveforensics.history.network.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
-from pveforensics.history.nodes.power_states import powered_off
-from pveforensics.history.nodes.states import NodeCondition, corosync_at, state_at
+from pveforensics.history.nodes.states import NodeCondition, corosync_at, powered_off, state_at
 from pveforensics.index.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
 from pveforensics.index.rings import ring_memberships
 from pveforensics.index.sorted_times import SortedTimes

@@ -12,10 +12,16 @@ from typing import NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.nodes.boot_records import BootRecord, BootStart, listed_boots, recorded_boots
-from pveforensics.history.nodes.uptime_restarts import restarts_by_uptime
-from pveforensics.history.undated_lines import dated_lines, time_by_neighbour, time_of_separator, times_around_separator
+from pveforensics.history.undated_lines import (
+    dated_lines,
+    time_by_neighbour,
+    time_of_separator,
+    times_around_separator,
+    uptime_us,
+)
 from pveforensics.index.by_node import first_lines, group_neighbours
 from pveforensics.index.sorted_times import line_time_on_common_clock
 from pveforensics.index.timeline_index import TimelineIndex
@@ -46,6 +52,9 @@ _MATCH_US = 5 * MINUTE
 _REPEAT_US = {"boot_started": 5 * SECOND, "boot_cmdline": 5 * SECOND, "boot_separator": 5 * SECOND}
 _EDGE_US = 2 * SECOND
 _SAME_ID = 10 * _MATCH_US
+
+_UPTIME_DRIFT_US = 5 * SECOND
+_UPTIME_PROOF_US = 30 * SECOND
 
 
 class _BootMark(Struct, frozen=True):
@@ -558,3 +567,48 @@ def _events_of_daemon(view: TimelineIndex, node: str, daemon: str) -> Iterable[E
 def _is_during_shutdown(view: TimelineIndex, node: str, at: Instant) -> bool:
     """Return whether the LRM logged a shutdown of the node around that time."""
     return view.times_of(node, *NODE_SHUTDOWN).any_between(at.us - 2 * MINUTE, at.us + 10 * MINUTE)
+
+
+class _Stamp(NamedTuple):
+    at: Instant
+    uptime_us: int
+    line: Evidence
+
+    @property
+    def boot_us(self) -> int:
+        """Return when the kernel booted according to this line, which is its time less its uptime."""
+        return self.at.us - self.uptime_us
+
+
+def restarts_by_uptime(view: TimelineIndex, node: str) -> Iterator[BootStart]:
+    """Yield the boots that show only in the uptime stamps of kernel lines, such as `[  12.345]`.
+
+    A boot is assumed if the uptime falls from one line of a file to the next, and the boot time that the new uptime
+    implies is after the earlier line. A later line must confirm that the new uptime advances with the clock.
+    """
+    for stamps in group_by_key((each.line.path, each) for each in _stamps(view, node)).values():
+        late_positions = [index for index, stamp in enumerate(stamps) if stamp.uptime_us >= _UPTIME_PROOF_US]
+        for index in range(1, len(stamps)):
+            before, first = stamps[index - 1], stamps[index]
+            has_restarted = first.uptime_us < before.uptime_us and first.boot_us > before.at.us
+            if not has_restarted:
+                continue
+            # A line from the first seconds of a boot can only be confirmed by one with a longer uptime.
+            positions = late_positions if first.uptime_us < _UPTIME_PROOF_US else range(len(stamps))
+            following = (stamps[positions[rank]] for rank in range(bisect_left(positions, index), len(positions)))
+            if _keeps_pace(first, following):
+                at = first.at.plus(-first.uptime_us / SECOND)
+                yield BootStart(at, first.at, by="uptime", after=before.at, evidence=(first.line,))
+
+
+def _stamps(view: TimelineIndex, node: str) -> Iterator[_Stamp]:
+    """Yield the kernel lines that have both a timestamp and an uptime."""
+    for event in view.events_of_program(node, "kernel"):
+        if event.at is not None and (uptime := uptime_us(event)) is not None:
+            yield _Stamp(event.at, uptime, event.evidence[0])
+
+
+def _keeps_pace(first: _Stamp, following: Iterable[_Stamp]) -> bool:
+    """Return whether the uptime runs with the clock. It does not where a restarted logger repeats old messages."""
+    later = next((each for each in following if abs(each.uptime_us - first.uptime_us) >= _UPTIME_PROOF_US), None)
+    return later is not None and abs(later.boot_us - first.boot_us) <= _UPTIME_DRIFT_US

@@ -9,7 +9,7 @@ from pveforensics.history.cluster.membership import unreachable_nodes
 from pveforensics.history.cluster.quorum import windows_without_quorum
 from pveforensics.history.nodes.boot_ends import FINAL, BootEnd
 from pveforensics.history.nodes.node_life import lives_with_ends
-from pveforensics.history.nodes.power_states import powered_off
+from pveforensics.history.nodes.states import powered_off
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.meanings import meaning_of
 from pveforensics.index.rings import ring_memberships, rings_by_time

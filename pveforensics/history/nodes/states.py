@@ -19,7 +19,6 @@ from pveforensics.history.cluster.forced_splits import ForcedSplit, forced_split
 from pveforensics.history.cluster.membership import unreachable_nodes
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.network.links import link_outages
-from pveforensics.history.nodes.power_states import powered_off
 from pveforensics.index.by_node import remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import UNREACHABLE, CorosyncRun, corosync_runs
 from pveforensics.index.rings import RingMembership, ring_memberships, rings_by_time
@@ -57,6 +56,9 @@ _SECONDS_UNTIL_RESET = {
 }
 """The events after which a node cannot keep running, with the longest time that it has left."""
 _FENCE_WARNINGS = ("ha_lock_lost", "watchdog_expired", "watchdog_client_died")
+
+_WRITES_UNTIL_OFF_US = 3 * MINUTE
+"""A node that logs for longer after its peers lost it was not lost because it powered off."""
 
 
 class NodeCondition(enum.StrEnum):
@@ -713,3 +715,24 @@ def _was_fenced_during(view: TimelineIndex, gone: Interval, start: Instant) -> b
         for manager in view.nodes
         for at, event in view.events_between(manager, start.us, last_us, "node_fence_acknowledged")
     )
+
+
+@remembered
+def powered_off(view: TimelineIndex, node: str) -> Interval | None:
+    """Return `node:<n>` powered_off, from the unexpected loss after which the node never returned.
+
+    The output of a BMC rarely has a date, so it counts only if the logs agree that the node is still missing.
+    """
+    dumps = view.snapshots_of(node, "chassis_status")
+    losses = [loss for loss in unreachable_nodes(view) if loss.node == node]
+    if not dumps or not losses or dumps[-1].fields["power"] != "off":
+        return None
+    dump, loss = dumps[-1], losses[-1]
+    if loss.start is None or loss.end is not None or loss.fields["manner"] != "vanished":
+        return None
+    last_sign = view.last_sign(node)
+    has_kept_logging = last_sign is not None and last_sign.us > loss.start.us + _WRITES_UNTIL_OFF_US
+    is_outdated = dump.at is not None and dump.at.us < loss.start.us
+    if has_kept_logging or is_outdated:
+        return None
+    return Interval(f"node:{node}", "powered_off", loss.start, None, {}, (*dump.evidence[:1], *loss.evidence[:1]))

@@ -7,8 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.history.guests.lock_holders import lock_in_error
 from pveforensics.history.jobs.backup_runs import runs_of_node
-from pveforensics.history.jobs.good_backups import good_backups_of
-from pveforensics.history.jobs.guest_lives import last_removal
+from pveforensics.history.jobs.good_backups import good_backups_of, last_removal
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval

@@ -8,9 +8,13 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import NodeEpisodes, events_of_kinds
-from pveforensics.history.storage.ceph_absences import MOST_DAEMONS, date_from_monitor_stop, name_absent_daemons
+from pveforensics.history.storage.ceph_absences import (
+    MOST_DAEMONS,
+    date_from_monitor_stop,
+    find_maintenance,
+    name_absent_daemons,
+)
 from pveforensics.history.storage.ceph_accounts import WORST_FIRST, HealthAccount, reconcile_accounts
-from pveforensics.history.storage.ceph_maintenance import find_maintenance
 from pveforensics.history.storage.ceph_settings import find_noout_holders
 from pveforensics.index.by_node import group_neighbours
 from pveforensics.index.evidence import distinct_lines, lines_of_rows

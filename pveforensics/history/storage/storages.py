@@ -4,10 +4,12 @@ The sources are the kernel, the storage services, pvestatd and command output su
 """
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cache, partial
 from itertools import filterfalse, islice
 
+from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -15,7 +17,6 @@ from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
-from pveforensics.history.storage.outage_ends import PoolRepairs, ScheduledRuns, is_repaired_pool
 from pveforensics.history.storage.storage_signs import (
     REFUSALS,
     STORAGE_EVENTS,
@@ -34,7 +35,7 @@ from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, j
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage
 from pveforensics.sources.task_types import is_task_success
-from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, LONGEST_DAILY_PAUSE, MINUTE, SECOND, Instant
 
 QUIET_US = 5 * MINUTE
 """pvestatd repeats its error every 10 s while a storage is offline, so a silence this long shows a recovery."""
@@ -59,6 +60,8 @@ _NOT_MOUNTED = LazyPattern(
     r"directory (?:is expected to be a mount point but is not mounted: '[^']+'|'[^']+' does not exist or is unreachable)"
     r"|Host is down"
 )
+
+_JOB_RUNNERS = ("pvescheduler", "vzdump", "pvesr")
 
 
 @for_every_node
@@ -446,3 +449,76 @@ def _what_waited(event: Event) -> str:
     if event.kind != "task.end":  # Services are named, because users notice their absence in the web interface.
         return process if re.fullmatch(r"pve[a-z-]{3,20}|pmxcfs|spiceproxy", process) else WAITS[event.kind]
     return "" if is_task_success(event.fields.get("status") or "OK") else "tasks"
+
+
+class PoolRepairs:
+    """Follows the last reported state of each device in the degraded pools of one node."""
+
+    def __init__(self, episodes: NodeEpisodes) -> None:
+        """Start with no known device."""
+        self._episodes = episodes
+        self._is_online: dict[str, dict[str, bool]] = defaultdict(dict)
+
+    def read(self, event: Event) -> None:
+        """Take the next event in order of time, and end the degraded episode of its ZFS pool if it shows a repair.
+
+        A pool is repaired when all devices that zed reported are ONLINE again, or when a resilver finishes and the only
+        reported device is a failed one.
+        """
+        if event.kind not in ("storage.zed_event", "zfs_deadman") or event.at is None:
+            return
+        pool, name = event.fields.get("pool", ""), event.fields.get("class", "")
+        devices = self._is_online[pool]
+        if name.endswith("statechange") and event.fields.get("vdev_state"):
+            devices[event.fields.get("vdev", "")] = event.fields["vdev_state"] == "ONLINE"
+            if all(devices.values()):
+                self._end(pool, event, ClosedBy.BACK)
+        elif name.endswith("resilver_finish") and list(devices.values()) == [False]:
+            # The only failed device was replaced, or a spare took over. The line does not show the pool's new state.
+            self._end(pool, event, ClosedBy.RESILVERED)
+
+    def _end(self, pool: str, event: Event, closed_by: ClosedBy) -> None:
+        """End the degraded episodes that zed reported for the pool, and cite the event that shows the repair."""
+        del self._is_online[pool]
+        for key, episode in list(self._episodes.going_on.items()):
+            is_this_pool = episode.fields["pool"] == pool and episode.fields["source"] == "zed"
+            if is_this_pool and episode.state == "degraded":
+                episode.evidence += event.evidence[:1]
+                self._episodes.end(key, event.at, closed_by)
+
+
+def is_repaired_pool(trouble: Interval) -> bool:
+    """Return whether zed ended a degraded state. A `zpool status` that still shows one is then a separate fact."""
+    is_degraded_pool = trouble.state == "degraded" and trouble.fields["source"] == "zed"
+    return is_degraded_pool and trouble.fields["closed_by"] in (ClosedBy.BACK, ClosedBy.RESILVERED)
+
+
+class ScheduledRuns(Struct):
+    """The latest error of each open storage problem, as long as it came from a scheduled job.
+
+    Such a job logs nothing between its runs, so the errors of consecutive runs are joined.
+    """
+
+    episodes: NodeEpisodes
+    latest: dict[tuple[str, ...], Event] = {}
+
+    def bridge_pause(self, key: tuple[str, ...], error: Event) -> None:
+        """Keep an episode open up to an error, if that is the next run of a job and failed like the previous one."""
+        previous = self.latest.pop(key, None)
+        if error.program not in _JOB_RUNNERS or error.at is None:
+            return
+        self.latest[key] = error
+        episode = self.episodes.going_on.get(key)
+        is_same_error = previous is not None and previous.fields.get("reason") == error.fields.get("reason")
+        if episode is not None and is_same_error and self._has_persisted(episode, error.at):
+            episode.last = error.at
+
+    def _has_persisted(self, episode: Episode, until: Instant) -> bool:
+        """Return whether nothing suggests that the storage worked after the last message of an episode."""
+        view, node = self.episodes.view, self.episodes.node
+        if episode.last is None or not 0 < until.us - episode.last.us <= LONGEST_DAILY_PAUSE:
+            return False
+        if view.events_between(node, episode.last.us, until.us, "backup.guest_end"):
+            return False
+        # A timeout can be sporadic. If it had lasted, a complete log would have the errors of pvestatd in between.
+        return bool(episode.fields["refused"]) or not view.covered(node, episode.last, until)

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.actions.actors import starter_of
+from pveforensics.history.actions.resources import starter_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import uptime_between
 from pveforensics.model import Finding, GuestImpact, GuestOutage, GuestState, ImpactRow, Interval

@@ -7,7 +7,7 @@ from msgspec.structs import asdict, replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
-from pveforensics.history.actions.actors import actor_of
+from pveforensics.history.actions.resources import actor_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime import row_of_outages
 from pveforensics.incidents.impact.exposed_guests import NodeOutage, find_node_outages

@@ -4,7 +4,7 @@ import pytest
 from command_line import run
 from lived_in import lived_in_case
 
-from pveforensics.history.actions.actors import actor_of
+from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.guests.records import guest_records
 from pveforensics.model import Evidence
 from pveforensics.pipeline import analyze
