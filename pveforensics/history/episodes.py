@@ -1,6 +1,6 @@
 """Groups the messages about one problem into an episode, and determines when that episode ended."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from msgspec import Struct, field
 
@@ -8,9 +8,9 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.history.nodes.boot_ends import REQUEST_US
 from pveforensics.index.by_node import boot_end_after, remembered
-from pveforensics.index.row_times import row_time
+from pveforensics.index.row_times import end_of_logs, row_time
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import LAPSED_AT, BootManner, ClosedBy, Event, Evidence, Interval
+from pveforensics.model import LAPSED_AT, BootManner, ClosedBy, Event, Evidence, Interval, Snapshot
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, longest_pause_us
 
 _SECONDS_OF = {"min": 60, "h": 3600, "day": 86_400, "week": 7 * 86_400, "month": 30 * 86_400, "year": 365 * 86_400}
@@ -68,6 +68,13 @@ def events_of_kinds(view: TimelineIndex, node: str, *kinds: str) -> Iterator[tup
     return ((event.at, event) for event in view.events_of(node, *kinds))
 
 
+def events_about(view: TimelineIndex, node: str, *kinds: str) -> list[tuple[Instant, Event]]:
+    """Return the dated events of these kinds, from all logs, whose field `node` names this node."""
+    return [
+        (at, event) for at, event in view.events_of_all(*kinds) if view.resolve(event.fields.get("node", "")) == node
+    ]
+
+
 def is_stopping(view: TimelineIndex, node: str, at: Instant | None) -> bool:
     """Return whether the node was shutting down cleanly, when stopping daemons and vanishing storage are normal."""
     return at is not None and bool(_shutdown_periods(view, node).around(at))
@@ -93,6 +100,17 @@ def _shutdown_periods(view: TimelineIndex, node: str) -> SpanIndex[Span]:
 def is_starting(view: TimelineIndex, node: str, at: Instant | None) -> bool:
     """Return whether a logged boot began in the last two minutes, when network and storage are still coming up."""
     return at is not None and view.starts_of_boots(node).any_between(at.us - 2 * MINUTE, at.us)
+
+
+def end_of_logs_us(view: TimelineIndex) -> int:
+    """Return the time of the last line of any node, or 0."""
+    end = end_of_logs(view)
+    return end.us if end else 0
+
+
+def newest_of(dumps: Iterable[Snapshot]) -> Snapshot | None:
+    """Return the latest of these command outputs. One without a time counts as the oldest."""
+    return max(dumps, key=lambda dump: dump.at.us if dump.at else 0, default=None)
 
 
 def _end_of_observation(view: TimelineIndex, node: str, episode: Episode) -> Instant | None:

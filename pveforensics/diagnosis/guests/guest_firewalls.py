@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.changes.edits import find_edits
-from pveforensics.history.guests.guest_explanations import end_of_logs_us
+from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex

@@ -17,7 +17,7 @@ from pveforensics.diagnosis.guests.rejected_settings import find_rejected_settin
 from pveforensics.diagnosis.guests.states import has_own_finding, state_of_obstacle
 from pveforensics.diagnosis.guests.symptoms import GuestSymptom, SymptomFinder, SymptomKind
 from pveforensics.diagnosis.guests.task_errors import TaskError
-from pveforensics.history.guests.guest_explanations import end_of_logs_us
+from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.index.evidence import distinct_lines

@@ -6,7 +6,7 @@ from enum import StrEnum
 from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.guest_explanations import end_of_logs_us
+from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
 from pveforensics.history.guests.paused_guests import ERROR_STATUSES, RunStatus, paused_guests
 from pveforensics.history.guests.records import GuestRecord, guest_records

@@ -98,12 +98,8 @@ def find_granted_permissions(view: TimelineIndex) -> Iterator[Action]:
             for row in (row for row in dump.rows if row["path"] in denials and "w" in row["access"]):
                 denial = denials[row["path"]]
                 at = denial.last or denial.at
-                if (
-                    at
-                    and dump.at
-                    and at.us < dump.at.us - _PROXY_RETRY_US
-                    and not _has_later_change(view, node, row["path"], at)
-                ):
+                has_stopped = at and dump.at and at.us < dump.at.us - _PROXY_RETRY_US
+                if at and has_stopped and not _has_later_change(view, node, row["path"], at):
                     file = resource_on(node, ResourceKind.FILE, row["path"])
                     lines = (*lines_of_rows(dump, row), *denial.evidence[-1:])
                     action = Action(at, node, Verb.CHANGE, file, ActionTrace.FILE_TIME, lines, is_inferred=True)

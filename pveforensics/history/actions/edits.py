@@ -9,7 +9,7 @@ from pveforensics.common.marks import WITHHELD
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
 from pveforensics.history.changes.edits import LABEL_KEYS
-from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
+from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, join_names
@@ -86,8 +86,7 @@ def find_saved_guest_files(view: TimelineIndex) -> Iterator[Action]:
 
 def _backup_jobs(view: TimelineIndex) -> SpanIndex[NodeTask]:
     """Return the backups of several guests, each of which they lock and unlock."""
-    tasks = (task for node in view.nodes for task in tasks_of_node(view, node))
-    jobs = (task for task in tasks if task.type == "vzdump" and not task.tid)
+    jobs = (task for task in all_tasks(view) if task.type == "vzdump" and not task.tid)
     return SpanIndex(jobs, lambda job: span_of_times(job.start, job.end or view.last_sign(job.node)))
 
 

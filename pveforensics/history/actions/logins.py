@@ -4,19 +4,16 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, span_of_times
-from pveforensics.history.jobs.tasks import tasks_of_node
+from pveforensics.history.jobs.tasks import pid_of_line, tasks_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event
 from pveforensics.model.actions import Login
 from pveforensics.timebase import DAY, MINUTE, SECOND
 
-_PID = LazyPattern(r"\[(\d+)\]: ")
 _TASKS_THAT_CALL_TIMEDATECTL = ("vzstart", "vzreboot", "vzcreate", "vzrestore")
 _LONGEST_COLLECTION_US = 10 * MINUTE
 _BEFORE_COLLECTION_US = 30 * SECOND
@@ -76,7 +73,7 @@ def _logged_sessions(view: TimelineIndex, node: str) -> Iterator[Login]:
     """Yield the sessions in the system log. One process logs both the beginning and the end of a session."""
     open_by_pid: dict[str, Login] = {}
     for at, event in view.dated_events(node, "session.opened", "ssh_password_login", "session.closed"):
-        pid = _pid_of(event)
+        pid = pid_of_line(event.text)
         earlier = open_by_pid.pop(pid, None)
         if event.kind == "session.closed":
             if earlier:
@@ -95,11 +92,6 @@ def _logged_sessions(view: TimelineIndex, node: str) -> Iterator[Login]:
 def _without_logout(login: Login) -> Login:
     """Limit a session whose end is not logged. One lost line must not attribute the work of months to it."""
     return replace(login, end=min(login.end, login.start.plus(DAY / SECOND)))
-
-
-def _pid_of(event: Event) -> str:
-    found = _PID.search(event.text)
-    return found[1] if found else ""
 
 
 def _listed_sessions(view: TimelineIndex, node: str) -> Iterator[Login]:

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import actor_of, guest_resource, resource_on
 from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
-from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
+from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import START_AT_BOOT, SYSTEMD, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -43,7 +43,7 @@ def find_tasks(view: TimelineIndex) -> Iterator[Action]:
             for guest in request.guest.split():
                 action = _action_of(request, request.at, form, guest_resource(guest))
                 yield replace(action, actor=_requester(view, request, form.verb))
-    for task in (task for node in view.nodes for task in tasks_of_node(view, node)):
+    for task in all_tasks(view):
         form = _FORMS.get(task.type)
         if form and form.kind is not ResourceKind.GUEST and task.start:
             # The ID of a task on a volume is `VMID@STORAGE`.

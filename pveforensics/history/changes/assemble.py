@@ -114,7 +114,7 @@ def _web_requests(view: TimelineIndex) -> Iterator[tuple[int, Change]]:
                 node = "" if "/etc/pve/" in subject else view.resolve(found["node"])
                 what = f"a change of {name_subject(subject)} was requested"
                 change = Change(at, node, what, "config", lines, actor=user, subject=subject)
-                yield at.us // SECOND, replace(change, guest=change.name if subject.startswith("guest:") else "")
+                yield at.us // SECOND, replace(change, guest=change.name if change.is_about("guest") else "")
 
 
 def _with_open_logins(view: TimelineIndex, change: Change) -> Change:

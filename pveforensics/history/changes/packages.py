@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.nodes import versions
+from pveforensics.index.by_node import group_neighbours
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.meanings import meaning_of
 from pveforensics.index.row_times import row_time
@@ -70,17 +71,13 @@ def _with_versions(change: Change, log: Snapshot, row: PackageRow) -> Change:
 
 def _split_into_runs(dump: Snapshot, seen: set[tuple[str, str, str]]) -> list[list[PackageRow]]:
     """Group the rows by the run of apt or dpkg, without the rows that another copy of the log has shown."""
-    runs: list[list[PackageRow]] = []
+    unseen = []
     for row in dump.rows:
         key = (row["start"], row["package"], row["new"])
-        if key in seen:
-            continue
-        seen.add(key)
-        if runs and _is_same_run(dump.kind, runs[-1][-1], row):
-            runs[-1].append(row)
-        else:
-            runs.append([row])
-    return runs
+        if key not in seen:
+            seen.add(key)
+            unseen.append(row)
+    return list(group_neighbours(unseen, lambda run, row: _is_same_run(dump.kind, run[-1], row)))
 
 
 def _is_same_run(kind: str, previous: PackageRow, row: PackageRow) -> bool:

@@ -7,10 +7,10 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster.ha_daemons import DaemonStates, events_and_boot_ends, times_disarmed
+from pveforensics.history.cluster.last_contact import has_left_cleanly
 from pveforensics.history.nodes.states import NodeCondition, state_at, unproven_fence
 from pveforensics.index.by_node import first_lines, for_every_node
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.index.rings import leaves_by_node
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
@@ -252,8 +252,7 @@ def _was_shut_down_cleanly(view: TimelineIndex, claim: _LostNode, master: str) -
     for boot in view.boots_by_end(claim.node).between(since.us - _LEAVE_US, since.us + 60 * SECOND):
         if boot.manner in (BootManner.CLEAN, BootManner.UNCLEAN):
             return boot.manner == BootManner.CLEAN
-    leaves = leaves_by_node(view).get(claim.node)
-    if leaves is not None and leaves.any_between(since.us - _LEAVE_US, since.us + 10 * SECOND):
+    if has_left_cleanly(view, claim.node, since.us - _LEAVE_US, since.us + 10 * SECOND):
         return True
     return _was_lock_released(view, claim, master)
 

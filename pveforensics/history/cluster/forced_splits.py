@@ -14,13 +14,14 @@ from collections.abc import Iterator
 
 from msgspec import Struct
 
-from pveforensics.history.cluster.membership import unreachable_nodes
+from pveforensics.history.cluster.membership import losses_of_node, unreachable_nodes
 from pveforensics.history.cluster.quorum import LOST, forced_quorums, is_short_of_votes
+from pveforensics.history.episodes import events_about
 from pveforensics.index.by_node import remembered
 from pveforensics.index.rings import ring_memberships
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event, Evidence, Interval
+from pveforensics.model import Evidence, Interval
 from pveforensics.timebase import SECOND, Instant
 
 MERGE_US = 30 * SECOND
@@ -85,7 +86,7 @@ def _inferred_split(view: TimelineIndex, gone: Interval) -> ForcedSplit | None:
     if cut is None or healed is None or gone.fields["side"] != "quorate" or view.last_sign(node) is not None:
         return None
     reset = _reset_after_rejoin(view, node, healed)
-    fences = (at for at, event in view.events_of_all("node_fence_acknowledged") if _is_about(view, event, node))
+    fences = (at for at, _ in events_about(view, node, "node_fence_acknowledged"))
     if reset is None or not any(cut.us <= at.us <= healed.us for at in fences):
         return None
     lines = _lines_of_same_process(_pmxcfs_processes(view, node), cut, healed, reset)
@@ -100,7 +101,7 @@ def _reset_after_rejoin(view: TimelineIndex, node: str, healed: Instant) -> Inst
 
 @remembered
 def _unplanned_losses(view: TimelineIndex, node: str) -> SortedTimes:
-    losses = (loss for loss in unreachable_nodes(view) if loss.node == node and loss.fields["manner"] != "clean")
+    losses = (loss for loss in losses_of_node(view, node) if loss.fields["manner"] != "clean")
     return SortedTimes.build(loss.start for loss in losses if loss.start is not None)
 
 
@@ -123,11 +124,6 @@ def _lines_of_same_process(
     if pid_before != pid_after or pid_after_reset == pid_before:
         return ()
     return line_before, line_after
-
-
-def _is_about(view: TimelineIndex, event: Event, node: str) -> bool:
-    """Return whether the `node` field of an event names this node."""
-    return view.resolve(event.fields.get("node", "")) == node
 
 
 def _pmxcfs_processes(view: TimelineIndex, node: str) -> list[tuple[Instant, str, Evidence]]:

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from pveforensics.history.cluster.ha_daemons import resource_mode, still_disarmed, times_disarmed, watchdog_armed_at
 from pveforensics.history.cluster.membership import unreachable_nodes
 from pveforensics.history.cluster.outdated_copies import has_ended_without_quorum, is_outdated_status
+from pveforensics.history.episodes import end_of_logs_us, events_about, newest_of
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest, guest_changes
 from pveforensics.history.nodes.states import NodeDeath, find_node_deaths
 from pveforensics.index.copies_of_etc_pve import copy_of_file
@@ -77,7 +78,7 @@ def _services_waiting_for_lost_node(view: TimelineIndex) -> Iterator[Interval]:
     if disarmed is not None:
         yield from _left_by_disarmed_ha(view, disarmed, missing, states)
         return
-    end_us = max((at.us for at in filter(None, map(view.last_sign, view.nodes))), default=0)
+    end_us = end_of_logs_us(view)
     lacks_quorum = any(has_ended_without_quorum(view, name) for name in view.nodes if name not in missing)
     for sid, last in sorted(states.items()):
         node = homes.get(sid, "")
@@ -296,17 +297,16 @@ def _dead_in_files(view: TimelineIndex) -> Iterator[Interval]:
 
     Only the newest copy of /etc/pve is used, because it comes from the node that was quorate last.
     """
-    dated = [(dump.at.us, dump) for dump in view.dumps("manager_status") if dump.at]
-    if not dated:
+    manager = newest_of(view.dumps("manager_status"))
+    if manager is None or manager.at is None:
         return
-    manager = max(dated, key=lambda each: each[0])[1]
     written_at = (
         row_time(view, view.resolve(manager.fields.get("master_node", "")), manager.fields.get("timestamp", ""))
         or manager.at
     )
     for status in view.dumps("lrm_status"):
         last = row_time(view, status.node, status.fields.get("timestamp", "")) or status.at
-        age = written_at.seconds_since(last) if written_at is not None and last is not None else 0
+        age = written_at.seconds_since(last) if last is not None else 0
         is_same_copy = copy_of_file(status) == copy_of_file(manager)
         if status.node and is_same_copy and _node_state(manager, status.node) == "online" and age > DEAD_AFTER_S:
             startup, lines = _disabled_lrm_unit(view, status.node)
@@ -319,11 +319,8 @@ def _disabled_lrm_unit(view: TimelineIndex, node: str) -> tuple[str, tuple[Evide
     """Return `disabled` or `masked` and the line that shows it, if the LRM's unit is stopped and in that state."""
     for dump in view.snapshots_of(node, "unit_status"):
         for row in dump.rows:
-            if (
-                row["unit"] == "pve-ha-lrm.service"
-                and row["active"] != "active"
-                and row.get("startup") in ("disabled", "masked")
-            ):
+            is_stopped_lrm = row["unit"] == "pve-ha-lrm.service" and row["active"] != "active"
+            if is_stopped_lrm and row.get("startup") in ("disabled", "masked"):
                 return row["startup"], lines_of_rows(dump, row)
     return "", ()
 
@@ -337,12 +334,7 @@ def _counts_as_online(view: TimelineIndex, status: Snapshot, node: str, since: I
     states = {_node_state(dump, node) for dump in view.dumps("manager_status")}
     if any(states):
         return "online" in states
-    changes = [
-        (at, event)
-        for at, event in view.events_of_all("crm_node_state_changed")
-        if view.resolve(event.fields.get("node", "")) == node
-    ]
-    if changes:
+    if changes := events_about(view, node, "crm_node_state_changed"):
         _, latest = max(changes, key=lambda change: change[0].us)
         return latest.fields.get("to") == "online"
     if node in (view.resolve(status.node), view.resolve(status.fields.get("master", ""))):
@@ -379,14 +371,9 @@ def _last_signs_of_life(view: TimelineIndex) -> Iterator[Interval]:
     newest = {(sign.fields["source"], sign.node): sign for _, sign in sorted(dated, key=lambda each: each[0])}
     for (source, node), sign in newest.items():
         # The LRM opens the watchdog before it becomes `active` and closes it afterward (src/PVE/HA/LRM.pm).
-        if (
-            sign.fields.get("lrm") == "active"
-            and sign.start is not None
-            and watchdog_armed_at(view, node, sign.start) is None
-        ):
-            yield Interval(
-                f"ha:{node}", "armed", sign.start, sign.start, {"closed_by": ClosedBy.LAST_WORD}, sign.evidence
-            )
+        is_active = sign.fields.get("lrm") == "active"
+        if is_active and sign.start is not None and watchdog_armed_at(view, node, sign.start) is None:
+            yield replace(sign, subject=f"ha:{node}", state="armed", fields={"closed_by": ClosedBy.LAST_WORD})
         if source != "metrics" or not {("lrm_status", node), ("clusterlog", node)} & newest.keys():
             yield sign
 

@@ -79,10 +79,10 @@ def is_lost_soon_after(view: TimelineIndex, node: str, last_line: Instant) -> bo
     return any(node in ring.departed for ring in rings)
 
 
-def has_left_cleanly(view: TimelineIndex, node: str, since: Instant, until: Instant) -> bool:
+def has_left_cleanly(view: TimelineIndex, node: str, first_us: int, last_us: int) -> bool:
     """Return whether a peer saw the node's corosync stop cleanly between two times."""
     leaves = leaves_by_node(view).get(node)
-    return leaves is not None and leaves.any_between(since.us, until.us - 1)
+    return leaves is not None and leaves.any_between(first_us, last_us)
 
 
 def _first_loss(view: TimelineIndex, peer: str, node: str, since: Instant, until: Instant) -> LastContact | None:

@@ -33,8 +33,8 @@ from collections.abc import Callable, Iterator, Sequence
 from msgspec import Struct
 
 from pveforensics.history.cluster.ha_daemons import watchdog_armed_at
+from pveforensics.history.cluster.membership import losses_by_start
 from pveforensics.history.cluster.quorum import windows_by_span
-from pveforensics.history.nodes.states import losses_by_start
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.corosync_runs import CorosyncRun, corosync_runs
 from pveforensics.index.evidence import distinct_lines

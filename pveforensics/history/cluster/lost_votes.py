@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 
 from pveforensics.common.span_index import SpanIndex, index_intervals, span_of_times
-from pveforensics.history.cluster.membership import unreachable_nodes
+from pveforensics.history.cluster.membership import losses_by_start, unreachable_nodes
 from pveforensics.history.cluster.quorum import windows_without_quorum
 from pveforensics.history.nodes.node_life import lives_with_ends
-from pveforensics.history.nodes.states import losses_by_start, state_at, went_down
+from pveforensics.history.nodes.states import state_at, went_down
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.rings import RingMembership, ring_memberships
@@ -25,24 +25,13 @@ _QDEVICE_ERRORS = ("qdevice_lost", "qdevice_server_timeout", "qdevice_connect_fa
 
 
 @for_every_node
-def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return `node:<n>` votes_lost for each loss of quorum in which other nodes left the membership.
+def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield `node:<n>` votes_lost for each loss of quorum in which other nodes left the membership.
 
     `lost` names the nodes that left last, and `how` says why: `planned`, `down` (their logs end there without a
     shutdown), `running` (at least one was still running) or `unknown`. `away` (planned) and `absent` (not planned)
     name nodes that had left earlier and whose votes would have kept quorum, as `qdevice` does for the QDevice.
     """
-    return losses_of_votes(view, node)
-
-
-@remembered
-def losses_of_votes(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return the intervals of one node, by start."""
-    return tuple(_find_losses(view, node))
-
-
-def _find_losses(view: TimelineIndex, node: str) -> Iterator[Interval]:
-    """Yield the losses of quorum that coincide with a membership from which other nodes departed."""
     departures = (ring for ring in ring_memberships(view, node) if ring.departed and ring.members)
     by_time = TimeSequence(departures, lambda ring: ring.settled or ring.at)
     for window in windows_without_quorum(view, node):

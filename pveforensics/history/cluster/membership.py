@@ -9,15 +9,21 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.history.cluster.listed_members import is_outdated_mode, member_rows
-from pveforensics.history.cluster.quorum import GAINED, LOST, windows_without_quorum
+from pveforensics.history.cluster.quorum import (
+    corosync_stops,
+    inquorate_spans,
+    logs_quorum,
+    windows_without_quorum,
+)
 from pveforensics.history.nodes.boot_records import runs_by_uptime
 from pveforensics.index.by_node import last_end, remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import ANNOUNCED, corosync_runs
 from pveforensics.index.evidence import distinct_lines, line_of_field, lines_of_rows, whole_number
 from pveforensics.index.rings import RingMembership, leaves_by_node, losses_by_ring, names_in, ring_memberships
 from pveforensics.index.row_times import newest_time, row_time
-from pveforensics.index.sorted_times import SortedSpans, SortedTimes
+from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Cluster, Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.model.wording import sort_names
@@ -85,7 +91,7 @@ def _quorate_sides(view: TimelineIndex) -> Iterator[_QuorateSide]:
         # With these flags, one node after another may be quorate alone, as during a round of reboots.
         may_take_turns = not {"2Node", "Qdevice"}.isdisjoint(dump.fields.get("flags", "").split())
         if dump.at and dump.fields.get("quorate") == "yes" and not may_take_turns:
-            node_ids = {row["nodeid"] for row in dump.rows if row.get("nodeid", "0") != "0"}
+            node_ids = {row["nodeid"] for row in member_rows(dump)}
             yield _QuorateSide(dump.at, node_ids, dump)
 
 
@@ -244,12 +250,8 @@ def nodes_never_back(view: TimelineIndex) -> Mapping[str, int]:
         last_with_peers_us = max((ring.at.us for ring in own_rings if len(ring.members) > 1), default=0)
         for before, ring in pairwise(own_rings):
             if ring.members == (node,) and ring.at.us < last_with_peers_us:
-                lost = (
-                    name
-                    for name in before.members
-                    if name not in view.naming.in_bundle and last_listed_us[name] < ring.at.us
-                )
-                gone |= dict.fromkeys(lost, ring.at.us)
+                without_log = (name for name in before.members if name not in view.naming.in_bundle)
+                gone |= {name: ring.at.us for name in without_log if last_listed_us[name] < ring.at.us}
     return gone
 
 
@@ -283,6 +285,24 @@ def unreachable_nodes(view: TimelineIndex) -> tuple[Interval, ...]:
         fields |= {"meanwhile": meanwhile, "closed_by": _what_ended_loss(view, group[0].node, end)}
         found.append(replace(group[0], end=end, fields=fields, evidence=lines))
     return (*found, *_shutdowns_before_logs(view, {loss.node for loss in found}))
+
+
+@remembered
+def losses_of_node(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
+    """Return the times when any of its peers could not reach a node, sorted by start."""
+    return tuple(loss for loss in unreachable_nodes(view) if loss.node == node)
+
+
+@remembered
+def losses_by_start(view: TimelineIndex, node: str) -> TimeSequence[Interval]:
+    """Return `losses_of_node` for queries by their start."""
+    return TimeSequence(losses_of_node(view, node), lambda loss: loss.start)
+
+
+@remembered
+def losses_by_span(view: TimelineIndex, node: str) -> SpanIndex[Interval]:
+    """Return `losses_of_node` for queries by the time that they lasted."""
+    return index_intervals(losses_of_node(view, node))
 
 
 def _shutdowns_before_logs(view: TimelineIndex, logged: Collection[str]) -> Iterator[Interval]:
@@ -319,8 +339,8 @@ def return_after_log_end(view: TimelineIndex, observer: str, lost: str) -> Insta
     last_line = view.last_sign(observer)
     if last_line is None:
         return None
-    for loss in unreachable_nodes(view):
-        has_rejoined = loss.node == lost and loss.fields["closed_by"] == ClosedBy.JOINED
+    for loss in losses_of_node(view, lost):
+        has_rejoined = loss.fields["closed_by"] == ClosedBy.JOINED
         if has_rejoined and loss.start and loss.end and loss.start.us <= last_line.us < loss.end.us:
             return loss.end
     return None
@@ -364,17 +384,11 @@ def _activity_during_loss(view: TimelineIndex, loss: Interval) -> tuple[str, Ins
             covers_loss = loss.end is None or loss.end.us <= run.end.us
             return "ran_on" if covers_loss else "", loss.end
     # The observer may have gone down before the node returned, so the end of the loss is not the time of its return.
-    back = _first_rejoin(view, loss.node, loss.start)
+    joins = _times_in_rings(view).get(loss.node)
+    back = joins.after(loss.start.us) if joins else None
     if any(_is_unlogged_boot_between(run, before_loss_us, back) for run in runs):
         return "restarted", back
     return "", loss.end
-
-
-def _first_rejoin(view: TimelineIndex, node: str, since: Instant) -> Instant | None:
-    """Return the time of the first later membership, in any log, that lists the node."""
-    rings = chain.from_iterable(ring_memberships(view, observer) for observer in view.nodes)
-    times = (ring.at for ring in rings if node in ring.present and ring.at.us > since.us)
-    return min(times, key=lambda at: at.us, default=None)
 
 
 def _is_unlogged_boot_between(run: Interval, since_us: int, until: Instant | None) -> bool:
@@ -392,11 +406,11 @@ def _losses(view: TimelineIndex, node: str, leaves: Mapping[str, SortedTimes]) -
 
     A loss also ends when the node's own corosync stops, because the node observes nothing after that.
     """
-    ends = SortedTimes.build(run.end for run in corosync_runs(view, node) if run.end is not None)
-    windows = SortedSpans.build(windows_without_quorum(view, node))
-    logs_quorum = bool(view.events_of(node, *LOST, *GAINED))
+    ends = corosync_stops(view, node)
+    windows = inquorate_spans(view, node)
+    is_quorum_logged = logs_quorum(view, node)
     for ring, losses in losses_by_ring(ring_memberships(view, node), node):
-        if logs_quorum or setup_of(view).votes(ring.at).or_else(Cluster()).quorum is not None:
+        if is_quorum_logged or setup_of(view).votes(ring.at).or_else(Cluster()).quorum is not None:
             side = "inquorate" if windows.at((ring.settled or ring.at).us + SECOND) else "quorate"
         else:
             # Without quorum data, the observer is presumed quorate if it lost one peer or at most half of the nodes.

@@ -1,6 +1,6 @@
 """Decides whose view of /etc/pve is outdated, because the node had no quorum or its pmxcfs received no updates."""
 
-from pveforensics.history.cluster.membership import unreachable_nodes
+from pveforensics.history.cluster.membership import losses_of_node
 from pveforensics.history.cluster.quorum import windows_without_quorum
 from pveforensics.history.nodes.hangs import hung_pmxcfs
 from pveforensics.history.nodes.services import blocked_pmxcfs
@@ -34,7 +34,7 @@ def has_ended_without_quorum(view: TimelineIndex, node: str) -> bool:
 def _has_outdated_copy(view: TimelineIndex, node: str) -> bool:
     """Return whether the last thing known of a node is that it was outside the quorum or that its pmxcfs failed."""
     lacks_quorum = has_ended_without_quorum(view, node)
-    absences = (lost for lost in unreachable_nodes(view) if lost.node == node and lost.fields.get("side") == "quorate")
+    absences = (lost for lost in losses_of_node(view, node) if lost.fields.get("side") == "quorate")
     lasting = (state for state in (*absences, *blocked_pmxcfs(view, node)) if LAPSED_AT not in state.fields)
     return lacks_quorum or any(state.end is None for state in lasting) or hung_pmxcfs(view, node) is not None
 

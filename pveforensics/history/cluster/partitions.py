@@ -7,9 +7,14 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.history.cluster.quorum import GAINED, LOST, dumps_that_contradict, quorum_in_dump
+from pveforensics.history.cluster.quorum import (
+    corosync_stops,
+    dumps_that_contradict,
+    logs_quorum,
+    quorum_in_dump,
+)
+from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.index.by_node import group_neighbours, remembered
-from pveforensics.index.corosync_runs import corosync_runs
 from pveforensics.index.rings import RingMembership, ring_memberships, rings_by_time
 from pveforensics.index.sorted_times import SortedSpans, SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
@@ -35,12 +40,12 @@ class _RingChange(NamedTuple):
     ring: RingMembership | None
 
 
-def find_partitions(view: TimelineIndex, intervals: Iterable[Interval]) -> tuple[Partition, ...]:
+def find_partitions(view: TimelineIndex, intervals: Sequence[Interval]) -> tuple[Partition, ...]:
     """Return how the cluster was divided over time. The intervals must include the windows without quorum.
 
     Membership changes within two seconds count as one.
     """
-    windows = _windows_by_node(view, intervals)
+    windows = {node: _inquorate_spans(intervals, node) for node in view.nodes if logs_quorum(view, node)}
     changes = _ring_changes(view)
     batches = list(group_neighbours(changes, lambda batch, change: change.at.us - batch[0].at.us <= 2 * SECOND))
     ring_by_node: dict[str, RingMembership] = {}
@@ -64,22 +69,12 @@ def find_partitions(view: TimelineIndex, intervals: Iterable[Interval]) -> tuple
     return tuple(found)
 
 
-def _windows_by_node(view: TimelineIndex, intervals: Iterable[Interval]) -> dict[str, SortedSpans]:
-    """Return the windows without quorum of each node whose log mentions quorum at all."""
-    inquorate = [interval for interval in intervals if interval.state == "inquorate"]
-    windows = {}
-    for node in view.nodes:
-        if view.events_of(node, *LOST, *GAINED):
-            windows[node] = SortedSpans.build(window for window in inquorate if window.node == node)
-    return windows
-
-
 def _ring_changes(view: TimelineIndex) -> list[_RingChange]:
     """Return the new memberships and the stops of corosync on all nodes, sorted by time."""
     changes: list[_RingChange] = []
     for node in view.nodes:
         changes += (_RingChange(ring.at, node, ring) for ring in ring_memberships(view, node))
-        changes += (_RingChange(run.end, node, None) for run in corosync_runs(view, node) if run.end is not None)
+        changes += (_RingChange(stop, node, None) for stop in corosync_stops(view, node).at)
     return sorted(changes, key=lambda change: change.at.us)
 
 
@@ -136,35 +131,27 @@ _EDGE_US = 5 * SECOND
 
 
 def find_contradictions(
-    view: TimelineIndex, intervals: Iterable[Interval], partitions: Iterable[Partition]
+    view: TimelineIndex, intervals: Sequence[Interval], partitions: Sequence[Partition]
 ) -> tuple[Interval, ...]:
     """Return a `node:<n>` quorum_contradiction wherever logs, command output and votes disagree about quorum.
 
     The fields state what a log or an output has `shown`, what was `computed`, and `by` which source.
     """
-    dumps = [
-        (dump.node, (at, at), not is_quorate, dump.evidence[:1]) for dump, is_quorate, at in dumps_that_contradict(view)
-    ]
     disputes = (
-        _contradiction(node, span, quorate=computed, by="dump", evidence=lines) for node, span, computed, lines in dumps
+        _contradiction(dump.node, (at, at), quorate=not is_quorate, by="dump", evidence=dump.evidence[:1])
+        for dump, is_quorate, at in dumps_that_contradict(view)
     )
-    return (
-        *_contradictions_in_partitions(view, tuple(intervals), tuple(partitions)),
-        *disputes,
-        *_contradictions_in_dumps(view),
-    )
+    return (*_contradictions_in_partitions(view, intervals, partitions), *disputes, *_contradictions_in_dumps(view))
 
 
 def _contradictions_in_partitions(
-    view: TimelineIndex, intervals: tuple[Interval, ...], partitions: tuple[Partition, ...]
+    view: TimelineIndex, intervals: Sequence[Interval], partitions: Sequence[Partition]
 ) -> Iterator[Interval]:
     """Yield a contradiction for each node whose log disagrees with the votes of its group about quorum."""
     windows = {node: _inquorate_spans(intervals, node) for node in view.nodes}
-    last_signs = filter(None, map(view.last_sign, view.nodes))
-    logs_end_us = max((sign.us for sign in last_signs), default=0)
     for partition in partitions:
         start = partition.start
-        end_us = partition.end.us if partition.end is not None else logs_end_us
+        end_us = partition.end.us if partition.end is not None else end_of_logs_us(view)
         cluster = _proven_votes(view, start) if start else None
         if start is None or cluster is None:
             continue
@@ -202,7 +189,7 @@ def _first_rings(view: TimelineIndex) -> Mapping[frozenset[str], Instant]:
     return {frozenset(ring.members): ring.at for ring in sorted(rings, key=lambda ring: -ring.at.us)}
 
 
-def _inquorate_spans(intervals: Iterable[Interval], node: str) -> SortedSpans:
+def _inquorate_spans(intervals: Sequence[Interval], node: str) -> SortedSpans:
     """Return the windows in which a node had no quorum."""
     return SortedSpans.build(each for each in intervals if each.subject == f"node:{node}" and each.state == "inquorate")
 
@@ -241,7 +228,7 @@ def _disagrees_with_votes(window: Interval | None, *, has_votes: bool) -> bool:
 def _logs_quorum_between(view: TimelineIndex, node: str, first_us: int, last_us: int) -> bool:
     """Return whether a log of the node covers that span, and the node logs changes of quorum at all."""
     is_covered = any(last_us <= log.end.us for log in view.coverage_between(node, first_us, first_us))
-    return is_covered and bool(view.events_of(node, *LOST, *GAINED))
+    return is_covered and logs_quorum(view, node)
 
 
 def _lines_of_ring_near(view: TimelineIndex, node: str, at: Instant) -> tuple[Evidence, ...]:
@@ -274,12 +261,8 @@ def _contradictions_in_dumps(view: TimelineIndex) -> Iterator[Interval]:
         total, quorum, expected = (number_in_dump(dump, key) for key in ("total", "quorum", "expected_votes"))
         flags = dump.fields.get("flags", "").split()
         # With these votequorum options, the number of votes alone does not decide quorum.
-        if (
-            total is not None
-            and quorum
-            and (total >= quorum) != is_quorate
-            and not {"AutoTieBreaker", "WaitForAll", "2Node"} & set(flags)
-        ):
+        has_other_rules = not {"AutoTieBreaker", "WaitForAll", "2Node"}.isdisjoint(flags)
+        if total is not None and quorum and (total >= quorum) != is_quorate and not has_other_rules:
             yield _contradiction(
                 dump.node, (dump.at, dump.at), quorate=is_quorate, by="its own votes", evidence=dump.evidence[:1]
             )
@@ -288,12 +271,8 @@ def _contradictions_in_dumps(view: TimelineIndex) -> Iterator[Interval]:
         version = number_in_dump(dump, "config_version")
         is_same_config = view.timeline.clusters and version is not None and version == cluster.config_version
         # With these options, corosync lowers the expected votes itself, so a lower number is no contradiction.
-        if (
-            expected is None
-            or configured_votes is None
-            or not is_same_config
-            or {"LastManStanding", "AllowDownscale"} & set(flags)
-        ):
+        may_lower_votes = not {"LastManStanding", "AllowDownscale"}.isdisjoint(flags)
+        if expected is None or configured_votes is None or not is_same_config or may_lower_votes:
             continue
         if expected < configured_votes:
             fields = {"shown": str(expected), "computed": str(configured_votes), "by": "corosync.conf"}
@@ -309,14 +288,15 @@ def _contradiction(
     return Interval(f"node:{node}", "quorum_contradiction", *span, fields, evidence)
 
 
-def find_beliefs(view: TimelineIndex, intervals: Iterable[Interval]) -> tuple[Belief, ...]:
+def find_beliefs(view: TimelineIndex, intervals: Sequence[Interval]) -> tuple[Belief, ...]:
     """Return each node's own view of the cluster, by node and time. The intervals must include quorum and HA."""
-    states = tuple(intervals)
-    master = SortedSpans.build(i for i in states if i.subject == "ha:master")
+    master = SortedSpans.build(term for term in intervals if term.subject == "ha:master")
     found: list[Belief] = []
     for node in view.nodes:
-        lost = _inquorate_spans(states, node)
-        lrm = SortedSpans.build(i for i in states if i.subject == f"ha:{node}" and i.state != "armed")
+        lost = _inquorate_spans(intervals, node)
+        lrm = SortedSpans.build(
+            state for state in intervals if state.subject == f"ha:{node}" and state.state != "armed"
+        )
         found += _beliefs_of_node(view, node, lost, lrm, master)
     return tuple(found)
 
@@ -330,8 +310,8 @@ def _beliefs_of_node(
     are the node's periods without quorum. `lrm` and `master` are the state intervals of those HA services.
     """
     rings = [ring for ring in ring_memberships(view, node) if ring.members]
-    stops = SortedTimes.build(run.end for run in corosync_runs(view, node) if run.end is not None)
-    logs_quorum = bool(view.events_of(node, *LOST, *GAINED) or lost.all)
+    stops = corosync_stops(view, node)
+    is_quorum_logged = logs_quorum(view, node) or bool(lost.all)
     steps = _steps_of_change(rings, stops, (lost, lrm, master))
     if not steps:
         return []
@@ -343,7 +323,7 @@ def _beliefs_of_node(
         # The absence of a loss shows quorum only while the node is in a ring or, if it logs no rings, after its first
         # change. At other times, quorum is unknown.
         is_observed = ring is not None if rings else start is not None
-        quorate = not is_lost if logs_quorum and (is_lost or is_observed) else None
+        quorate = not is_lost if is_quorum_logged and (is_lost or is_observed) else None
         members = ring.members if ring else ()
         states = _state_at(master, settled_us), _state_at(lrm, settled_us)
         beliefs.append(Belief(node, start, end, quorate, members, *states))

@@ -2,7 +2,6 @@
 
 import sys
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Self
 
 from msgspec import Struct, field
 from msgspec.structs import replace
@@ -14,7 +13,7 @@ from pveforensics.index.corosync_runs import DISCONNECTED, corosync_of, corosync
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.rings import RingMembership, ring_memberships
 from pveforensics.index.row_times import newest_time, row_time
-from pveforensics.index.sorted_times import SortedTimes, TimeSequence
+from pveforensics.index.sorted_times import SortedSpans, SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Cluster, Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.setup.dated import setup_of
@@ -226,6 +225,25 @@ def windows_by_span(view: TimelineIndex, node: str) -> SpanIndex[Interval]:
 
 
 @remembered
+def inquorate_spans(view: TimelineIndex, node: str) -> SortedSpans:
+    """Return `windows_without_quorum` for queries by one time."""
+    return SortedSpans.build(windows_without_quorum(view, node))
+
+
+def logs_quorum(view: TimelineIndex, node: str) -> bool:
+    """Return whether the log of a node mentions quorum at all."""
+    return bool(view.events_of(node, *LOST, *GAINED))
+
+
+@remembered
+def corosync_stops(view: TimelineIndex, node: str, *manners: str) -> SortedTimes:
+    """Return when corosync ended on a node. If manners such as `clean` are given, only those ends count."""
+    return SortedTimes.build(
+        run.end for run in corosync_runs(view, node) if run.end and (not manners or run.ended in manners)
+    )
+
+
+@remembered
 def windows_without_quorum(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     """Return the windows in which a node had no quorum, by start, with the votes that it had and needed."""
     reader = _QuorumReader(view, node, SortedTimes.build(_starts_of_daemons(view, node)), view.is_cut(node))
@@ -255,10 +273,8 @@ def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
     yield from _from_corosync_runs(view, node)
     yield from _failed_starts_before_first_run(view, node)
     yield from _from_boot_ends(view, node)
-    for at, event in view.dated_events(node, "corosync_quorum_lost", "corosync_quorum_gained"):
-        yield _QuorumChange(at, event.kind, event.evidence, seq=event.seq)
     # pmxcfs grants no lock without quorum, so a lock proves quorum even if an excerpt omits the gain.
-    for at, event in view.dated_events(node, "ha_lock_acquired"):
+    for at, event in view.dated_events(node, "corosync_quorum_lost", "corosync_quorum_gained", "ha_lock_acquired"):
         yield _QuorumChange(at, event.kind, event.evidence, seq=event.seq)
     yield from _from_pmxcfs(view, node)
     has_cluster_log = any({"pmxcfs", "corosync"} & log.programs for log in view.coverage_of(node))
@@ -373,75 +389,45 @@ def _from_pmxcfs(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
 
     Not every message is a change: pmxcfs also logs `lost quorum` when corosync stops, and `has quorum` when it starts.
     """
-    context = _PmxcfsContext.build(view, node)
+    is_corosync_logged = any(event.at is not None for event in corosync_of(view, node))
     for at, event in view.dated_events(node, "pmxcfs_quorum_lost", "pmxcfs_quorum_gained", "pmxcfs_cluster_info"):
-        if what := context.meaning_of(event.kind, at.us):
+        if what := _meaning_of_message(view, node, event.kind, at.us, is_corosync_logged=is_corosync_logged):
             yield _QuorumChange(at, what, event.evidence, seq=event.seq)
 
 
-class _PmxcfsContext(Struct, frozen=True):
-    """The times of the events on one node that decide what a quorum message of pmxcfs means."""
+def _meaning_of_message(view: TimelineIndex, node: str, kind: str, at_us: int, *, is_corosync_logged: bool) -> str:
+    """Return the change that a message of pmxcfs of that kind stands for, or the empty text if it is none.
 
-    corosync_is_logged: bool
-    corosync_stops: SortedTimes
-    shutdowns: SortedTimes
-    disconnects: SortedTimes
-    joins: SortedTimes
-    gains: SortedTimes
-    signs_of_loss: SortedTimes | None
-    """Set only for truncated lines. They may hide a stop of corosync, so another message must confirm each loss."""
+    A gain right after pmxcfs connected is `pmxcfs_joined_quorate`, because the node may have had quorum all along.
+    A connection without a gain is `pmxcfs_joined`, and counts only if corosync's own log is missing.
+    """
+    if kind == "pmxcfs_quorum_lost":
+        return _meaning_of_loss(view, node, at_us, is_corosync_logged=is_corosync_logged)
+    if kind == "pmxcfs_quorum_gained":
+        joins = view.times_of(node, "pmxcfs_cluster_info", "pmxcfs_started")
+        return "pmxcfs_joined_quorate" if joins.any_between(at_us - _LAG_US, at_us) else kind
+    if is_corosync_logged or view.times_of(node, "pmxcfs_quorum_gained").any_between(at_us, at_us + _LAG_US):
+        return ""
+    return "pmxcfs_joined"
 
-    @classmethod
-    def build(cls, view: TimelineIndex, node: str) -> Self:
-        """Collect the times from the logs of a node."""
 
-        def times_of(*kinds: str) -> SortedTimes:
-            return SortedTimes.build(at for at, _ in view.dated_events(node, *kinds))
+def _meaning_of_loss(view: TimelineIndex, node: str, at_us: int, *, is_corosync_logged: bool) -> str:
+    """Return the change that a `lost quorum` message of pmxcfs stands for, or the empty text if it is none.
 
-        stops = (run.end for run in corosync_runs(view, node) if run.ended == "clean")
-        shutdowns = (boot.end for boot in view.boots_of(node) if boot.manner == BootManner.CLEAN)
-        return cls(
-            corosync_is_logged=any(event.at is not None for event in corosync_of(view, node)),
-            corosync_stops=SortedTimes.build(filter(None, stops)),
-            shutdowns=SortedTimes.build(filter(None, shutdowns)),
-            disconnects=times_of(DISCONNECTED),
-            joins=times_of("pmxcfs_cluster_info", "pmxcfs_started"),
-            gains=times_of("pmxcfs_quorum_gained"),
-            signs_of_loss=times_of(*_LOSSES) if view.is_cut(node) else None,
-        )
-
-    def meaning_of(self, kind: str, at_us: int) -> str:
-        """Return the change that a message of that kind stands for, or the empty text if it is none.
-
-        A gain right after pmxcfs connected is `pmxcfs_joined_quorate`, because the node may have had quorum all along.
-        A connection without a gain is `pmxcfs_joined`, and counts only if corosync's own log is missing.
-        """
-        if kind == "pmxcfs_quorum_lost":
-            return self._meaning_of_loss(at_us)
-        if kind == "pmxcfs_quorum_gained":
-            return "pmxcfs_joined_quorate" if self.joins.any_between(at_us - _LAG_US, at_us) else kind
-        if self.corosync_is_logged or self.gains.any_between(at_us, at_us + _LAG_US):
-            return ""
-        return "pmxcfs_joined"
-
-    def _meaning_of_loss(self, at_us: int) -> str:
-        """Return the change that a `lost quorum` message of pmxcfs stands for, or the empty text if it is none.
-
-        The result is `pmxcfs_quorum_lost` for a real loss, and `pmxcfs_lost_corosync` if corosync went away and only
-        pmxcfs shows that.
-        """
-        # pmxcfs logs the same message when corosync is stopped cleanly.
-        if self.corosync_stops.any_between(at_us - _STOP_US, at_us + _STOP_US):
-            return ""
-        # Truncated lines may hide such a stop, so another message must confirm the loss.
-        signs = self.signs_of_loss
-        if signs is not None and not signs.any_between(at_us - _SILENT_US, at_us + _SILENT_US):
-            return ""
-        if not self.disconnects.any_between(at_us - _LAG_US, at_us + _LAG_US):
-            return "pmxcfs_quorum_lost"
-        # pmxcfs lost its connection to corosync. That is normal in a shutdown, and corosync's own log shows it better.
-        is_shutting_down = self.shutdowns.any_between(at_us - _STOP_US, at_us + 2 * MINUTE)
-        return "" if self.corosync_is_logged or is_shutting_down else "pmxcfs_lost_corosync"
+    The result is `pmxcfs_quorum_lost` for a real loss, and `pmxcfs_lost_corosync` if corosync went away and only
+    pmxcfs shows that.
+    """
+    # pmxcfs logs the same message when corosync is stopped cleanly.
+    if corosync_stops(view, node, "clean").any_between(at_us - _STOP_US, at_us + _STOP_US):
+        return ""
+    # Truncated lines may hide such a stop, so another message must confirm the loss.
+    if view.is_cut(node) and not view.times_of(node, *_LOSSES).any_between(at_us - _SILENT_US, at_us + _SILENT_US):
+        return ""
+    if not view.times_of(node, DISCONNECTED).any_between(at_us - _LAG_US, at_us + _LAG_US):
+        return "pmxcfs_quorum_lost"
+    # pmxcfs lost its connection to corosync. That is normal in a shutdown, and corosync's own log shows it better.
+    is_shutting_down = view.ends_of_boots(node, BootManner.CLEAN).any_between(at_us - _STOP_US, at_us + 2 * MINUTE)
+    return "" if is_corosync_logged or is_shutting_down else "pmxcfs_lost_corosync"
 
 
 def _add_dumps(view: TimelineIndex, node: str, windows: list[Interval], changes: list[_QuorumChange]) -> list[Interval]:
@@ -540,9 +526,7 @@ def _log_shows_state(view: TimelineIndex, node: str, changes: Iterable[_QuorumCh
 
     The log must cover the time and mention quorum before it. If the time is unknown, any mention of quorum counts.
     """
-    if at is not None and not any(
-        each.start.us <= at.us <= each.end.us + _SILENT_US for each in view.coverage_of(node)
-    ):
+    if at is not None and not view.coverage_between(node, at.us - _SILENT_US, at.us):
         return False
     return any(change.what in (*LOST, *GAINED, "start") and (at is None or change.at.us <= at.us) for change in changes)
 
@@ -623,7 +607,7 @@ def _qdevice_outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
         "qdevice_disconnected",
         "qdevice_tls_failure",
     )
-    stops = SortedTimes.build(run.end for run in corosync_runs(view, node) if run.end is not None)
+    stops = corosync_stops(view, node)
 
     def belongs(group: list[tuple[Instant, Event]], item: tuple[Instant, Event]) -> bool:
         """Return whether an error continues the outage: it follows soon enough, and corosync did not stop between."""

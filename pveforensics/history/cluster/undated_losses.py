@@ -63,7 +63,7 @@ def _has_dated_quorum(view: TimelineIndex, node: str) -> bool:
     """Return whether dated lines mention quorum, or the node already has a window without it, as after a start."""
     if any(view.dated_events(node, *LOST, *GAINED)):
         return True
-    return any(window.state == "inquorate" for window in windows_without_quorum(view, node))
+    return bool(windows_without_quorum(view, node))
 
 
 def _undated_quorum_loss(node: str, quoted: list[Event]) -> Iterator[Interval]:

@@ -40,9 +40,8 @@ def _port_messages(view: TimelineIndex, node: str) -> Mapping[str, Mapping[str, 
     by_owner: dict[str, dict[str, TimeSequence[Event]]] = {}
     for port, messages in by_port.items():
         of_guest = GUEST_PORT.fullmatch(port)
-        by_owner.setdefault(of_guest["vmid"] if of_guest else "", {})[port] = TimeSequence(
-            messages, lambda event: event.at
-        )
+        vmid = of_guest["vmid"] if of_guest else ""
+        by_owner.setdefault(vmid, {})[port] = TimeSequence(messages, lambda event: event.at)
     return by_owner
 
 

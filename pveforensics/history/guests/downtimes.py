@@ -90,7 +90,8 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         guests, frozen = _follow_guests(view, changes, deaths)
     stays = list(find_stays(changes))
     homes = _configured_nodes(view)
-    sampled = _sampled_guests(view, guests, homes, stays, deaths)
+    stays_by_guest = group_by_key((stay.guest, stay) for stay in stays)
+    sampled = {name: SampledGuest(view, name, homes.get(name, ""), stays_by_guest[name], deaths) for name in guests}
     found, for_rules = _explained_downtimes(view, guests, sampled)
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
     arrivals = last_migrations(changes) | remaining_starts(view, changes)
@@ -110,18 +111,6 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         *_guests_stranded_on_nodes(view, guests, ends, found),
         *_fallen_in_turn(view, found, ends),
     )
-
-
-def _sampled_guests(
-    view: TimelineIndex,
-    names: Iterable[str],
-    homes: Mapping[str, str],
-    stays: Sequence[Interval],
-    deaths: Sequence[NodeDeath],
-) -> dict[str, SampledGuest]:
-    """Return the samples of each guest."""
-    stays_by_guest = group_by_key((stay.guest, stay) for stay in stays)
-    return {name: SampledGuest(view, name, homes.get(name, ""), stays_by_guest.get(name, ()), deaths) for name in names}
 
 
 def _running_by_samples(

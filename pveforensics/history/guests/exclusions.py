@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
-from pveforensics.history.guests.guest_explanations import end_of_logs_us
+from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.records import GuestRecord, location_records
 from pveforensics.index.by_node import group_neighbours
 from pveforensics.index.evidence import distinct_lines
@@ -58,9 +58,8 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
                 continue
             absent = {absence.node: absence for absence in absences.touching(at.us, at.us)}
             nodes = sort_names({member.name for member in setup.members(at)} - {failure.fields.get("node")})
-            exclusions = list(
-                _find_exclusions(dated.value, nodes, absent, _guests_kept_apart(dated.value, records, at))
-            )
+            neighbors = _guests_kept_apart(dated.value, records, at)
+            exclusions = list(_find_exclusions(dated.value, nodes, absent, neighbors))
             if nodes and len(exclusions) == len(nodes):
                 yield _excluded_interval(view, dated.value, attempts, exclusions)
 
@@ -124,12 +123,8 @@ def _excluded_interval(
         "nodes": join_names([exclusion.node for exclusion in alike[0]]),
         "why": ", and ".join(_describe(constraints, group) for group in alike),
     }
-    rule_lines = (
-        line
-        for each in ranked
-        if each.rule
-        for line in lines_of_options(view, each.rule.evidence, "resources", "nodes")
-    )
+    rules = (each.rule for each in ranked if each.rule)
+    rule_lines = (line for rule in rules for line in lines_of_options(view, rule.evidence, "resources", "nodes"))
     lines = distinct_lines(*rule_lines, *(line for exclusion in ranked for line in exclusion.evidence))
     subject = f"guest:{failure.fields['sid']}@{failure.fields.get('node') or failure.node}"
     return Interval(subject, "excluded", start, attempts[-1][0], fields, lines[:12])

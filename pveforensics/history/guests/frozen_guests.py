@@ -1,8 +1,8 @@
 """Finds the guests that HA froze, usually for the reboot of their node, and did not unfreeze afterward."""
 
 from pveforensics.history.cluster.ha_daemons import still_disarmed
+from pveforensics.history.cluster.membership import losses_of_node
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
-from pveforensics.history.nodes.states import losses_of_node
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot

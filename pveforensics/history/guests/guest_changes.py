@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.episodes import newest_of
 from pveforensics.history.nodes.states import state_at, unproven_fence, was_up_when_lost, went_down
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
@@ -42,6 +43,8 @@ STOPS = frozenset(
 )
 """The tasks that stop a guest on request (UPID types of qemu-server and pve-container)."""
 
+SAME_END_US = 30 * SECOND
+"""The kernel, the LRM, systemd and qmeventd all report the end of one process within this time."""
 ORDER_HOLDS_US = {"stop": 15 * MINUTE, "move": HOUR, "backup": 6 * HOUR}
 """The end of a guest's process is attributed to a request for this long after it."""
 
@@ -67,6 +70,7 @@ class GuestChangeKind(enum.StrEnum):
     KILLED = "killed"  # `to` is `killed` for the OOM killer and `crashed` for a crash of QEMU.
 
 
+PROCESS_ENDED = (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED)
 _FIXED_MEANINGS = {
     "ha_service_stop": (GuestChangeKind.ORDER, "stop"),
     "ha_service_migrate": (GuestChangeKind.ORDER, "move"),
@@ -246,28 +250,19 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     The fields are `guest`, `vmid`, `other` (the first node) and `by`, which is `recovery` if HA recovered the guest
     from a node that was still running.
     """
-    by_guest = changes_by_guest(view)
-    taken = [interval for found in by_guest.values() for interval in _recovered_from_running_node(view, found)]
+    by_guest = changes_by_guest(view).values()
+    taken = [interval for changes in by_guest for interval in _recovered_from_running_node(view, changes)]
     known = {interval.subject for interval in taken}
-    return (
-        # Across a forced split, the watchdog had no reason to reset the node. Those guests have their own tracker.
-        *(
-            each
-            for each in taken
-            if not (each.start and unproven_fence(view, each.node, each.fields["other"], each.start))
-        ),
-        *(
-            interval
-            for found in by_guest.values()
-            for interval in _ran_twice(view, found)
-            if interval.subject not in known
-        ),
-        *(interval for interval in _running_twice(view) if interval.subject not in known),
+    # Across a forced split, the watchdog had no reason to reset the node. Those guests have their own tracker.
+    fenced = (
+        each for each in taken if not (each.start and unproven_fence(view, each.node, each.fields["other"], each.start))
     )
+    ended = (interval for changes in by_guest for interval in _ran_twice(view, changes))
+    others = (*ended, *_running_twice(view))
+    return (*fenced, *(interval for interval in others if interval.subject not in known))
 
 
 _WITHOUT_NEW_PROCESS = STOPS | CONSOLE_TASKS
-_PROCESS_ENDED = frozenset({GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED})
 
 
 def _running_twice(view: TimelineIndex) -> Iterator[Interval]:
@@ -275,7 +270,7 @@ def _running_twice(view: TimelineIndex) -> Iterator[Interval]:
     for first, second in simultaneous_processes(view):
         changes = changes_by_guest(view).get(first.guest, [])
         moves = SortedTimes.build(change.at for change in changes if change.to == "move")
-        ends = SortedTimes.build(change.at for change in changes if change.what in _PROCESS_ENDED)
+        ends = SortedTimes.build(change.at for change in changes if change.what in PROCESS_ENDED)
         since_us = second.started.us
         is_migrating = moves.any_between(first.started.us, first.listed.us)
         has_ended = bool(changes) and ends.any_between(since_us + 1, changes[-1].at.us)
@@ -302,7 +297,7 @@ def _ran_twice(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Inte
         if change.what == GuestChangeKind.STARTED:
             last_start_by_node[change.node] = change
             first_start_by_node.setdefault(change.node, change)
-        elif change.what in _PROCESS_ENDED:
+        elif change.what in PROCESS_ENDED:
             since = first_start_by_node.pop(change.node, None)
             # Only the first process that ends on a node can have been running since before its log.
             if since is None and change.node not in nodes_with_end:
@@ -358,7 +353,7 @@ def _recovered_from_running_node(view: TimelineIndex, changes: list[GuestChange]
         return
     by_node = group_by_key((change.node, change) for change in changes)
     ends_by_node = {
-        node: TimeSequence((change for change in own if change.what in _PROCESS_ENDED), lambda change: change.at)
+        node: TimeSequence((change for change in own if change.what in PROCESS_ENDED), lambda change: change.at)
         for node, own in by_node.items()
     }
     for taken in recoveries:
@@ -477,8 +472,7 @@ def simultaneous_processes(view: TimelineIndex) -> Iterator[tuple[GuestProcess, 
 
 
 def _vms_on(view: TimelineIndex, node: str) -> Iterator[GuestProcess]:
-    dumps = view.snapshots_of(node, "vm_processes")
-    newest = max(dumps, key=lambda dump: dump.at.us if dump.at else 0, default=None)
+    newest = newest_of(view.snapshots_of(node, "vm_processes"))
     if newest is None or newest.at is None:
         return
     by_pid = {row["pid"]: row for row in newest.rows}
@@ -491,8 +485,7 @@ def _vms_on(view: TimelineIndex, node: str) -> Iterator[GuestProcess]:
 
 def _containers_on(view: TimelineIndex, node: str) -> Iterator[GuestProcess]:
     """Yield the listed containers. No line has the PID of a container, so its last successful start counts."""
-    dumps = view.snapshots_of(node, "guest_processes")
-    newest = max(dumps, key=lambda dump: dump.at.us if dump.at else 0, default=None)
+    newest = newest_of(view.snapshots_of(node, "guest_processes"))
     if newest is None or newest.at is None:
         return
     for row in (row for row in newest.rows if row.get("type") == "ct"):

@@ -7,8 +7,8 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import actor_of
-from pveforensics.history.episodes import is_stopping
-from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, STOPS
+from pveforensics.history.episodes import end_of_logs_us, is_stopping
+from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US, STOPS
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import (
     GuestRequest,
@@ -27,7 +27,6 @@ from pveforensics.sources.task_types import REBOOTING_TASKS, REMOVING_TASKS, STA
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _OTHER_CAUSES = ("guest.vcpu_stopped", "oom_kill", "host.oom_detail", "service.oom_killed")
-_SAME_END_US = 30 * SECOND
 _REBOOT_TAKES_S = 30
 """A guest that is back this soon without HA was rebooted from inside."""
 _MISSED_WITHIN_US = 7 * DAY
@@ -91,7 +90,7 @@ def _request_to_stop(view: TimelineIndex, guest: str, since: Instant) -> GuestRe
     found = None
     until_us = since.us + SECOND
     for request in requests_between(view, guest, since.us - ORDER_HOLDS_US["stop"], until_us):
-        if request.type in STARTING_TASKS and request.has_succeeded and request.at.us < since.us:
+        if request.has_started_guest and request.at.us < since.us:
             found = None
         elif found is not None and request.type in REMOVING_TASKS:
             break
@@ -107,7 +106,7 @@ def _backup_at(view: TimelineIndex, guest: str, node: str, at: Instant) -> tuple
     for logged_at, event in _backup_events(view, guest, node).between(at.us - ORDER_HOLDS_US["backup"], at.us):
         if event.kind == "backup.guest_start":
             lines = event.evidence[:1]
-        elif at.us - logged_at.us > _SAME_END_US:
+        elif at.us - logged_at.us > SAME_END_US:
             lines = ()
     return lines
 
@@ -121,7 +120,7 @@ def _backup_events(view: TimelineIndex, guest: str, node: str) -> TimeSequence[t
 def _explain_exit(view: TimelineIndex, down: Interval, setup: GuestSetup, since: Instant) -> Interval:
     """Explain the end of a process for which no request is known."""
     node = down.fields["node_before"]
-    around = since.us - _SAME_END_US, since.us + SECOND
+    around = since.us - SAME_END_US, since.us + SECOND
     signals = view.events_between(node, *around, "guest.process_ended")
     if any(event.fields.get("by", "").endswith("qmeventd") for _, event in signals):
         return _with_fields(down, planned="yes", request="guest")  # qmeventd ends a VM that has powered itself off.
@@ -144,7 +143,7 @@ def _may_have_task(view: TimelineIndex, guest: str, node: str, at: Instant) -> b
         if is_start and (request.has_succeeded or not request.status):
             continue
         end_us = request.end.us if request.end else request.at.us + ORDER_HOLDS_US["stop"]
-        if end_us + _SAME_END_US >= at.us:
+        if end_us + SAME_END_US >= at.us:
             return True
     return False
 
@@ -153,7 +152,7 @@ def _earliest_request(view: TimelineIndex, guest: str, ended: Instant) -> Instan
     """Return from when on a task can have ended a guest. One that exits right after its start needs no older log."""
     earliest = Instant(ended.us - MINUTE)
     recent = requests_between(view, guest, earliest.us, ended.us)
-    return next((task.at for task in recent if task.type in STARTING_TASKS and task.has_succeeded), earliest)
+    return next((task.at for task in recent if task.has_started_guest), earliest)
 
 
 def _is_missed(view: TimelineIndex, down: Interval, setup: GuestSetup, since: Instant) -> bool:
@@ -167,12 +166,6 @@ def _is_missed(view: TimelineIndex, down: Interval, setup: GuestSetup, since: In
     if _removal(view, setup.guest, since):
         return False
     return end_of_logs_us(view) - since.us <= (_MISSED_WITHIN_US if setup.should_run else HOUR)
-
-
-@remembered
-def end_of_logs_us(view: TimelineIndex) -> int:
-    """Return the time of the last line of any node."""
-    return max((sign.us for sign in map(view.last_sign, view.nodes) if sign), default=0)
 
 
 def _removal(view: TimelineIndex, guest: str, since: Instant) -> GuestRequest | None:
@@ -267,7 +260,7 @@ def is_scheduled_run(view: TimelineIndex, guest: str, ended: Instant) -> bool:
     """Return whether a run that ended by itself was a job: commands start the guest on a schedule, and nothing stops it."""
     tasks = requests_between(view, guest, ended.us - _LONGEST_SCHEDULE_US, ended.us)[-_COMPARED_TASKS:]
     since_last_stop = takewhile(lambda task: task.type not in STOPPING_TASKS, reversed(tasks))
-    starts = [task.at.us for task in since_last_stop if _is_successful_start(task) and task.program in _COMMANDS]
+    starts = [task.at.us for task in since_last_stop if task.has_started_guest and task.program in _COMMANDS]
     intervals_us = (later - earlier for later, earlier in pairwise(starts))
     return any(_fits_schedule(interval_us) and ended.us - starts[0] < interval_us for interval_us in intervals_us)
 
@@ -286,10 +279,6 @@ def is_swapped_out(view: TimelineIndex, guest: str, node: str) -> bool:
     return any(start.end and start.at <= stop.at <= start.end for start in starts)
 
 
-def _is_successful_start(task: GuestRequest) -> bool:
-    return task.type in STARTING_TASKS and task.has_succeeded
-
-
 @remembered
 def _last_power_tasks(view: TimelineIndex) -> dict[str, GuestRequest]:
     types = STARTING_TASKS | STOPPING_TASKS
@@ -300,5 +289,5 @@ def _last_power_tasks(view: TimelineIndex) -> dict[str, GuestRequest]:
 def _starts_with_hooks(view: TimelineIndex) -> list[GuestRequest]:
     """Return the last start of each running guest that has a hook script."""
     running = guests_listed_as_running(view)
-    starts = (task for sid, task in _last_power_tasks(view).items() if sid in running and _is_successful_start(task))
+    starts = (task for sid, task in _last_power_tasks(view).items() if sid in running and task.has_started_guest)
     return [start for start in starts if setup_of(view).option(start.guest, "hookscript", start.at).value]

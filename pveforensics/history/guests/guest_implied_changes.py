@@ -12,6 +12,8 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.guests.guest_changes import (
     ORDER_HOLDS_US,
+    PROCESS_ENDED,
+    SAME_END_US,
     GuestChange,
     GuestChangeKind,
     guest_changes,
@@ -32,7 +34,6 @@ from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 _START_TAKES_US = 5 * MINUTE
-_SAME_END_US = 30 * SECOND
 _PROMPT_CLEANUP_US = 2 * SECOND
 _STATED_ENDS = (GuestChangeKind.ENDED, GuestChangeKind.STOPPED, GuestChangeKind.KILLED, GuestChangeKind.MOVED)
 _SIGNS_OF_PROCESS = (*_STATED_ENDS, GuestChangeKind.STARTED, GuestChangeKind.UNIT_ENDED, GuestChangeKind.SEEN)
@@ -81,7 +82,7 @@ def _backdate_late_cleanups(changes: Sequence[GuestChange]) -> Iterator[GuestCha
         if change.what is GuestChangeKind.UNIT_ENDED:
             # The CPU time of a unit is logged right after its end.
             unit_ends[process] = end if delay_us <= SECOND else change
-        if change.what is GuestChangeKind.ENDED and _PROMPT_CLEANUP_US < delay_us <= _SAME_END_US:
+        if change.what is GuestChangeKind.ENDED and _PROMPT_CLEANUP_US < delay_us <= SAME_END_US:
             yield replace(change, at=end.at, evidence=(*end.evidence, *change.evidence))
         else:
             yield change
@@ -147,7 +148,7 @@ def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Itera
         for end, following in zip_longest(signs, signs[1:]):
             if end.what is not GuestChangeKind.UNIT_ENDED:
                 continue
-            if guest in stated_ends and stated_ends[guest].any_between(end.at.us - _SAME_END_US, end.at.us):
+            if guest in stated_ends and stated_ends[guest].any_between(end.at.us - SAME_END_US, end.at.us):
                 continue
             if following is not None and following.what is not GuestChangeKind.STARTED:
                 continue
@@ -264,10 +265,5 @@ def _only_guest_that_ended(changes: Sequence[GuestChange], at: Instant, node: st
     """Return the VM whose process ended on the node right after the line, if there is exactly one."""
     first = bisect_left(changes, at.us - SECOND, key=lambda change: change.at.us)
     last = bisect_right(changes, at.us + _CLEANUP_FOLLOWS_US, key=lambda change: change.at.us)
-    ends = (
-        change
-        for change in changes[first:last]
-        if change.node == node and change.what in (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED)
-    )
-    guests = {change.guest for change in ends if change.guest.startswith("vm:")}
-    return only_name(guests)
+    ends = (change for change in changes[first:last] if change.node == node and change.what in PROCESS_ENDED)
+    return only_name({change.guest for change in ends if change.guest.startswith("vm:")})

@@ -13,7 +13,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Evidence
-from pveforensics.sources.task_types import CONSOLE_TASKS, STOPPING_TASKS, is_task_success
+from pveforensics.sources.task_types import CONSOLE_TASKS, STARTING_TASKS, STOPPING_TASKS, is_task_success
 from pveforensics.timebase import SECOND, Instant
 
 
@@ -33,6 +33,11 @@ class GuestRequest(Struct, frozen=True):
     def has_succeeded(self) -> bool:
         """Whether the task is known to have ended without an error."""
         return is_task_success(self.status)
+
+    @property
+    def has_started_guest(self) -> bool:
+        """Whether the task is known to have started its guest."""
+        return self.type in STARTING_TASKS and self.has_succeeded
 
     @property
     def actor(self) -> str:

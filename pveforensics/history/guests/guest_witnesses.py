@@ -12,7 +12,6 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_changes import STOPS, GuestChange, name_guest
 from pveforensics.history.guests.guest_listings import listed_as_stopped
 from pveforensics.history.guests.guest_requests import guest_requests, requests_between
-from pveforensics.history.guests.guest_witnesses import GuestReport
 from pveforensics.history.nodes.states import NodeDeath
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
@@ -34,6 +33,18 @@ _LEAVING_TASKS = frozenset({*STOPS, *MOVING_TASKS, "hastop", "qmsuspend"})
 
 _START_AT_BOOT = LazyPattern(r"starting task UPID:(?:[^:]+:){4}(?P<type>qmstart|vzstart):(?P<vmid>\d+):")
 _LEAVE_RUNNING = frozenset({*STARTING_TASKS, "qmreset", "qmresume", "vzreboot"})
+
+
+class GuestReport(Struct, frozen=True):
+    """Whether a guest was running at a time. `is_measured` is false if that only follows from a task."""
+
+    at: Instant
+    guest: str
+    is_running: bool
+    evidence: tuple[Evidence, ...]
+    is_measured: bool = False
+    node: str = ""
+    """The node that had the guest, if the source shows it."""
 
 
 def witness_of_run(view: TimelineIndex, guest: str, home: str, death: NodeDeath) -> GuestReport | None:
@@ -99,18 +110,6 @@ def _has_task(view: TimelineIndex, guest: str, types: Container[str], first_us: 
     """Return whether a task of these types began in a period, and is not known to have failed."""
     tasks = requests_between(view, guest, first_us, last_us)
     return any(task.type in types and (task.has_succeeded or not task.status) for task in tasks)
-
-
-class GuestReport(Struct, frozen=True):
-    """Whether a guest was running at a time. `is_measured` is false if that only follows from a task."""
-
-    at: Instant
-    guest: str
-    is_running: bool
-    evidence: tuple[Evidence, ...]
-    is_measured: bool = False
-    node: str = ""
-    """The node that had the guest, if the source shows it."""
 
 
 def last_report(view: TimelineIndex, guest: str, until: Instant | None = None) -> GuestReport | None:

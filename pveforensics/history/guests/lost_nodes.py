@@ -1,6 +1,7 @@
 """Until when the guests of a failed node can have written data, and when that node returned."""
 
-from pveforensics.history.nodes.states import WATCHDOG_S, ends_by_time, losses_by_span, misses_of_node
+from pveforensics.history.cluster.membership import losses_by_span
+from pveforensics.history.nodes.states import WATCHDOG_S, ends_by_time, misses_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex

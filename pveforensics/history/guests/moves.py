@@ -11,6 +11,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import (
     DOWN,
     ORDER_HOLDS_US,
+    PROCESS_ENDED,
     RECOVERY_US,
     GuestChange,
     GuestChangeKind,
@@ -133,7 +134,7 @@ class Whereabouts(Struct):
             return True
         if word.node != self.arrival.node:
             return False
-        if word.what in (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED):
+        if word.what in PROCESS_ENDED:
             return not self.migration
         return word.what == GuestChangeKind.ORDER and word.to == "stop"
 
@@ -163,7 +164,8 @@ def _stays_of_guest(located: Sequence[GuestChange], sources: Container[str]) -> 
     """Yield the stays of one guest. The first change shows its node, and `sources` logged the end of a migration."""
     first = located[0]
     whereabouts = Whereabouts(first)
-    stay = _first_stay(first)
+    came_from = first.was if first.what is GuestChangeKind.RECOVERED else ""
+    stay = _stay_from(first, first.node, came_from, _kind_of_arrival(first))
     for change in located:
         if whereabouts.migration == "done" and starts_migration(change, sources):
             # The target of the last migration logged no start, but it is the source of the next one.
@@ -200,7 +202,7 @@ def _shows_node(change: GuestChange, sources: Container[str]) -> bool:
     """Return whether a change shows where a guest is. Any node can log a request, so only a migration's source counts."""
     if change.what is GuestChangeKind.ORDER:
         return starts_migration(change, sources)
-    return bool(change.node) and change.what not in (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED)
+    return bool(change.node) and change.what not in PROCESS_ENDED
 
 
 def _kind_of_arrival(change: GuestChange, *, was_migrating: bool = False) -> str:
@@ -210,11 +212,6 @@ def _kind_of_arrival(change: GuestChange, *, was_migrating: bool = False) -> str
     if was_migrating or (change.what is GuestChangeKind.STATE and change.was in _MOVING_STATES):
         return "migration"
     return "start" if change.what is GuestChangeKind.STARTED else ""
-
-
-def _first_stay(change: GuestChange) -> Interval:
-    came_from = change.was if change.what is GuestChangeKind.RECOVERED else ""
-    return _stay_from(change, change.node, came_from, _kind_of_arrival(change))
 
 
 def _stay_from(change: GuestChange, node: str, came_from: str, arrived_by: str) -> Interval:
@@ -305,9 +302,8 @@ class GuestMoves:
             return True
         if step is not None and step.what is GuestChangeKind.MOVE_ABORTED and step.at > start:
             return False
-        return self._was_source_unobserved(down, source, start, end) and not self._lists_no_migration(
-            source, start, end
-        )
+        is_unobserved = self._was_source_unobserved(down, source, start, end)
+        return is_unobserved and not self._lists_no_migration(source, start, end)
 
     def _lists_no_migration(self, source: str, start: Instant, end: Instant) -> bool:
         """Return whether the task list of a node, which outlives its journal, covers a period and has no attempt."""

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.guests.guest_explanations import end_of_logs_us
+from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows

@@ -1,4 +1,4 @@
-"""The record of each guest: where it was, when it was down, hung or frozen by HA, and its state at the end of the logs.
+"""The record of each guest: where it was, when it was down, and its state at the end of the logs.
 
 The trackers establish these facts as intervals. Later stages ask the record, so that they all give the same answer.
 """
@@ -41,7 +41,6 @@ class GuestRecord(Struct, frozen=True):
     is_template: bool = False
     stays: Sequence[Interval] = ()
     downtimes: Sequence[Interval] = ()
-    hangs: Sequence[Interval] = ()
     runs: Sequence[Interval] = ()
     listings: Sequence[Interval] = ()
     before_first_start: Sequence[Interval] = ()
@@ -289,7 +288,6 @@ def guest_records(history: History) -> dict[str, GuestRecord]:
             is_template=guest in history.templates,
             stays=by_state.get((guest, "hosted"), ()),
             downtimes=by_state.get((guest, "down"), ()),
-            hangs=by_state.get((guest, "unresponsive"), ()),
             runs=by_state.get((guest, "running"), ()),
             listings=by_state.get((guest, "listed"), ()),
             before_first_start=by_state.get((guest, "not_started"), ()),

@@ -9,15 +9,15 @@ from collections.abc import Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.guests.guest_explanations import end_of_logs_us
+from pveforensics.history.cluster.membership import losses_by_start
+from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.guest_requests import requests_between
-from pveforensics.history.nodes.states import NodeDeath, losses_by_start, may_have_gone_down
+from pveforensics.history.nodes.states import NodeDeath, may_have_gone_down
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.columns import HEARTBEAT_S
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity, SampleRun
 from pveforensics.model import BootManner, ClosedBy, Evidence, Interval, cite_sample
-from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _ROUND_US = 30 * SECOND
@@ -65,15 +65,14 @@ class SampledGuest:
         self._home = home
         self._stays = stays
         self._deaths = deaths
-        subject = MetricSubject("guest", guest.partition(":")[2])
-        self._subject = subject
+        self._subject = MetricSubject("guest", guest.partition(":")[2])
         store = view.timeline.metric_store
         until_us = end_of_logs_us(view) + _ROUND_US
-        self._runs = [run for run in store.runs(subject) if run.first.at.us <= until_us]
-        self._statuses = [sample for sample in store.latest(subject) if sample.is_running]
+        self._runs = [run for run in store.runs(self._subject) if run.first.at.us <= until_us]
+        self._statuses = [sample for sample in store.latest(self._subject) if sample.is_running]
         self._breaks = list(_find_breaks(self._runs))
         for death in deaths if store else ():
-            if gap := self._break_in_averages(subject, death):
+            if gap := self._break_in_averages(death):
                 self._breaks.append(gap)
 
     def complete(self, logged: Sequence[Interval]) -> list[Interval]:
@@ -99,13 +98,13 @@ class SampledGuest:
             fields = {"node": node, "basis": "seen_running"}
             yield Interval(down.subject, "running", down.end, None, fields, (cite_sample(last),))
 
-    def _break_in_averages(self, subject: MetricSubject, death: NodeDeath) -> _SampleBreak | None:
+    def _break_in_averages(self, death: NodeDeath) -> _SampleBreak | None:
         """Return the break at a failure of the guest's node that is older than the journals."""
         is_in_journal = bool(self._runs) and self._runs[0].first.at.us <= death.at.us
         if is_in_journal or not death.sure or self._node_at(death.at) != death.node:
             return None
         store = self._view.timeline.metric_store
-        earlier = store.samples(subject, death.at.plus(-_COARSEST_S), death.at, coarsest_s=_COARSEST_S)
+        earlier = store.samples(self._subject, death.at.plus(-_COARSEST_S), death.at, coarsest_s=_COARSEST_S)
         if not earlier or not earlier[-1].is_average or not earlier[-1].is_running:
             return None
         return self._break_after(earlier[-1], death)
@@ -174,9 +173,8 @@ class SampledGuest:
 
         A guest counts as running from its first process on, and pvestatd dates a whole round by its beginning.
         """
-        guest = down.guest
-        tasks = requests_between(self._view, guest, stamp.us - _SAMPLE_HOLDS_US, stamp.us + _STAMP_US)
-        ends = (task.end for task in tasks if task.type in STARTING_TASKS and task.has_succeeded and task.end)
+        tasks = requests_between(self._view, down.guest, stamp.us - _SAMPLE_HOLDS_US, stamp.us + _STAMP_US)
+        ends = (task.end for task in tasks if task.has_started_guest and task.end)
         return max((stamp, *ends))
 
     def _returns(self, down: Interval) -> list[tuple[Instant, MetricSample]]:

@@ -7,18 +7,25 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster.forced_splits import MERGE_US, ForcedSplit, forced_splits
-from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, guest_changes, start_after_recovery
-from pveforensics.history.nodes.states import WATCHDOG_S, ends_of_node, losses_of_node, state_at, unproven_fence
+from pveforensics.history.cluster.membership import losses_of_node
+from pveforensics.history.guests.guest_changes import (
+    PROCESS_ENDED,
+    SAME_END_US,
+    GuestChange,
+    GuestChangeKind,
+    changes_by_guest,
+    start_after_recovery,
+)
+from pveforensics.history.nodes.states import WATCHDOG_S, ends_of_node, state_at, unproven_fence
 from pveforensics.index.by_node import remembered
-from pveforensics.index.rings import ring_memberships
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.rings import rings_by_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, join_names
 from pveforensics.timebase import SECOND, Instant, duration_words
 
 _FENCE_STATES = ("fence", "recovery")
-_ENDS = (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED, GuestChangeKind.STOPPED)
-_SAME_END_US = 30 * SECOND
-"""The LRM, systemd and qmeventd all report the end of one process within this time."""
+_ENDS = (*PROCESS_ENDED, GuestChangeKind.STOPPED)
 
 
 class _Instance(Struct, frozen=True):
@@ -67,12 +74,9 @@ def _doubled(view: TimelineIndex, copy: _SecondCopy) -> Interval:
         "wait": _wait_for_recovery(copy),
         "rejoined": "no" if copy.split.healed is None else "yes",
     }
-    lines = tuple(
-        dict.fromkeys((*recovery.evidence, *second_start.evidence, *copy.split.evidence, *copy.surplus.evidence))
-    )
-    return Interval(
-        f"guest:{recovery.guest}@{recovery.node}", "doubled", second_start.at, copy.surplus.end, fields, lines
-    )
+    lines = distinct_lines(*recovery.evidence, *second_start.evidence, *copy.split.evidence, *copy.surplus.evidence)
+    subject = f"guest:{recovery.guest}@{recovery.node}"
+    return Interval(subject, "doubled", second_start.at, copy.surplus.end, fields, lines)
 
 
 def _wait_for_recovery(copy: _SecondCopy) -> str:
@@ -97,8 +101,8 @@ def _is_shown_running(view: TimelineIndex, split: ForcedSplit, node: str, at: In
         # A boot with an unknown start may have followed a reset, unless it is shown before the watchdog could expire.
         if state_at(view, observer, min(at, split.cut.plus(WATCHDOG_S))).boot is not boot:
             continue
-        rings = [ring for ring in ring_memberships(view, observer) if ring.at.us <= at.us]
-        if observer == node or (rings and node in rings[-1].members):
+        ring = rings_by_time(view, observer).last_until(at.us)
+        if observer == node or (ring and node in ring.members):
             return True
     return view.last_sign(node) is None and _has_lost_merge(view, split)
 
@@ -116,7 +120,7 @@ def _second_copies(view: TimelineIndex) -> tuple[_SecondCopy, ...]:
     """Return every recovery of a guest from a node that may have kept running it."""
     if not forced_splits(view):
         return ()
-    by_guest = group_by_key((word.guest, word) for word in guest_changes(view))
+    by_guest = changes_by_guest(view)
     finders = (_copies_of_guest, _manual_copies)
     return tuple(copy for changes in by_guest.values() for find in finders for copy in find(view, changes))
 
@@ -162,7 +166,8 @@ def _copies_of_guest(view: TimelineIndex, changes: list[GuestChange]) -> Iterato
     the end of the guest before.
     """
     for taken in changes:
-        split = _split_of_recovery(view, taken)
+        is_recovery = taken.what == GuestChangeKind.RECOVERED
+        split = unproven_fence(view, taken.node, taken.was, taken.at) if is_recovery else None
         if split is None:
             continue
         start = start_after_recovery(changes, taken)
@@ -178,11 +183,6 @@ def _copies_of_guest(view: TimelineIndex, changes: list[GuestChange]) -> Iterato
 def _order_of_ends(instance: _Instance, split: ForcedSplit) -> tuple[float, bool]:
     """Return a sort key that puts the surplus instance first: the one that ends first, or is on the forced side."""
     return instance.end.us if instance.end else float("inf"), instance.node not in split.members
-
-
-def _split_of_recovery(view: TimelineIndex, word: GuestChange) -> ForcedSplit | None:
-    """Return the forced split across which HA recovered a guest, or None for any other change."""
-    return unproven_fence(view, word.node, word.was, word.at) if word.what == GuestChangeKind.RECOVERED else None
 
 
 def _has_stopped(changes: Sequence[GuestChange], node: str, at: Instant) -> bool:
@@ -271,7 +271,7 @@ def _is_about_surplus(word: GuestChange, copy: _SecondCopy) -> bool:
     """Return whether a change belongs to the surplus instance, by its node and its time."""
     if word.node != copy.surplus.node or word.at.us < copy.taken.at.us:
         return False
-    margin_us = 0 if word.what == GuestChangeKind.STARTED else _SAME_END_US
+    margin_us = 0 if word.what == GuestChangeKind.STARTED else SAME_END_US
     return copy.surplus.end is None or word.at.us <= copy.surplus.end.us + margin_us
 
 

@@ -9,9 +9,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, name_guest
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.moves import moves_of
-from pveforensics.history.jobs.tasks import tasks_of_node
+from pveforensics.history.jobs.tasks import all_tasks
 from pveforensics.index.by_node import remembered, sort_times_by_name
 from pveforensics.index.finished_tasks import FinishedTask, finished_tasks
 from pveforensics.index.row_times import newest_time
@@ -30,7 +30,7 @@ _LOGGED_LATE_US = 2 * SECOND
 
 def find_guest_starts_us(view: TimelineIndex) -> Mapping[str, Sequence[int]]:
     """Return when each guest started. Baselines reach further back than logs, but give only the earliest time."""
-    tasks = (task for node in view.nodes for task in tasks_of_node(view, node) if task.type in ("qmstart", "vzstart"))
+    tasks = (task for task in all_tasks(view) if task.type in ("qmstart", "vzstart"))
     starts = [
         (name_guest(view, task.tid, task.type), task.start.us) for task in tasks if task.start and task.has_succeeded
     ]
@@ -46,12 +46,12 @@ def find_failed_restarts(_: TimelineIndex, intervals: Sequence[Interval]) -> Ite
 
     One task does both the stop and the start, so its type does not show which of them failed.
     """
-    downtimes = (down for down in intervals if down.state == "down" and down.subject.startswith("guest:ct:"))
-    stops = sort_times_by_name((down.subject, down.start) for down in downtimes if down.start)
+    downtimes = (down for down in intervals if down.state == "down" and down.guest.startswith("ct:"))
+    stops = sort_times_by_name((down.guest, down.start) for down in downtimes if down.start)
     for position, task in enumerate(intervals):
         if task.state != "failed" or task.fields.get("type") != "vzreboot" or task.start is None or task.end is None:
             continue
-        own = stops.get(f"guest:{task.fields['guest']}")
+        own = stops.get(task.fields["guest"])
         if own is not None and own.any_between(task.start.us, task.end.us + _LOGGED_LATE_US):
             yield position, {"how": "start"}
 
@@ -107,16 +107,12 @@ def find_unstarted(view: TimelineIndex, changes: Sequence[GuestChange], homes: M
         if since is None or since.start is None or guest in seen_elsewhere:
             continue
         requests = requests_between(view, guest, since.start.us, FOREVER_US)
-        until = _first_start(requests)
+        until = next((request.at for request in requests if request.type in STARTING_TASKS), None)
         first = first_changes.get(guest)
         if first is not None and (first.what is not GuestChangeKind.STARTED or until is None):
             continue
         if until is not None or guest not in running:
             yield Interval(f"guest:{guest}", "not_started", since.start, until, {"node": node}, since.evidence[:1])
-
-
-def _first_start(requests: Sequence[GuestRequest]) -> Instant | None:
-    return next((request.at for request in requests if request.type in STARTING_TASKS), None)
 
 
 def _is_collected_whole(view: TimelineIndex, node: str, start: Instant, end: Instant) -> bool:

@@ -14,6 +14,7 @@ from pveforensics.history.guests.guest_changes import (
     DOWN,
     ENDED,
     ORDER_HOLDS_US,
+    SAME_END_US,
     GuestChange,
     GuestChangeKind,
 )
@@ -24,12 +25,10 @@ from pveforensics.history.nodes.states import (
 )
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.model import ClosedBy, Evidence, Interval
-from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import MINUTE, Instant, Meaning
 
 _START_FOLLOWS_US = 15 * MINUTE
 """An LRM logs the start of a guest within this time after the CRM handed the guest to it."""
-_SAME_END_US = 30 * SECOND
-"""The kernel, systemd and qmeventd all report the end of one process within this time."""
 SIGHTING_HOLDS_US = 30 * MINUTE
 """A guest that was seen running is taken to run for this long, unless a line says otherwise."""
 _RESET_AFTER_FENCE_STATE_S = 10
@@ -290,12 +289,8 @@ def _separate_unseen_recovery(guest: TrackedGuest, recovery: GuestChange) -> Non
     The guest was recovered in between, and the log that shows this is missing.
     """
     since = guest.since
-    if (
-        not guest.is_down
-        or since is None
-        or guest.start_basis != "node_end"
-        or recovery.was in (guest.before, guest.after)
-    ):
+    has_fallen_with_node = guest.is_down and guest.start_basis == "node_end"
+    if not has_fallen_with_node or since is None or recovery.was in (guest.before, guest.after):
         return
     if any(death.at.us > since.us + LOCK_HOLDS_US for death in guest.deaths.holding(recovery.was, recovery.at)):
         guest.state = "node"
@@ -390,7 +385,7 @@ def _apply_kill(guest: TrackedGuest, change: GuestChange) -> None:
     if _is_on_migration_target(guest, change):
         guest.home = guest.source
         return
-    is_same_end = guest.is_down and guest.since is not None and change.at.us - guest.since.us <= _SAME_END_US
+    is_same_end = guest.is_down and guest.since is not None and change.at.us - guest.since.us <= SAME_END_US
     if not is_same_end:
         guest.end_is_unknown()
         guest.home = change.node

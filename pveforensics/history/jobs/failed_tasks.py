@@ -327,11 +327,8 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
 def _error_of_hook(view: TimelineIndex, node: str, task: NodeTask) -> str:
     """Return what a container's hook printed while this task was starting it. An undated line is assumed to fit."""
     lines = _hook_messages(view, node).get(task.guest.partition(":")[2], [])
-    first = (
-        0
-        if task.start is None
-        else bisect_left(lines, task.start.us, key=lambda each: each.at.us if each.at is not None else FOREVER_US)
-    )
+    since_us = task.start.us if task.start else -FOREVER_US
+    first = bisect_left(lines, since_us, key=lambda each: each.at.us if each.at is not None else FOREVER_US)
     # The candidates are the first message after the start of the task and the last message, which may be undated.
     for event in (*lines[first : first + 1], *lines[-1:]):
         if task.start is None or event.at is None or 0 <= event.at.seconds_since(task.start) <= 60:

@@ -1,11 +1,12 @@
 """Finds the backups that were written, in every source that shows one, and since when each guest could have had one."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.guests.moves import MoveKind, moves_of
-from pveforensics.history.jobs.tasks import NodeTask, storage_of_backup_job, tasks_of_node
+from pveforensics.history.jobs.tasks import NodeTask, all_tasks, storage_of_backup_job
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
@@ -72,11 +73,10 @@ def _backups_in_system_log(view: TimelineIndex, node: str) -> Iterator[GoodBacku
 
 def _backups_in_task_lists(view: TimelineIndex) -> Iterator[GoodBackup]:
     """Yield the successful backup tasks of single guests. A task for several guests names them only in its log."""
-    for node in view.nodes:
-        for task in tasks_of_node(view, node):
-            start = task.start or task.end
-            if task.type == "vzdump" and task.tid and start is not None and task.has_succeeded:
-                yield GoodBackup(task.tid, start, task.evidence[:1], storage=task.target, end=task.end)
+    for task in all_tasks(view):
+        start = task.start or task.end
+        if task.type == "vzdump" and task.tid and start is not None and task.has_succeeded:
+            yield GoodBackup(task.tid, start, task.evidence[:1], storage=task.target, end=task.end)
 
 
 def _backups_in_dumps(view: TimelineIndex) -> Iterator[GoodBackup]:
@@ -97,30 +97,25 @@ def _backups_in_dumps(view: TimelineIndex) -> Iterator[GoodBackup]:
 
 
 @remembered
-def _tasks_by_vmid(view: TimelineIndex) -> Mapping[str, list[tuple[Instant, NodeTask]]]:
-    tasks = (task for node in view.nodes for task in tasks_of_node(view, node))
-    dated = [(task.start, task) for task in tasks if task.start and task.guest and task.has_succeeded]
+def _tasks_by_vmid(view: TimelineIndex) -> defaultdict[str, list[tuple[Instant, NodeTask]]]:
+    dated = [(task.start, task) for task in all_tasks(view) if task.start and task.guest and task.has_succeeded]
     dated.sort(key=lambda pair: pair[0].us)
     return group_by_key((task.tid, (at, task)) for at, task in dated)
 
 
-def _tasks_of(view: TimelineIndex, vmid: str) -> Sequence[tuple[Instant, NodeTask]]:
-    return _tasks_by_vmid(view).get(vmid, ())
-
-
 def created_us(view: TimelineIndex, vmid: str) -> int:
     """Return when the guest that has an ID now was created, or 0. Earlier backups are those of another guest."""
-    return max((at.us for at, task in _tasks_of(view, vmid) if task.type in _CREATIONS), default=0)
+    return max((at.us for at, task in _tasks_by_vmid(view)[vmid] if task.type in _CREATIONS), default=0)
 
 
 def last_removal(view: TimelineIndex, vmid: str) -> NodeTask | None:
     """Return the last task that destroyed a guest with this ID."""
-    return next((task for _, task in reversed(_tasks_of(view, vmid)) if task.type in REMOVING_TASKS), None)
+    return next((task for _, task in reversed(_tasks_by_vmid(view)[vmid]) if task.type in REMOVING_TASKS), None)
 
 
 def first_sign_on_node(view: TimelineIndex, vmid: str, node: str, signs: Sequence[Instant]) -> Instant | None:
     """Return since when a guest has been on a node, from its tasks and other `signs` of its presence."""
-    tasks = _tasks_of(view, vmid)
+    tasks = _tasks_by_vmid(view)[vmid]
     migrations = moves_of(view, name_guest(view, vmid)).between(MoveKind.MIGRATION, 0)
     removals = (at for at, task in tasks if task.type in REMOVING_TASKS)
     absent_us = max((at.us for at in (*removals, *(move.at for move in migrations))), default=0)

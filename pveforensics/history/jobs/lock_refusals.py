@@ -11,7 +11,14 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.guests.guest_changes import name_guest
-from pveforensics.history.jobs.tasks import LONGEST_TASK_US, PROCESS, SETTERS, guest_beside, is_vmid, when_overtaken
+from pveforensics.history.jobs.tasks import (
+    LONGEST_TASK_US,
+    SETTERS,
+    guest_beside,
+    is_vmid,
+    pid_of_line,
+    when_overtaken,
+)
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
@@ -31,10 +38,8 @@ def blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
             _end_refusals(episodes, f"lock:{_unlocked_guest(event)}@{node}")
             continue
         vmid_of_log = upid_of_file(event.evidence[0].path).get("tid") if event.evidence else ""
-        vmid, lock = (
-            event.fields.get("vmid") or vmid_of_log or _guest_of_worker(view, node, event) or guest_beside(event),
-            event.fields.get("lock", ""),
-        )
+        vmid = event.fields.get("vmid") or vmid_of_log or _guest_of_worker(view, node, event) or guest_beside(event)
+        lock = event.fields.get("lock", "")
         # A hibernated guest is locked by design, without a task that holds the lock.
         if lock == "suspended":
             continue
@@ -92,13 +97,11 @@ def _guest_of_worker(view: TimelineIndex, node: str, event: Event) -> str:
     text = event.text
     if named := _UPID_GUEST.search(text):
         return named[1]
-    process = PROCESS.search(text)
-    if process is None or event.at is None:
+    pid = pid_of_line(text)
+    if not pid or event.at is None:
         return ""
     for _, start in view.events_between(node, event.at.us - MINUTE, event.at.us + SECOND, "task.start"):
-        if int(start.fields["pid"], 16) == int(process[1]) and is_vmid(
-            start.fields.get("tid", ""), start.fields["type"]
-        ):
+        if int(start.fields["pid"], 16) == int(pid) and is_vmid(start.fields.get("tid", ""), start.fields["type"]):
             return start.fields["tid"]
     return ""
 

@@ -137,6 +137,11 @@ def tasks_of_node(view: TimelineIndex, node: str) -> tuple[NodeTask, ...]:
     return tuple(tasks.values())
 
 
+def all_tasks(view: TimelineIndex) -> Iterator[NodeTask]:
+    """Return the tasks of one node after another."""
+    return (task for node in view.nodes for task in tasks_of_node(view, node))
+
+
 def task_of_mention(view: TimelineIndex, node: str, mention: TaskMention) -> NodeTask:
     """Return the task as one source shows it.
 
@@ -276,12 +281,8 @@ def _is_during(event: Event, task: NodeTask) -> bool:
 @remembered
 def _events_by_origin(view: TimelineIndex, node: str, kind: str) -> Mapping[str, list[Event]]:
     """Return the events of a kind by the PID in their line, or else by their file."""
-    origins = []
-    for event in view.events_of(node, kind):
-        for line in event.evidence:
-            process = PROCESS.search(line.text)
-            origins.append((process[1] if process else line.path, event))
-    return group_by_key(origins)
+    events = view.events_of(node, kind)
+    return group_by_key((pid_of_line(line.text) or line.path, event) for event in events for line in event.evidence)
 
 
 @remembered
@@ -293,6 +294,12 @@ def task_logs_by_upid(view: TimelineIndex, node: str) -> Mapping[str, list[Snaps
 def is_vmid(number: str, task_type: str) -> bool:
     """Return whether the ID of a task is a VMID. A short number can also be that of a Ceph OSD."""
     return number.isdigit() and len(number) <= 9 and (len(number) >= 3 or task_type.startswith(("qm", "vz", "ha")))
+
+
+def pid_of_line(text: str) -> str:
+    """Return the ID of the process that logged a line, or an empty string."""
+    found = _PROCESS.search(text)
+    return found[1] if found else ""
 
 
 _STORAGE = LazyPattern(r" --storage (\S+)")
@@ -320,8 +327,8 @@ def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Even
         if "upid" in event.fields and event.fields["upid"] not in ended
     }
     for event in view.events_of(node, *_REFUSALS) if running else ():
-        found = PROCESS.search(event.text)
-        begun = running.get(int(found[1])) if found else None
+        pid = pid_of_line(event.text)
+        begun = running.get(int(pid)) if pid else None
         # Another process may reuse the PID later, so the error must follow within a day.
         if begun and (begun.at is None or event.at is None or 0 <= event.at.us - begun.at.us <= DAY):
             del running[int(begun.fields["pid"], 16)]
@@ -340,7 +347,7 @@ _REFUSALS = (
     "guest.snapshot_failed",
     "migration.failed",
 )
-PROCESS = LazyPattern(r"\[(\d{1,10})\]: ")
+_PROCESS = LazyPattern(r"\[(\d{1,10})\]: ")
 
 LONGEST_TASK_US = 24 * HOUR
 

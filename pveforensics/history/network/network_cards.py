@@ -155,11 +155,8 @@ def _hang_intervals(view: TimelineIndex, node: str, names: Mapping[str, str]) ->
         # A first reset is harmless during a boot, when drivers set up their NICs. It is also harmless after a loss of
         # carrier with packets still queued, which is a matter of the cable.
         is_first_reset = event.kind == "net.nic_reset" and open_hang is None
-        if (
-            is_first_reset
-            and at is not None
-            and (unplugged.any_between(at.us - 10 * SECOND, at.us) or is_starting(view, node, at))
-        ):
+        was_unplugged = at is not None and unplugged.any_between(at.us - 10 * SECOND, at.us)
+        if is_first_reset and (was_unplugged or is_starting(view, node, at)):
             continue
         # A NIC that is known only by its PCI address has no interface name to report.
         interface = "" if card["card"] == event.fields.get("pci") else card["card"]
@@ -333,12 +330,9 @@ def _cards_losing_ports_together(view: TimelineIndex, node: str) -> Iterator[Int
         if not is_starting(view, node, at) and not is_stopping(view, node, at)
     )
     occasions = list(group_neighbours(losses, lambda group, loss: loss[0].us - group[0][0].us <= 10 * SECOND))
-    by_card: dict[str, list[list[tuple[Instant, Event]]]] = defaultdict(list)
-    for occasion in occasions:
-        if card := _card_with_several_ports([event for _, event in occasion]):
-            by_card[card].append(occasion)
+    by_card = group_by_key((_card_with_several_ports([event for _, event in losses]), losses) for losses in occasions)
     for card, own_occasions in by_card.items():
-        if len(own_occasions) >= max(_LEAST_OCCASIONS, _LEAST_SHARE * len(occasions)):
+        if card and len(own_occasions) >= max(_LEAST_OCCASIONS, _LEAST_SHARE * len(occasions)):
             yield _cut_off_interval(node, card, own_occasions)
 
 
@@ -469,15 +463,13 @@ class _LinkUp(NamedTuple):
 
 
 @for_every_node
-def track_link_speeds(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return `card:<interface>@<n>` slowed if a link came back slower, as it does over a damaged cable or port."""
+def track_link_speeds(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield `card:<interface>@<n>` slowed if a link came back slower, as it does over a damaged cable or port."""
     changes = view.dated_events(node, LOST, BACK)
-    by_card = group_by_key((first_field(event, "ifname", "iface", "ifname2"), (at, event)) for at, event in changes)
-    intervals: list[Interval] = []
+    by_card = group_by_key((_interface_of(event), (at, event)) for at, event in changes)
     for card, own_changes in by_card.items():
         if card:
-            intervals += _slow_periods(view, node, card, list(_link_ups(view, node, own_changes)))
-    return tuple(intervals)
+            yield from _slow_periods(view, node, card, list(_link_ups(view, node, own_changes)))
 
 
 def _link_ups(view: TimelineIndex, node: str, changes: Sequence[tuple[Instant, Event]]) -> Iterator[_LinkUp]:

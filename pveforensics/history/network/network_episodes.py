@@ -492,9 +492,8 @@ def _shape_of_episode(episode: _NetworkEpisode, flaps: int) -> str:
         return "flapping"
     if _is_churn(episode.signs):
         return "churn"
-    if _redundancy(episode.signs) == "held" and not any(
-        sign.kind in ("left", "token_lost", "reformed") for sign in episode.signs
-    ):
+    has_changed_membership = any(sign.kind in ("left", "token_lost", "reformed") for sign in episode.signs)
+    if _redundancy(episode.signs) == "held" and not has_changed_membership:
         return "link"
     shapes = [culprit.shape for culprit in episode.culprits]
     order = (

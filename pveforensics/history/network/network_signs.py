@@ -16,7 +16,7 @@ from pveforensics.index.corosync_runs import corosync_runs
 from pveforensics.index.rings import losses_by_ring, orderly_leaves, ring_memberships
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Boot, BootManner, Event, Evidence, Interval
+from pveforensics.model import Boot, BootManner, Event, Evidence, Interval, is_id_name
 from pveforensics.resources import read_table
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
@@ -93,7 +93,7 @@ class HarmlessCauses(Struct, frozen=True):
 
     def _is_known_only_by_id(self, node: str) -> bool:
         """Return whether the name is a placeholder, such as `node3`, for a corosync ID without a known host name."""
-        return node not in self.view.nodes and node.startswith("node") and node[4:].isdecimal()
+        return node not in self.view.nodes and is_id_name(node)
 
     def _why_powered_down(self, node: str, at: Instant) -> str:
         """Return `planned_stop` or `boot_end` if the node was shutting down or between two boots at that time."""
@@ -132,9 +132,8 @@ class HarmlessCauses(Struct, frozen=True):
         """
         if boot.end is None or not 0 <= boot.end.us - at.us <= _LEAVE_US:
             return False
-        return boot.node not in self.leaves or not self.leaves[boot.node].any_between(
-            boot.end.us - _LEAVE_US, boot.end.us
-        )
+        leaves = self.leaves.get(boot.node)
+        return leaves is None or not leaves.any_between(boot.end.us - _LEAVE_US, boot.end.us)
 
     def why_late(self, at: Instant) -> str:
         """Return `planned_stop` or `startup` if a node just left cleanly or started, which delays the token briefly."""
@@ -194,13 +193,12 @@ def find_network_signs(view: TimelineIndex) -> tuple[NetworkSign, ...]:
     failures = SortedTimes.build(
         at for at, _ in view.events_of_all("totem_token_lost", "totem_leave_not_received", "corosync_quorum_lost")
     )
-    nodes_with_truncated_lines = {node for node in view.nodes if view.is_cut(node)}
     signs = (sign for node in view.nodes for read in readers for sign in read(causes, node))
     # Truncated lines may hide a clean leave, so a loss in such a log counts only near a failure message.
     certain = (
         each
         for each in signs
-        if each.reporter not in nodes_with_truncated_lines
+        if not view.is_cut(each.reporter)
         or not each.pairs
         or failures.any_between(each.at.us - _LEAVE_US, each.at.us + _LEAVE_US)
     )

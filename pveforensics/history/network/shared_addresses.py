@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.index.by_node import first_lines, group_neighbours
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
@@ -20,13 +21,11 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return `node:<n>` address_shared, as reported by the node itself or by other hosts in its network."""
     signs = group_by_key((event.fields["addr"], (at, event)) for at, event in view.events_of_all(REFUSED, CHANGED))
     known = {*view.nodes, *(member.name for member in view.members)}
-    users = ((view.resolve(address), address, seen) for address, seen in signs.items())
-    return tuple(
-        shared
-        for node, address, seen in users
-        if node in known
-        for shared in _periods_of_conflict(view, node, address, seen)
-    )
+    conflicts: list[Interval] = []
+    for address, seen in signs.items():
+        if (node := view.resolve(address)) in known:
+            conflicts += _periods_of_conflict(view, node, address, seen)
+    return tuple(conflicts)
 
 
 def _periods_of_conflict(view: TimelineIndex, node: str, address: str, signs: list[Sign]) -> Iterator[Interval]:
@@ -36,8 +35,6 @@ def _periods_of_conflict(view: TimelineIndex, node: str, address: str, signs: li
     MAC address (`CHANGED`). Messages at most an hour apart form one period. It stays open unless the logs continue for
     more than an hour after it.
     """
-    last_signs = map(view.last_sign, view.nodes)
-    logs_end = max((at.us for at in last_signs if at is not None), default=0)
     signs.sort(key=lambda sign: sign[0].us)
     for group in group_neighbours(signs, lambda group, sign: sign[0].us - group[-1][0].us <= _QUIET_US):
         events = [event for _, event in group]
@@ -50,7 +47,7 @@ def _periods_of_conflict(view: TimelineIndex, node: str, address: str, signs: li
         # A MAC address logged as `changed` is new at this address. In an ongoing alternation, either may be the owner.
         is_new = first.kind == REFUSED or first.fields.get("how") == "changed ethernet address"
         other_mac = _full_address(first.fields.get("mac", "")) if is_new else ""
-        end = last if logs_end - last.us > _QUIET_US else None
+        end = last if end_of_logs_us(view) - last.us > _QUIET_US else None
         fields = {"address": address, "other": other_mac, "how": "refused" if first.kind == REFUSED else "shared"}
         fields["closed_by"] = ClosedBy.QUIET if end else ClosedBy.NOTHING
         yield Interval(f"node:{node}", "address_shared", start, end, fields, first_lines(events, 6))

@@ -13,27 +13,20 @@ from pveforensics.timebase import SECOND, Instant
 _NOTICED_US = 15 * SECOND  # Corosync reports a dead link within this time.
 _TOGETHER_US = 3 * SECOND
 
-Loss = tuple[Instant, str, Event]
-
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return `node:<n>` switch_lost for each node that lost its links together with other nodes."""
-    losses = [
-        (at, node, event)
-        for node in view.nodes
-        for at, event in view.dated_events(node, LOST)
-        if not explain_lost_link(view, node, event)
-    ]
+    losses = [(at, event) for at, event in view.events_of_all(LOST) if not explain_lost_link(view, event.node, event)]
     losses.sort(key=lambda loss: loss[0].us)
     groups = group_neighbours(losses, lambda group, loss: loss[0].us - group[0][0].us <= _TOGETHER_US)
     return tuple(lost for group in groups for lost in _lost_together(view, group))
 
 
-def _lost_together(view: TimelineIndex, group: Sequence[Loss]) -> Iterator[Interval]:
+def _lost_together(view: TimelineIndex, group: Sequence[tuple[Instant, Event]]) -> Iterator[Interval]:
     """Yield an interval for each node in a group of simultaneous link losses, if only a switch explains them."""
     cards: dict[str, dict[str, Event]] = defaultdict(dict)
-    for _, node, event in group:
-        cards[node].setdefault(first_field(event, "ifname", "ifname2"), event)
+    for _, event in group:
+        cards[event.node].setdefault(first_field(event, "ifname", "ifname2"), event)
     start = group[0][0]
     # In a full mesh, the node that fails loses more links than its peers.
     if len({len(names) for names in cards.values()}) > 1 or not _is_more_than_a_cable(view, cards, start):

@@ -44,6 +44,11 @@ class NodeLife(Struct, frozen=True):
         """When the next life began, if that is known."""
         return self.next.at if self.next is not None else None
 
+    @property
+    def last_us(self) -> int:
+        """The last microsecond before the next life, or a time beyond every log."""
+        return (self.next_at.us if self.next_at else FOREVER_US) - 1
+
 
 DAEMON_STOP = "service.daemon_stop"
 ShutdownMarks = list[tuple[Instant, Event]]
@@ -85,14 +90,14 @@ def _have_expired(marks: ShutdownMarks, end: Instant) -> bool:
 
 def _indicates_node_shutdown(view: TimelineIndex, life: NodeLife, at: Instant, event: Event) -> bool:
     """Return whether a marker indicates a shutdown of the node, and not a daemon restart or the end of a session."""
-    fields, next_us = event.fields, life.next_at.us if life.next_at is not None else FOREVER_US
+    fields = event.fields
     # A service that was stopped earlier may have been started again.
     is_at_end = life.end is not None and life.end.us - at.us <= 15 * SECOND
     match event.kind:
         case "journal_stopped" | "rsyslog_stopped":
             # A logger that is back within ten seconds was only restarted. A shutdown stops rsyslog with SIGTERM (15).
             starts = view.times_of(life.node, event.kind.replace("stopped", "started"))
-            was_restarted = starts.any_between(at.us, min(at.us + 10 * SECOND, next_us - 1))
+            was_restarted = starts.any_between(at.us, min(at.us + 10 * SECOND, life.last_us))
             return not was_restarted and (event.kind == "journal_stopped" or fields.get("signal", "15") == "15")
         case "journald_stopping":
             # The signal must come from systemd-shutdown, whose name the kernel truncates to `systemd-shutdow`.
@@ -121,8 +126,7 @@ def _was_collected_after(view: TimelineIndex, life: NodeLife, at: Instant) -> bo
 
 def _stays_stopped(view: TimelineIndex, life: NodeLife, at: Instant, event: Event) -> bool:
     """Return whether a stopped daemon logged no restart before the next boot."""
-    next_us = life.next_at.us if life.next_at is not None else FOREVER_US
-    last_us = min(next_us - 1, life.end.us if life.end is not None else FOREVER_US)
+    last_us = min(life.last_us, life.end.us if life.end is not None else FOREVER_US)
     starts = view.events_between(life.node, at.us, last_us, _UNDONE_BY[event.kind])
     is_back = any(start.program == event.program for _, start in starts)
     # A reload logs `server closing` like a stop, and only its next line says that it is a restart.
@@ -145,12 +149,12 @@ def kinds_of_marks(clean_marks: ShutdownMarks) -> tuple[str, ...]:
     return tuple(dict.fromkeys(event.kind for _, event in clean_marks))
 
 
-def way_of_shutdown(events: Iterable[Event]) -> str:
+def way_of_shutdown(marks: ShutdownMarks) -> str:
     """Return `reboot`, `poweroff`, `kexec` or `unknown`. The messages of systemd and logind outrank the LRM's."""
     # The kinds of the LRM's messages begin with `node_`, so they sort last.
-    for event in sorted(events, key=lambda event: event.kind.startswith("node_")):
-        marks = " ".join((event.kind, *(f"{name}:{event.fields.get(name)}" for name in ("verb", "type", "what"))))
-        if way := meaning_of("shutdown", marks):
+    for _, event in sorted(marks, key=lambda mark: mark[1].kind.startswith("node_")):
+        text = " ".join((event.kind, *(f"{name}:{event.fields.get(name)}" for name in ("verb", "type", "what"))))
+        if way := meaning_of("shutdown", text):
             return way
     return "unknown"
 
@@ -160,6 +164,7 @@ _REQUESTERS = {
     "ups_shutdown_started": "its UPS",
     "thermal_shutdown": "the kernel, for heat",
 }
+_THROUGH_LOGIND = ("clean_reboot_requested", "clean_poweroff_requested", "clean_shutdown_announced")
 
 
 def name_of_asker(clean_marks: Iterable[tuple[Instant, Event]]) -> str:
@@ -170,14 +175,9 @@ def name_of_asker(clean_marks: Iterable[tuple[Instant, Event]]) -> str:
     events = [event for _, event in clean_marks]
     if requester := next((_REQUESTERS[event.kind] for event in events if event.kind in _REQUESTERS), ""):
         return requester
-    reason = next(
-        (reason for event in events if event.kind.startswith("clean_") and (reason := event.fields.get("reason"))), ""
-    )
-    if {event.kind for event in events} & {
-        "clean_reboot_requested",
-        "clean_poweroff_requested",
-        "clean_shutdown_announced",
-    }:
+    reasons = (event.fields.get("reason") for event in events if event.kind.startswith("clean_"))
+    reason = next(filter(None, reasons), "")
+    if any(event.kind in _THROUGH_LOGIND for event in events):
         return f"logind ({reason})" if reason else "logind"
     return ""
 
@@ -254,7 +254,8 @@ def how_life_ended(view: TimelineIndex, life: NodeLife) -> BootEnd:
         return _end_without_lines(view, life)
     marks = _find_shutdown_marks(view, life, life.end)
     expiry = _final_expiry(view, life, life.end)
-    interruption = expiry or _final_lrm_block(view, life, life.end)
+    blocks = _events_of_last_minute(view, life, life.end, _LRM_BLOCKS_SHUTDOWN)
+    interruption = expiry or next(reversed(blocks), None)
     # A shutdown that the watchdog cut short has markers too, so it is checked first and not taken for a clean one.
     if interruption is not None and _is_shutdown_unfinished_at(marks, interruption[0]):
         return _cut_by_watchdog(view, life, marks, interruption)
@@ -276,12 +277,6 @@ def _final_expiry(view: TimelineIndex, life: NodeLife, end: Instant) -> tuple[In
     """Return the first watchdog expiry in the last minute of a boot. The exit of watchdog-mux is a fallback."""
     expiries = _events_of_last_minute(view, life, end, *_WATCHDOG_EXPIRIES)
     return min(expiries, key=lambda item: (item[1].kind == "watchdog_mux_exit_active", item[0].us), default=None)
-
-
-def _final_lrm_block(view: TimelineIndex, life: NodeLife, end: Instant) -> tuple[Instant, Event] | None:
-    """Return the latest message in the last minute of a boot that shows the LRM blocking the shutdown."""
-    blocks = _events_of_last_minute(view, life, end, _LRM_BLOCKS_SHUTDOWN)
-    return blocks[-1] if blocks else None
 
 
 def _is_shutdown_unfinished_at(marks: ShutdownMarks, moment: Instant) -> bool:
@@ -371,7 +366,7 @@ def _is_shutdown_complete(
     if not last_kinds.isdisjoint({*FINAL, "corosync_stopped"}):
         return True
     # A text log ends before corosync stops, but the peers log that the node left.
-    return life.next_at is not None and has_left_cleanly(view, life.node, marks[0][0], life.next_at)
+    return life.next_at is not None and has_left_cleanly(view, life.node, marks[0][0].us, life.next_at.us - 1)
 
 
 def _end_without_lines(view: TimelineIndex, life: NodeLife) -> BootEnd:
@@ -410,11 +405,10 @@ def _clean_end(marks: ShutdownMarks, recorded: BootRecord | None, *, expired: bo
     if recorded is not None and recorded.what == "shutdown":
         kinds = (*kinds, "wtmp_shutdown")
         evidence = (*evidence, *recorded.evidence)
-    by = way_of_shutdown(event for _, event in marks)
     ending = BootEnd(
         BootManner.CLEAN,
         why,
-        by=by,
+        by=way_of_shutdown(marks),
         who=name_of_asker(marks),
         markers=kinds,
         expired=expired,
@@ -442,9 +436,8 @@ def _cut_by_watchdog(
     """
     at, last_event = interruption
     # The first message of a blocked LRM explains why the shutdown was still unfinished.
-    first_block = [
-        event for _, event in view.events_between(life.node, at.us - REQUEST_US, at.us - 1, _LRM_BLOCKS_SHUTDOWN)
-    ][:1]
+    blocks = view.events_between(life.node, at.us - REQUEST_US, at.us - 1, _LRM_BLOCKS_SHUTDOWN)
+    first_block = [event for _, event in blocks[:1]]
     expired = last_event.kind != _LRM_BLOCKS_SHUTDOWN
     ended_by = (
         "the watchdog expired before it finished"
@@ -471,7 +464,7 @@ def _interrupted_shutdown(
     return BootEnd(
         BootManner.UNCLEAN if life.next is not None else BootManner.OPEN,
         f"a shutdown had begun, and {ended_by}",
-        by=way_of_shutdown(event for _, event in marks),
+        by=way_of_shutdown(marks),
         who=name_of_asker(marks),
         markers=kinds_of_marks(marks),
         unclean=tuple(unclean),
@@ -608,11 +601,8 @@ def _why_coverage_is_insufficient(view: TimelineIndex, life: NodeLife) -> str:
     if end is None or not paths_with_end:
         return "the logs of that boot may cover only some services or priorities and omit the shutdown messages"
     # The end suffices if the next boot is undated, or if `journalctl -b -1` shows this boot to its last line.
-    if (
-        next_boot is None
-        or next_boot.at is None
-        or any(_PREVIOUS_BOOT_FILE_NAME.search(path) for path in paths_with_end)
-    ):
+    is_shown_to_last_line = any(map(_PREVIOUS_BOOT_FILE_NAME.search, paths_with_end))
+    if next_boot is None or next_boot.at is None or is_shown_to_last_line:
         return ""
     paths_with_start = _paths_covering(view, life.node, next_boot.at.us, (next_boot.last or next_boot.at).us + SECOND)
     if not paths_with_start:

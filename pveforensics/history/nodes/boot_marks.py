@@ -23,7 +23,7 @@ from pveforensics.history.undated_lines import (
     uptime_us,
 )
 from pveforensics.index.by_node import first_lines, group_neighbours
-from pveforensics.index.sorted_times import line_time_on_common_clock
+from pveforensics.index.sorted_times import TimeSequence, line_time_on_common_clock
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
@@ -205,7 +205,7 @@ def _is_boot_confirmed(start: BootStart, kinds: set[str], restarts: list[BootSta
         return True
     if len(kinds) >= 2 and not kinds.isdisjoint({"boot_systemd_started", "boot_finished"}):
         return True
-    return any(_is_near(start, restart.at, _BOOT_SPAN_US, _BOOT_SPAN_US) for restart in restarts)
+    return any(start.at and restart.at and abs(restart.at.us - start.at.us) <= _BOOT_SPAN_US for restart in restarts)
 
 
 def _may_be_upgrade(view: TimelineIndex, node: str, start: BootStart, kinds: set[str], signs: list[Instant]) -> bool:
@@ -265,11 +265,6 @@ def _unmarked_boots(view: TimelineIndex, node: str, known: _KnownStarts) -> list
             found.append(boot)
             known.add(boot)
     return found
-
-
-def _is_near(start: BootStart, at: Instant | None, before_us: int, after_us: int) -> bool:
-    """Return whether a time is at most `before_us` before and at most `after_us` after the start of a boot."""
-    return start.at is not None and at is not None and -before_us <= at.us - start.at.us <= after_us
 
 
 def _is_of_known_boot(record: BootStart, starts: _KnownStarts, rows: SpanIndex[_BootMark]) -> bool:
@@ -489,7 +484,7 @@ def restarts_by_boot(view: TimelineIndex, node: str, signs: list[Instant]) -> li
     """Return the boots that are inferred from daemons starting, without a previous stop, after a gap in the log."""
     starts = [start for daemon in _DAEMONS for start in _starts_without_stop(view, node, daemon)]
     starts.sort(key=lambda start: start.at.us)
-    watchdog_events = list(view.dated_events(node, "watchdog_expired", "watchdog_driver"))
+    watchdog_events = TimeSequence(view.events_of(node, "watchdog_expired", "watchdog_driver"), lambda event: event.at)
     found: list[BootStart] = []
     for group in group_neighbours(starts, lambda group, start: start.at.us - group[0].at.us <= 3 * MINUTE):
         at = group[0].at
@@ -497,7 +492,8 @@ def restarts_by_boot(view: TimelineIndex, node: str, signs: list[Instant]) -> li
         gap_us = _gap_before_us(signs, at)
         is_whole_node = _is_whole_node(view, node, at, daemons) and gap_us >= 15 * SECOND
         # After the watchdog has expired, watchdog-mux only starts again with the machine.
-        is_after_reset = "watchdog-mux" in daemons and _has_watchdog_expired(watchdog_events, at)
+        previous = watchdog_events.last_until(at.us - 1)
+        is_after_reset = "watchdog-mux" in daemons and previous is not None and previous.kind == "watchdog_expired"
         lines = first_lines((start.event for start in group), 4)
         if is_whole_node or is_after_reset:
             found.append(BootStart(at, at, by="daemons", evidence=lines))
@@ -511,15 +507,6 @@ def _gap_before_us(signs: list[Instant], at: Instant) -> int:
     """Return how long the log was silent before a time, ignoring the last second. It is 0 at the start of the log."""
     index = bisect_left(signs, at.us - SECOND, key=lambda sign: sign.us)
     return at.us - signs[index - 1].us if index > 0 else 0
-
-
-def _has_watchdog_expired(watchdog_events: list[tuple[Instant, Event]], at: Instant) -> bool:
-    """Return whether the last watchdog event before a time is an expiry."""
-    index = bisect_left(watchdog_events, at.us, key=lambda item: item[0].us)
-    if index == 0:
-        return False
-    _, event = watchdog_events[index - 1]
-    return event.kind == "watchdog_expired"
 
 
 def _is_whole_node(view: TimelineIndex, node: str, at: Instant, daemons: set[str]) -> bool:

@@ -181,14 +181,8 @@ def track_usb_hubs(view: TimelineIndex, node: str) -> Iterator[Interval]:
         ports = sorted({event.fields["port"] for _, event in losses})
         fields = {"hub": hub, "ports": join_names(ports, 8), "number": str(len(ports)), "count": str(len(losses))}
         fields["closed_by"] = ClosedBy.LAST_MESSAGE
-        yield Interval(
-            f"hub:{hub}@{node}",
-            "suspect",
-            losses[0][0],
-            losses[-1][0],
-            fields,
-            first_lines((event for _, event in losses), 8),
-        )
+        lines = first_lines((event for _, event in losses), 8)
+        yield Interval(f"hub:{hub}@{node}", "suspect", losses[0][0], losses[-1][0], fields, lines)
 
 
 @remembered

@@ -5,8 +5,8 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster.membership import unreachable_nodes
-from pveforensics.history.cluster.quorum import windows_without_quorum
+from pveforensics.history.cluster.membership import losses_of_node, unreachable_nodes
+from pveforensics.history.cluster.quorum import inquorate_spans
 from pveforensics.history.nodes.boot_ends import FINAL, BootEnd
 from pveforensics.history.nodes.node_life import lives_with_ends
 from pveforensics.history.nodes.states import powered_off
@@ -64,10 +64,8 @@ def _hung_shutdowns(view: TimelineIndex, node: str, records: Sequence[Interval])
 def _late_reset(resets: Sequence[Interval], last_line: Instant, next_boot: Instant) -> Interval | None:
     """Return the first reset between two boots that came too late to be part of a normal reboot."""
     for reset in resets:
-        if (
-            reset.start
-            and last_line.us + _HANG_DELAY_US_BY_RESET[reset.fields["what"]] <= reset.start.us <= next_boot.us
-        ):
+        earliest_us = last_line.us + _HANG_DELAY_US_BY_RESET[reset.fields["what"]]
+        if reset.start and earliest_us <= reset.start.us <= next_boot.us:
             return reset
     return None
 
@@ -131,7 +129,7 @@ def _cut_off_spans(view: TimelineIndex, records: Sequence[Interval]) -> Mapping[
     """
     spans = list(_cut_off_until_bmc_reset(view, records))
     for peer in view.nodes:
-        windows = SortedSpans.build(windows_without_quorum(view, peer))
+        windows = inquorate_spans(view, peer)
         spans += _cut_off_until_peer_ended(view, peer, windows)
         spans += _cut_off_until_departure(view, peer, windows)
     # A node that lost quorum is reset 60 s after the last renewal of its lock, plus about 10 s.
@@ -190,9 +188,8 @@ def _bmc_records(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:
         if what and row.get("direction") != "deasserted":
             entries.append((what, record, row))
     last_fault_at: Instant | None = None
-    for (what, record, row), at in zip(
-        entries, _record_times(view, dump.node, [row.get("at", "") for _, _, row in entries]), strict=True
-    ):
+    times = _record_times(view, dump.node, [row.get("at", "") for _, _, row in entries])
+    for (what, record, row), at in zip(entries, times, strict=True):
         if at is None:
             continue
         # A machine that powers off for heat or a fault records the power loss right after its cause. Only the cause
@@ -231,6 +228,6 @@ def _record_times(view: TimelineIndex, node: str, timestamps: Sequence[str]) -> 
 def _padded_downtimes_us(view: TimelineIndex, node: str) -> list[tuple[int, int]]:
     """Return the periods between the boots of a node, extended by ten minutes on both sides."""
     downtimes = [(life.end, life.next_at) for life, _ in lives_with_ends(view, node)]
-    losses = (lost for lost in unreachable_nodes(view) if lost.node == node)
+    losses = losses_of_node(view, node)
     downtimes += ((lost.start, lost.end) for lost in losses if lost.fields["meanwhile"] == "restarted")
     return [(start.us - 10 * MINUTE, end.us + 10 * MINUTE) for start, end in downtimes if start and end]

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.episodes import newest_of
 from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.by_node import for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
@@ -66,14 +67,12 @@ class _Collection(NamedTuple):
 
 
 def track(view: TimelineIndex) -> list[Interval]:
-    """Return the hangs that the collection of each node shows."""
-    return [*_hangs_on_node(view), *_suspended_daemons(view)]
+    """Return `service:pve-cluster@<n>` hung, `mount:<layer>@<n>` hung and the suspended daemons of each node.
 
-
-@for_every_node
-def _hangs_on_node(view: TimelineIndex, node: str) -> Iterator[Interval]:
-    """Yield `service:pve-cluster@<n>` hung and `mount:<layer>@<n>` hung. Both start at the time of the collection."""
-    yield from filter(None, (hung_pmxcfs(view, node), _hung_storage(view, node)))
+    All of them start at the time of the collection.
+    """
+    hangs = (hang for node in view.nodes for hang in (hung_pmxcfs(view, node), _hung_storage(view, node)))
+    return [*filter(None, hangs), *_suspended_daemons(view)]
 
 
 @for_every_node
@@ -93,11 +92,7 @@ def _stopped_by_signal(collection: _Collection, name: str) -> list[_Row]:
 def _collection_of(view: TimelineIndex, node: str) -> _Collection:
     # The manifest of a cluster archive names no node, because its rows are about all of them.
     manifests = [dump for dump in view.snapshots_of(node, "collect_manifest") if dump.fields["node"]]
-    return _Collection(_newest(manifests), _newest(view.snapshots_of(node, "process_waits")))
-
-
-def _newest(dumps: Sequence[Snapshot]) -> Snapshot | None:
-    return max(dumps, key=lambda dump: dump.at.us if dump.at else 0, default=None)
+    return _Collection(newest_of(manifests), newest_of(view.snapshots_of(node, "process_waits")))
 
 
 @remembered

@@ -125,9 +125,8 @@ def _life_between_boots(
     """
     if opening is not None:
         # The logs hold no line of a last boot whose time is unknown.
-        return (
-            None if opening.at is None and following is None else NodeLife(node, opening.at, last, opening, following)
-        )
+        is_unlogged = opening.at is None and following is None
+        return None if is_unlogged else NodeLife(node, opening.at, last, opening, following)
     next_boot_at = following.at if following is not None else None
     if last is None and end_in_wtmp(view, node, next_boot_at) is None:
         return None

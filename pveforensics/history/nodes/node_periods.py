@@ -1,4 +1,4 @@
-"""Records the answers of `nodes.py` as periods, for the stages that have only the case or its JSON report."""
+"""Records the answers of `states.py` as periods, for the stages that have only the case or its JSON report."""
 
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
@@ -7,14 +7,14 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
+from pveforensics.history.cluster.membership import losses_by_span, losses_of_node
+from pveforensics.history.cluster.quorum import corosync_stops
 from pveforensics.history.nodes.last_period import LAST_PERIOD_EVENTS, add_last_periods
 from pveforensics.history.nodes.states import (
     LOSS_NOTICED_US,
     NodeCondition,
     NodeStatus,
     corosync_at,
-    losses_by_span,
-    losses_of_node,
     runs_by_first_sign,
     state_at,
     state_for_peers,
@@ -107,8 +107,8 @@ class _Recorder:
         last_lines = [*(boot.end for boot in boots), *(end for _, end in self._logged)]
         last_lines += [loss.end for loss in losses_of_node(view, self._node)]
         for peer in witnesses_of(view, self._node):
-            changes += self._outside_of_own_log(ring.at for ring in ring_memberships(view, peer))
-            last_lines += self._outside_of_own_log(self._ends_of_witness(peer))
+            changes += (ring.at for ring in ring_memberships(view, peer) if not self._is_logged(ring.at))
+            last_lines += (end for end in self._ends_of_witness(peer) if not self._is_logged(end))
         yield from ((at.us, at) for at in filter(None, changes))
         # A state still holds at its last line.
         yield from ((at.us + 1, at) for at in filter(None, last_lines))
@@ -116,12 +116,9 @@ class _Recorder:
     def _ends_of_witness(self, peer: str) -> Iterator[Instant]:
         """Yield the last times at which a peer can vouch for the node, before its log, corosync or membership ends."""
         ends = [end for _, end in self._view.whole_coverage(peer)]
-        ends += [run.end for run in corosync_runs(self._view, peer) if run.end is not None]
+        ends += corosync_stops(self._view, peer).at
         ends += [ring.at for ring in ring_memberships(self._view, peer) if self._node not in ring.members]
         return (Instant(end.us - LOSS_NOTICED_US) for end in ends)
-
-    def _outside_of_own_log(self, times: Iterable[Instant]) -> list[Instant]:
-        return [at for at in times if not self._is_logged(at)]
 
     def _is_logged(self, at: Instant) -> bool:
         position = bisect_right(self._logged, at.us, key=lambda span: span[0].us)

@@ -43,12 +43,9 @@ def track(view: TimelineIndex, node: str) -> Iterable[Interval]:
     `memory:node@<n>` short, and `filesystem:<place>@<n>` full.
     """
     # A kill that only systemd reports counts only for a VM. Any other unit may have reached its own limit.
-    shortages = [
-        each
-        for each in _shortages(view, node)
-        if set(each) != {"service.oom_killed"} or _shortage_interval(node, each).fields["guest"]
-    ]
-    exhausted = [_name_task(view, node, _shortage_interval(node, shortage)) for shortage in shortages]
+    kills = ((set(shortage), _shortage_interval(node, shortage)) for shortage in _shortages(view, node))
+    counted = (kill for kinds, kill in kills if kinds != {"service.oom_killed"} or kill.fields["guest"])
+    exhausted = [_name_task(view, node, kill) for kill in counted]
     # The kills at a guest's cgroup limit, by process name, supply the cgroup for kills whose lines do not state it.
     limited = {
         each.fields["comm"]: each for each in exhausted if each.fields["scope"] == "group" and each.fields["guest"]
@@ -155,9 +152,7 @@ def _shortages(view: TimelineIndex, node: str) -> list[_Shortage]:
     """Group the lines of the OOM killer, so that each group describes one kill."""
     found: list[_Shortage] = []
     # These name the process that requested memory, the cgroup, the victim, and the victim's systemd unit.
-    for _, event in events_of_kinds(
-        view, node, "host.oom_invoked", "host.oom_detail", "oom_kill", "service.oom_killed"
-    ):
+    for event in view.events_of(node, "host.oom_invoked", "host.oom_detail", "oom_kill", "service.oom_killed"):
         # The lines of kills in quick succession can interleave, so the last few groups are all candidates.
         shortage = next((each for each in reversed(found[-4:]) if _is_of_shortage(event, each)), None)
         if shortage is None:

@@ -9,11 +9,11 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.cluster.quorum import windows_without_quorum
+from pveforensics.history.cluster.quorum import inquorate_spans
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping
 from pveforensics.index.by_node import boot_end_after, for_every_node, remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import corosync_runs
-from pveforensics.index.sorted_times import SortedSpans, SortedTimes
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.rulepack.reasons import find_last_error, find_reason_around
@@ -156,11 +156,8 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
             outages[unit] = _new_outage(node, failure, at)
         _add_failure(view, node, outages[unit], failure, event)
     for unit, outage in outages.items():
-        yield (
-            outage.as_interval(restarts[unit], ClosedBy.STARTED)
-            if unit in restarts
-            else _close_outage(view, node, outage)
-        )
+        back = restarts.get(unit)
+        yield outage.as_interval(back, ClosedBy.STARTED) if back else _close_outage(view, node, outage)
 
 
 def _stop_requests(view: TimelineIndex, node: str) -> Mapping[str, SortedTimes]:
@@ -266,10 +263,8 @@ def _error_of_helper(view: TimelineIndex, node: str, at: Instant | None) -> Even
     """
     if at is None:
         return next(reversed(view.events_of(node, "service.helper_error")), None)
-    return next(
-        (event for _, event in reversed(view.events_between(node, at.us - 10 * SECOND, at.us, "service.helper_error"))),
-        None,
-    )
+    errors = view.events_between(node, at.us - 10 * SECOND, at.us, "service.helper_error")
+    return errors[-1][1] if errors else None
 
 
 def _exit_fields(event: Event) -> dict[str, str]:
@@ -300,11 +295,7 @@ def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     """End an outage without a logged restart: at the service's next log line, or else at the end of its boot."""
     end, unit, last = boot_end_after(view, node, outage.last), outage.fields["unit"], outage.last
     program = "pmxcfs" if unit == "pve-cluster" else unit
-    logged_at = (
-        event.at
-        for event in view.events_of_program(node, program)
-        if event.at is not None and event.kind not in FAILURES
-    )
+    logged_at = (event.at for event in view.events_of_program(node, program) if event.at and event.kind not in FAILURES)
     # A failing process still logs for a moment, so only a line more than two seconds later shows it running again.
     later = (at for at in logged_at if last is not None and at.us > last.us + 2 * SECOND)
     alive = next((at for at in later if not _fails_around(view, node, unit, at)), None)
@@ -332,12 +323,10 @@ def _failure_of_event(event: Event) -> _UnitFailure | None:
         case "service.exited" if fields.get("which", "").lower() != "control" or fields.get("name") == "KILL":
             return _failure_of_exit(unit, fields.get("code", ""), fields.get("status", ""), fields.get("name", ""))
         case "service_failed" if event.signature.endswith("pmxcfs.unit_killed"):
+            if not fields.get("code"):
+                return _UnitFailure("pve-cluster", "hang")
             number, _, name = fields.get("status", "").partition("/")
-            return (
-                _failure_of_exit("pve-cluster", fields["code"], number, name)
-                if fields.get("code")
-                else _UnitFailure("pve-cluster", "hang")
-            )
+            return _failure_of_exit("pve-cluster", fields["code"], number, name)
         case "service_state":
             return _failure_of_watchdog_mux(fields.get("result", ""), text)
         case "service.failed":
@@ -519,7 +508,7 @@ def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Eve
 
 def _had_working_cluster(view: TimelineIndex, node: str, at: Instant) -> bool:
     """Return whether neither a loss of quorum nor a stopped corosync explains an error of pmxcfs."""
-    windows = view.remember(("inquorate spans", node), lambda: SortedSpans.build(windows_without_quorum(view, node)))
+    windows = inquorate_spans(view, node)
     if windows.at(at.us) is not None or windows.at(at.us - SETTLES_US) is not None:
         return False
     runs = corosync_runs(view, node)

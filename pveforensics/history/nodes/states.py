@@ -14,9 +14,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.common.span_index import Span, SpanIndex, index_intervals, span_of_times
+from pveforensics.common.span_index import Span, SpanIndex, span_of_times
 from pveforensics.history.cluster.forced_splits import ForcedSplit, forced_splits
-from pveforensics.history.cluster.membership import unreachable_nodes
+from pveforensics.history.cluster.membership import losses_by_span, losses_by_start, losses_of_node, unreachable_nodes
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.network.links import link_outages
 from pveforensics.index.by_node import remembered, sort_times_by_name
@@ -120,13 +120,8 @@ class NodeDeath(Struct, frozen=True):
     sure: bool = True
     lag_s: int = 0
 
-    def holds(self, at: Instant) -> bool:
-        """Return whether this end explains what is logged about the node's guests at that time."""
-        first_us, last_us = self.span()
-        return first_us <= at.us <= last_us
-
     def span(self) -> Span:
-        """Return the period of `holds`."""
+        """Return the period in which this end explains what is logged about the node's guests."""
         return self.at.us, FOREVER_US if self.back is None else max(self.back.us, self.at.us + _TREATED_AS_DOWN_US)
 
 
@@ -312,24 +307,6 @@ def _death_by_fatal_line(view: TimelineIndex, boot: Boot) -> NodeDeath | None:
         return None
     end = boot.end.meant_as(Meaning.LAST_LINE_BEFORE_LOSS) if lag_s else boot.end
     return NodeDeath(end, boot.node, back, event.evidence[:1], lag_s=lag_s)
-
-
-@remembered
-def losses_of_node(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return the times when any of its peers could not reach a node, sorted by start."""
-    return tuple(loss for loss in unreachable_nodes(view) if loss.node == node)
-
-
-@remembered
-def losses_by_start(view: TimelineIndex, node: str) -> TimeSequence[Interval]:
-    """Return `losses_of_node` for queries by their start."""
-    return TimeSequence(losses_of_node(view, node), lambda loss: loss.start)
-
-
-@remembered
-def losses_by_span(view: TimelineIndex, node: str) -> SpanIndex[Interval]:
-    """Return `losses_of_node` for queries by the time that they lasted."""
-    return index_intervals(losses_of_node(view, node))
 
 
 @remembered
@@ -724,7 +701,7 @@ def powered_off(view: TimelineIndex, node: str) -> Interval | None:
     The output of a BMC rarely has a date, so it counts only if the logs agree that the node is still missing.
     """
     dumps = view.snapshots_of(node, "chassis_status")
-    losses = [loss for loss in unreachable_nodes(view) if loss.node == node]
+    losses = losses_of_node(view, node)
     if not dumps or not losses or dumps[-1].fields["power"] != "off":
         return None
     dump, loss = dumps[-1], losses[-1]

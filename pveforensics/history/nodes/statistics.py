@@ -22,11 +22,9 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
         step_s = int(event.fields.get("t2", 0)) - int(event.fields.get("t1", 0))
         # A step of up to a minute comes from two writers, not from a clock. pmxcfs also writes the values of the other
         # nodes, each with the time of its origin, so the file must be the node's own.
-        if (
-            step_s > 60
-            and rrd_file
-            and (view.resolve(rrd_file["node"]) == node or f" {rrd_file['node']} pmxcfs" in event.evidence[0].text)
-        ):
+        if step_s <= 60 or not rrd_file:
+            continue
+        if view.resolve(rrd_file["node"]) == node or f" {rrd_file['node']} pmxcfs" in event.text:
             found.append((step_s, event))
     if found:
         step_s = max(seconds for seconds, _ in found)

@@ -155,8 +155,7 @@ def find_machine_ids(view: TimelineIndex) -> dict[str, str]:
 
 def _machine_id(view: TimelineIndex, node: str, sources: list[SourceInfo]) -> str:
     stated = {dump.fields["machine_id"] for dump in view.snapshots_of(node, "machine_id")} - {""}
-    candidates = stated or _ids_of_newest_journal(sources)
-    return only_name(candidates)
+    return only_name(stated or _ids_of_newest_journal(sources))
 
 
 def _ids_of_newest_journal(sources: list[SourceInfo]) -> set[str]:

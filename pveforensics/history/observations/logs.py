@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from pveforensics.history.guests.lock_holders import lock_in_error
 from pveforensics.history.jobs.backup_runs import runs_of_node
 from pveforensics.history.jobs.good_backups import good_backups_of, last_removal
-from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
+from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
@@ -41,11 +41,10 @@ def observe_tasks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterato
     failed_types = {task.fields["type"] for task in failed if task.fields["how"] == "other"}
     for task in failed:
         yield from _of_failed_task(task)
-    for node in view.nodes:
-        for run in tasks_of_node(view, node):
-            if run.end and run.has_succeeded:
-                shown = _shown_by_success(run, has_type_failed=run.type in failed_types)
-                yield from (Observation(capability, run.end, None, run.evidence[:1]) for capability in shown)
+    for run in all_tasks(view):
+        if run.end and run.has_succeeded:
+            shown = _shown_by_success(run, has_type_failed=run.type in failed_types)
+            yield from (Observation(capability, run.end, None, run.evidence[:1]) for capability in shown)
     for at, event in view.events_of_all("task.end"):
         if event.program == "pvedaemon" and event.fields.get("status") == "OK":
             yield Observation(Capability(Aspect.WORK, event.program, event.node), at, None, event.evidence[:1])

@@ -14,8 +14,8 @@ def observe_states(history: History) -> Iterator[Observation]:
     """Yield the observations of all intervals, boots and periods of nodes."""
     removals = {}
     for state in history.intervals:
-        kind, _, name = state.subject.partition("@")[0].partition(":")
-        match kind, state.state:
+        name = state.subject_name
+        match state.subject_kind, state.state:
             case "guest", "down":
                 yield from _of_downtime(Capability(Aspect.RUNNING, name), state)
             case "guest", "running" if state.start:

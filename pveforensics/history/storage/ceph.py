@@ -98,13 +98,8 @@ def _health_of(view: TimelineIndex, node: str) -> Iterator[HealthAccount]:
         blocking_spells = _spells_during(period, spells)
         # The log cleared the complaint, but `ceph status` still shows it. The log must have missed its return, so
         # the logged spells are incomplete and are not used.
-        if (
-            blocking_spells
-            and blocking_spells[-1].end
-            and period.end is None
-            and status
-            and status.fields["how"] == period.fields["how"]
-        ):
+        is_still_shown = period.end is None and status is not None and status.fields["how"] == period.fields["how"]
+        if blocking_spells and blocking_spells[-1].end and is_still_shown:
             blocking_spells = []
         blocked_at = blocking_spells[0].start if blocking_spells else None
         health = _add_context(view, name_absent_daemons(view, period, blocked_at))
@@ -436,8 +431,7 @@ def _exceeded_quota(texts: Iterable[str]) -> tuple[str, str]:
 
 def _join_daemons(names: Iterable[str]) -> str:
     """Return `osd.1 and osd.4`; a long list ends with the number of the others."""
-    every = list(dict.fromkeys(names))
-    return join_names(every, MOST_DAEMONS)
+    return join_names(list(dict.fromkeys(names)), MOST_DAEMONS)
 
 
 def _health_events(view: TimelineIndex, node: str) -> list[tuple[Instant | None, Event]]:
@@ -547,12 +541,8 @@ def _merge_periods(group: Sequence[Interval]) -> Interval:
     worst = min(group, key=lambda each: (WORST_FIRST.index(each.fields["how"]), not each.fields["lost"]))
     count = str(sum(int(each.fields["count"]) for each in group))
     fields = {**worst.fields, "count": count, "closed_by": group[-1].fields["closed_by"]}
-    return replace(
-        group[0],
-        end=group[-1].end,
-        fields=fields,
-        evidence=distinct_lines(*(line for each in group for line in each.evidence)),
-    )
+    lines = distinct_lines(*(line for each in group for line in each.evidence))
+    return replace(group[0], end=group[-1].end, fields=fields, evidence=lines)
 
 
 def _from_status(view: TimelineIndex, node: str) -> Interval | None:

@@ -222,17 +222,13 @@ def _has_lost_other_host(view: TimelineIndex, health: Interval, start: Instant) 
 
 def _has_osd_failed(view: TimelineIndex, start: Instant, end: Instant) -> bool:
     """Return whether its peers reported an OSD as failed. An OSD that is stopped cleanly marks itself down."""
-    return any(view.events_between(node, start.us, end.us, "storage.ceph_osd_failed") for node in view.nodes)
+    return any(_events(view, start.us, end.us, "storage.ceph_osd_failed"))
 
 
 def _is_osd_stopped(view: TimelineIndex, moment: Instant) -> bool:
     """Return whether systemd or a task began to stop an OSD shortly before that moment."""
     first, last = moment.us - _STOP_US, moment.us + SECOND
-    orders = (
-        event
-        for node in view.nodes
-        for _, event in view.events_between(node, first, last, "service.stopped", "task.start")
-    )
+    orders = _events(view, first, last, "service.stopped", "task.start")
     return any(_is_osd_task(event, "srvstop", "srvrestart") or _stops_osd_unit(event) for event in orders)
 
 

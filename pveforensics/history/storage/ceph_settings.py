@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.episodes import newest_of
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot
@@ -83,7 +84,7 @@ def find_low_full_ratio(view: TimelineIndex) -> Snapshot | None:
     If only some OSDs are full, uneven placement explains a low total just as well.
     """
     statuses = (dump for dump in view.dumps("ceph_status") if dump.fields.keys() >= {"usage", "osds"})
-    newest = max(statuses, key=lambda dump: dump.at.us if dump.at else 0, default=None)
+    newest = newest_of(statuses)
     if newest is None or whole_number(newest.fields["usage"]) >= _FAR_BELOW_FULL_PERCENT:
         return None
     are_all_full = any(row["what"] == f"{newest.fields['osds']} full osd(s)" for row in newest.rows)

@@ -19,6 +19,7 @@ _BTRFS_PLACE = LazyPattern(
     r"error at logical (?P<block>\d+) on dev (?P<disk>[^\s,]+)|csum failed (?P<file>root -?\d+ ino \d+ off \d+) .*mirror (?P<mirror>\d+)"
 )
 _ROOT = LazyPattern(r"\broot (\d+)")
+_LOST_FILES = "ermanent errors have been detected in the following files:"
 _GUEST_DISK = LazyPattern(r"\b(?P<kind>vm|subvol|base)-(?P<vmid>\d{3,9})-(?:disk|state|cloudinit)")
 
 
@@ -128,29 +129,16 @@ def _btrfs_damage_of_all_copies(view: TimelineIndex, node: str) -> Mapping[str, 
 
 def _lost_data(view: TimelineIndex, node: str, name: str, status: Snapshot) -> Iterator[Interval]:
     """Yield the pool if its last status lists damaged files. The interval begins at its first logged data error."""
-    _, heading, files = status.fields.get("errors", "").partition(
-        "ermanent errors have been detected in the following files:"
-    )
-    if heading and name:
-        pool_events = (
-            (at, event)
-            for at, event in view.dated_events(node, "storage.zed_event", "zfs_deadman")
-            if event.fields.get("pool") == name
-        )
-        data_errors = [
-            (at, event) for at, event in pool_events if event.fields.get("class", "").endswith(("checksum", "data"))
-        ]
-        lines = distinct_lines(
-            *first_lines((event for _, event in data_errors), 4), *line_of_field(status, "errors"), *status.evidence[:2]
-        )
-        fields = {
-            "pool": name,
-            "guests": " ".join(dict.fromkeys(_guests_in_errors(files))),
-            "files": " ".join(files.split()[:3]),
-        }
-        yield Interval(
-            f"pool:{name}@{node}", "data_lost", data_errors[0][0] if data_errors else None, None, fields, lines
-        )
+    _, heading, files = status.fields.get("errors", "").partition(_LOST_FILES)
+    if not heading or not name:
+        return
+    events = (event for _, event in view.dated_events(node, "storage.zed_event", "zfs_deadman"))
+    of_pool = (event for event in events if event.fields.get("pool") == name)
+    errors = [event for event in of_pool if event.fields.get("class", "").endswith(("checksum", "data"))]
+    lines = distinct_lines(*first_lines(errors, 4), *line_of_field(status, "errors"), *status.evidence[:2])
+    guests = " ".join(dict.fromkeys(_guests_in_errors(files)))
+    fields = {"pool": name, "guests": guests, "files": " ".join(files.split()[:3])}
+    yield Interval(f"pool:{name}@{node}", "data_lost", errors[0].at if errors else None, None, fields, lines)
 
 
 @remembered

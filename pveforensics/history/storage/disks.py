@@ -220,12 +220,8 @@ def _failed_at_once(node: str, disks: Sequence[Interval]) -> Iterator[tuple[Sequ
             fields = {"devs": join_names(devs, 8), "number": str(len(devs)), "dev": devs[0], "count": str(count)}
             fields["closed_by"] = ClosedBy.LAST_MESSAGE
             end = last_end([disk.end for disk in members])
-            yield (
-                members,
-                Interval(
-                    f"disk:several@{node}", "failing_together", members[0].start, end, fields, first_lines(members, 8)
-                ),
-            )
+            lines = first_lines(members, 8)
+            yield members, Interval(f"disk:several@{node}", "failing_together", members[0].start, end, fields, lines)
 
 
 def _suspect_controller(
@@ -415,11 +411,8 @@ def _failed_disk(event: Event) -> str:
             return _disk_of_partition(fields.get("vdev", "")) if failed else ""
         case "storage.disk_error" if fields.get("port"):
             # An empty port logs these messages at every boot.
-            return (
-                ""
-                if fields.get("what") in ("SATA link down", "hard resetting link")
-                else fields["port"].partition(".")[0]
-            )
+            is_routine = fields.get("what") in ("SATA link down", "hard resetting link")
+            return "" if is_routine else fields["port"].partition(".")[0]
         case "storage.disk_error" if fields.get("vdev"):
             return "" if is_checksum_error(event) else _disk_of_partition(fields["vdev"])
         # Without a device field, the disk is named by `[sdc]` in the line, by its SCSI address, or just `disk`.
@@ -481,9 +474,8 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
         if how == "silent" and dev in missing:
             continue  # The kernel has already reported the disk as missing.
         if how == "sectors":
-            sector_counts.setdefault(dev, {})["uncorrectable" if "uncorrectable" in what else "pending"] = (
-                event.fields.get("count", "")
-            )
+            counter = "uncorrectable" if "uncorrectable" in what else "pending"
+            sector_counts.setdefault(dev, {})[counter] = event.fields.get("count", "")
         details_by_kind = {
             "sectors": " and ".join(
                 f"{count} {_SECTORS[name]}" for name, count in sorted(sector_counts.get(dev, {}).items())

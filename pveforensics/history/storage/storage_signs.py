@@ -83,14 +83,40 @@ def read_storage_sign(event: Event) -> StorageSign | None:
     return found._replace(how=means, error=unwrap_reason(message)) if means in REFUSALS else found
 
 
+def _offline_by_id(storage: str, kind: str = "") -> StorageSign:
+    return StorageSign(name=storage, by="id", kind=kind, state="offline")
+
+
+def _offline_server(server: str, kind: str) -> StorageSign:
+    return StorageSign(name=server, by="server", kind=kind, state="offline")
+
+
+def _offline_thin_pool(pool: str, how: str, source: str) -> StorageSign:
+    return StorageSign(name=pool, by="thin", kind="lvmthin", state="offline", source=source, how=how)
+
+
+def _offline_volume_group(group: str, how: str, source: str) -> StorageSign:
+    return StorageSign(name=group, by="vg", kind="lvm", state="offline", source=source, how=how)
+
+
+def _degraded_array(array: str, source: str, devices: str = "") -> StorageSign:
+    return StorageSign(name=array, by="array", kind="raid", state="degraded", source=source, devices=devices)
+
+
+def _zfs_pool(pool: str, state: str, source: str, how: str = "", devices: str = "") -> StorageSign:
+    return StorageSign(name=pool, by="pool", kind="zfs", state=state, source=source, how=how, devices=devices)
+
+
+def _multipath_device(name: str, state: str, source: str, paths: str = "") -> StorageSign:
+    return StorageSign(name=name, by="device", kind="multipath", state=state, source=source, devices=paths)
+
+
 def _read_wrapped_error(event: Event) -> StorageSign | None:
     """Return the fault of a thin pool that the error of an operation on it states."""
     known = look_up_error(event.fields.get("reason", ""))
     if known is None or known.meaning.means not in _THIN_FAULTS:
         return None
-    return StorageSign(
-        name=known.fields["pool"], by="thin", kind="lvmthin", state="offline", how=_THIN_FAULTS[known.meaning.means]
-    )
+    return _offline_thin_pool(known.fields["pool"], _THIN_FAULTS[known.meaning.means], "daemon")
 
 
 def _read_file_on_share(event: Event) -> StorageSign | None:
@@ -108,16 +134,10 @@ def _read_failed_mount(event: Event) -> StorageSign | None:
     is_mount = (event.fields.get("what") or "mount") == "mount"
     if is_mount and (found := _MOUNT.search(reason)):
         if found["id"]:
-            return StorageSign(name=found["id"], by="id", kind="", state="offline")
-        return StorageSign(
-            name=found["smb"] or found["nfs"], by="server", kind="cifs" if found["smb"] else "nfs", state="offline"
-        )
+            return _offline_by_id(found["id"])
+        return _offline_server(found["smb"] or found["nfs"], "cifs" if found["smb"] else "nfs")
     # The errors of mount.cifs name no share.
-    return (
-        StorageSign(name=WINDOWS_SHARE, by="server", kind="cifs", state="offline")
-        if reason.startswith("mount error(")
-        else None
-    )
+    return _offline_server(WINDOWS_SHARE, "cifs") if reason.startswith("mount error(") else None
 
 
 def _read_backup_server_error(event: Event) -> StorageSign | None:
@@ -125,30 +145,28 @@ def _read_backup_server_error(event: Event) -> StorageSign | None:
     if "Datastore.Prune" in event.fields.get("reason", ""):
         return None  # The storage works for everything but the removal of backups.
     name = event.fields.get("storage")
-    return StorageSign(name=name or "backup-server", by="id" if name else "server", kind="pbs", state="offline")
+    return _offline_by_id(name, "pbs") if name else _offline_server("backup-server", "pbs")
 
 
 def _read_rbd_error(event: Event) -> StorageSign | None:
     """Return Ceph as offline if an RBD command could not reach it."""
     is_unreachable = _UNREACHABLE.search(event.fields.get("reason", ""))
-    return StorageSign(name="rbd", by="server", kind="ceph", state="offline") if is_unreachable else None
+    return _offline_server("rbd", "ceph") if is_unreachable else None
 
 
 def _read_iscsi_session(event: Event) -> StorageSign | None:
     """Return the loss or the recovery of an iSCSI session, which the kernel names only by its number."""
     session = first_field(event, "conn", "session").partition(":")[0]
+    if not session:
+        return None
     state = "" if event.kind == "storage.iscsi_up" else "offline"
-    return (
-        StorageSign(name=f"iscsi-session{session}", by="session", kind="iscsi", state=state, source="kernel")
-        if session
-        else None
-    )
+    return StorageSign(name=f"iscsi-session{session}", by="session", kind="iscsi", state=state, source="kernel")
 
 
 def _read_lock_error(event: Event) -> StorageSign | None:
     """Return the storage whose outage or broken thin pool made a locked operation fail."""
     if found := _NOT_ONLINE.search(event.fields.get("reason", "")):
-        return StorageSign(name=found["id"], by="id", kind="", state="offline")
+        return _offline_by_id(found["id"])
     return _read_wrapped_error(event)
 
 
@@ -175,19 +193,13 @@ def _read_zfs_error(event: Event) -> StorageSign | None:
     found = _NO_POOL.search(text)
     if found is None or not ("pool I/O is currently suspended" in text or "no such pool" in text):
         return None
-    return StorageSign(
-        name=found["pool"],
-        by="pool",
-        kind="zfs",
-        state="offline",
-        how="suspended" if "suspended" in text else "missing",
-    )
+    return _zfs_pool(found["pool"], "offline", "daemon", how="suspended" if "suspended" in text else "missing")
 
 
 def _read_remaining_paths(event: Event) -> StorageSign:
     """Return a multipath device as offline if no path remains, and otherwise as online."""
     state = "offline" if event.fields.get("count") in (None, "0") else ""
-    return StorageSign(name=event.fields.get("map", ""), by="device", kind="multipath", state=state)
+    return _multipath_device(event.fields.get("map", ""), state, "daemon")
 
 
 def _read_failed_path(event: Event) -> StorageSign | None:
@@ -196,9 +208,7 @@ def _read_failed_path(event: Event) -> StorageSign | None:
     # The kernel names some devices only by a number, which matches no other line.
     if not name or name[0].isdigit():
         return None
-    return StorageSign(
-        name=name, by="device", kind="multipath", state="degraded", devices=first_field(event, "path", "path2")
-    )
+    return _multipath_device(name, "degraded", "daemon", first_field(event, "path", "path2"))
 
 
 def _read_raid_event(event: Event) -> StorageSign | None:
@@ -211,20 +221,16 @@ def _read_raid_event(event: Event) -> StorageSign | None:
         return None
     array = (first_field(event, "array", "array2") or "RAID").rpartition("/")[2]
     disk = first_field(event, "disk", "disk2").rpartition("/")[2]
-    return StorageSign(name=array, by="array", kind="raid", state="degraded", source="kernel", devices=disk)
+    return _degraded_array(array, "kernel", disk)
 
 
 def _read_volume_group(event: Event) -> StorageSign | None:
     """Return the LVM volume group that lacks a disk, exists twice or is full."""
     name = first_field(event, "vg", "vg2", "vg3", "volume").partition("/")[0] or "LVM"
-    if event.kind == "storage.full":
-        return (
-            StorageSign(name=name, by="vg", kind="lvm", state="full", source="kernel", how="full")
-            if event.fields.get("vg")
-            else None
-        )
-    how = "twice" if event.kind == "storage.vg_twice" else "incomplete"
-    return StorageSign(name=name, by="vg", kind="lvm", state="offline", source="kernel", how=how)
+    if event.kind != "storage.full":
+        return _offline_volume_group(name, "twice" if event.kind == "storage.vg_twice" else "incomplete", "kernel")
+    full = StorageSign(name=name, by="vg", kind="lvm", state="full", source="kernel", how="full")
+    return full if event.fields.get("vg") else None
 
 
 def _lost_volume(number: str, source: str) -> StorageSign:
@@ -242,7 +248,7 @@ _PARTITION = LazyPattern(r"-part\d+$|(?<=\bsd[a-z])\d+$|(?<=n\d)p\d+$")
 def _read_zfs_event(event: Event) -> StorageSign | None:
     """Return the ZFS pool that zed reports as suspended or slow, or in which it reports a device fault."""
     event_class, state = event.fields.get("class", ""), event.fields.get("vdev_state", "")
-    sign = StorageSign(name=event.fields.get("pool", ""), by="pool", kind="zfs", state="offline", source="zed")
+    sign = _zfs_pool(event.fields.get("pool", ""), "offline", "zed")
     if event_class.endswith("io_failure"):
         return sign._replace(how="suspended")
     if event_class.endswith(("deadman", "delay")):
@@ -271,14 +277,8 @@ def _read_thin_pool(event: Event) -> StorageSign | None:
     if found := _THIN_POOL.fullmatch(name):
         name = f"{found['vg']}/{found['lv']}".replace("--", "-")
     # Only the kernel reports a mode, and its switch back to `write` mode is the recovery.
-    return StorageSign(
-        name=name,
-        by="thin",
-        kind="lvmthin",
-        state="" if mode == "write" else "offline",
-        source="kernel" if mode else "daemon",
-        how=how,
-    )
+    fault = _offline_thin_pool(name, how, "kernel" if mode else "daemon")
+    return fault._replace(state="") if mode == "write" else fault
 
 
 _READERS: Mapping[str, Callable[[Event], StorageSign | None]] = {
@@ -345,12 +345,7 @@ def read_storage_reports(view: TimelineIndex, node: str) -> Iterator[Report]:
     for dump in view.snapshots_of(node, "multipath"):
         yield from _paths_of_dump(dump)
     for dump in view.snapshots_of(node, "lvm_complaints"):
-        yield (
-            StorageSign(
-                name=dump.fields["vg"], by="vg", kind="lvm", state="offline", source="dump", how=dump.fields["how"]
-            ),
-            dump.evidence,
-        )
+        yield _offline_volume_group(dump.fields["vg"], dump.fields["how"], "dump"), dump.evidence
     for dump in view.snapshots_of(node, "btrfs"):
         yield from _btrfs_of_dump(dump)
     for dump in view.snapshots_of(node, "raid_volumes")[-1:]:
@@ -368,13 +363,8 @@ def _storages_of_dump(dump: Snapshot) -> Iterator[Report]:
         can_fill_up = row.get("status") == "active" and row.get("type") != "lvm"
         is_full = can_fill_up and _is_full(row.get("available", ""), row.get("total", ""))
         if row.get("storage") and (is_full or row.get("status") == "inactive"):
-            sign = StorageSign(
-                name=row["storage"],
-                by="id",
-                kind=row.get("type", ""),
-                state="full" if is_full else "offline",
-                source="dump",
-            )
+            state = "full" if is_full else "offline"
+            sign = StorageSign(name=row["storage"], by="id", kind=row.get("type", ""), state=state, source="dump")
             yield sign, lines_of_rows(dump, row)
 
 
@@ -384,15 +374,8 @@ def _btrfs_of_dump(dump: Snapshot) -> Iterator[Report]:
     A missing device is the plain case of `degraded`, so `missing` is removed from the detail in `how`.
     """
     if how := dump.fields["how"]:
-        sign = StorageSign(
-            name=dump.fields["name"],
-            by="array",
-            kind="btrfs",
-            state="degraded",
-            source="dump",
-            how=how.replace("missing", ""),
-        )
-        yield sign, dump.evidence
+        sign = _degraded_array(dump.fields["name"], "dump")
+        yield sign._replace(kind="btrfs", how=how.replace("missing", "")), dump.evidence
 
 
 def _raid_volumes_of_dump(dump: Snapshot) -> Iterator[Report]:
@@ -402,10 +385,7 @@ def _raid_volumes_of_dump(dump: Snapshot) -> Iterator[Report]:
             yield _lost_volume(row["volume"], "dump"), lines_of_rows(dump, row)
         elif row["state"]:
             name = row["name"] or f"volume {row['volume']}"
-            yield (
-                StorageSign(name=name, by="array", kind="raid", state="degraded", source="dump"),
-                lines_of_rows(dump, row),
-            )
+            yield _degraded_array(name, "dump"), lines_of_rows(dump, row)
 
 
 def _is_on_root(row: Mapping[str, str], dump: Snapshot) -> bool:
@@ -429,7 +409,7 @@ def _full_mounts_of_dump(dump: Snapshot) -> Iterator[Report]:
         lines = lines_of_rows(dump, row)
         is_in_full_pool = row["device"].partition("/")[0] in pools
         if row["device"] in pools:
-            yield StorageSign(name=row["device"], by="pool", kind="zfs", state="full", source="dump"), lines
+            yield _zfs_pool(row["device"], "full", "dump"), lines
         elif not is_in_full_pool and not _is_full_by_nature(row):
             name = row["mount"].removeprefix("/mnt/pve/")
             yield StorageSign(name=name, by="id", kind="", state="full", source="dump"), lines
@@ -450,15 +430,7 @@ def _is_top_dataset(row: Mapping[str, str]) -> bool:
 def _md_array_of_dump(dump: Snapshot) -> Iterator[Report]:
     """Yield a software RAID array as degraded if /proc/mdstat shows that it lacks a disk."""
     if dump.fields.get("left") != dump.fields.get("of"):
-        sign = StorageSign(
-            name=dump.fields["array"],
-            by="array",
-            kind="raid",
-            state="degraded",
-            source="dump",
-            devices=dump.fields["failed"],
-        )
-        yield sign, dump.evidence
+        yield _degraded_array(dump.fields["array"], "dump", dump.fields["failed"]), dump.evidence
 
 
 def is_healthy_pool(dump: Snapshot) -> bool:
@@ -476,9 +448,7 @@ def _pool_of_dump(dump: Snapshot) -> Iterator[Report]:
     yield from _slow_disk_of_dump(dump, devices)
     bad = _bad_devices(dump, devices)
     listed = ", ".join(f"{row.get('name')} {_state_of_device(row)}" for row in bad[:4])
-    pool = StorageSign(
-        name=dump.fields.get("pool", ""), by="pool", kind="zfs", state="degraded", source="dump", devices=listed
-    )
+    pool = _zfs_pool(dump.fields.get("pool", ""), "degraded", "dump", devices=listed)
     state_line = line_of_field(dump, "state") if state != "ONLINE" else ()
     lines = distinct_lines(*state_line, *lines_of_rows(dump, *bad[:4]), *dump.evidence)
     if state in {"SUSPENDED", "UNAVAIL", "FAULTED"}:
@@ -540,15 +510,8 @@ def _slow_disk_of_dump(dump: Snapshot, parts: Sequence[Mapping[str, str]]) -> It
     # If all disks are slow, the cause is the controller or the load.
     if len(slow_counts) > 1 and slow_counts[0][0] >= 10 * max(slow_counts[1][0], 1):
         row = parts[slow_counts[0][1]]
-        sign = StorageSign(
-            name=dump.fields.get("pool", ""),
-            by="pool",
-            kind="zfs",
-            state="slow",
-            source="dump",
-            how="disk",
-            devices=_PARTITION.sub("", row["name"]),
-        )
+        disk = _PARTITION.sub("", row["name"])
+        sign = _zfs_pool(dump.fields.get("pool", ""), "slow", "dump", how="disk", devices=disk)
         yield sign, distinct_lines(dump.line_of_row(row), *dump.evidence)
 
 
@@ -571,10 +534,7 @@ def _thin_pools_of_dump(dump: Snapshot) -> Iterator[Report]:
         if not how and attributes[_ACTIVE : _ACTIVE + 1] == "-" and row["vg"] in active:
             how = "inactive"
         if how:
-            sign = StorageSign(
-                name=f"{row['vg']}/{row['lv']}", by="thin", kind="lvmthin", state="offline", source="dump", how=how
-            )
-            yield sign, lines_of_rows(dump, row)
+            yield _offline_thin_pool(f"{row['vg']}/{row['lv']}", how, "dump"), lines_of_rows(dump, row)
 
 
 def _thin_pools_of_states(volumes: Sequence[Snapshot]) -> Iterator[Report]:
@@ -591,14 +551,7 @@ def _thin_pools_of_states(volumes: Sequence[Snapshot]) -> Iterator[Report]:
         disk_lines = [line for disk in disks[:4] for line in disk.evidence]
         for volume in others:
             if volume.fields["active"] == "no" and (volume.fields["pool"] or disks):
-                sign = StorageSign(
-                    name=f"{vg}/{volume.fields['lv']}",
-                    by="thin",
-                    kind="lvmthin",
-                    state="offline",
-                    source="dump",
-                    how="inactive",
-                )
+                sign = _offline_thin_pool(f"{vg}/{volume.fields['lv']}", "inactive", "dump")
                 yield sign, distinct_lines(*volume.evidence, *disk_lines)
 
 
@@ -614,9 +567,4 @@ def _paths_of_dump(dump: Snapshot) -> Iterator[Report]:
     devices = ", ".join(row["path"] for row in bad[:8])
     state = "offline" if len(bad) == len(dump.rows) else "degraded"
     lines = distinct_lines(*dump.evidence, *(dump.line_of_row(row) for row in bad[:4]))
-    yield (
-        StorageSign(
-            name=dump.fields["map"], by="device", kind="multipath", state=state, source="dump", devices=devices
-        ),
-        lines,
-    )
+    yield _multipath_device(dump.fields["map"], state, "dump", devices), lines

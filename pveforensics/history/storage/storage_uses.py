@@ -106,7 +106,7 @@ def find_ceph_users(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
     }
     for index, health in enumerate(intervals):
         delays_io = health.fields.get("io") == "blocked" or health.fields.get("how") == "slow"
-        if health.subject.startswith("ceph:health@") and delays_io:
+        if (health.subject_kind, health.subject_name) == ("ceph", "health") and delays_io:
             storages = _defined(view, health.fields["ids"].split(), health.start)
             ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
             users = list(_users(view, sorted(ids), health).values())
@@ -269,7 +269,6 @@ def _other_uses(storages: Sequence[Storage], targets: Mapping[str, str]) -> str:
         names = [each.id for each in storages if content in split_words(each.options.get("content", ""))]
         jobs = [job for job, storage in targets.items() if content == "backup" and storage in names]
         if names:
-            uses.append(
-                f"{label} (storage {join_names(names, 3)}{f', used by the backup job {join_names(jobs, 3)}' if jobs else ''})"
-            )
+            users = f", used by the backup job {join_names(jobs, 3)}" if jobs else ""
+            uses.append(f"{label} (storage {join_names(names, 3)}{users})")
     return join_names(uses, 3)
