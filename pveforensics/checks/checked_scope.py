@@ -18,15 +18,13 @@ from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import network_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
-from pveforensics.setup.dependencies.filtered_access import find_ssh_drop
 from pveforensics.setup.dependencies.forwarding import find_unevaluated_forwarding
 from pveforensics.setup.dependencies.guest_networks import find_internal_vlan
 from pveforensics.setup.dependencies.network_users import is_spare_interface
-from pveforensics.setup.dependencies.node_defects import listed_status, newest_rows
+from pveforensics.setup.dependencies.node_defects import last_web_clients, listed_status, newest_rows
 from pveforensics.setup.dependencies.node_network import is_gateway_responding, is_isolated
-from pveforensics.setup.dependencies.remote_access import find_unevaluated_access, host_firewall
+from pveforensics.setup.dependencies.remote_access import find_ssh_drop, find_unevaluated_access, host_firewall
 from pveforensics.setup.dependencies.units import listed_service
-from pveforensics.setup.dependencies.web_clients import last_web_clients
 from pveforensics.setup.dependencies.web_proxy import is_responding
 from pveforensics.setup.parts import Guest, is_set
 from pveforensics.setup.service_table import WEB_PORT, ServiceRole, units_with

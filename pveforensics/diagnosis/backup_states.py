@@ -15,7 +15,7 @@ from pveforensics.model.wording import list_guests
 from pveforensics.setup.backup_scopes import BackupJob
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.dependencies.backup_jobs import backup_jobs, lacks_backup_job
+from pveforensics.setup.dependencies.jobs import backup_jobs, lacks_backup_job
 from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.setup.parts import Guest
 from pveforensics.setup.schedules import DAY_S, longest_interval

@@ -14,7 +14,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import GoodBackup, Interval, NodeClock
 from pveforensics.setup.backup_scopes import BackupJob, BackupScope, scope_of_command
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.dependencies.backup_jobs import backup_jobs
+from pveforensics.setup.dependencies.jobs import backup_jobs
 from pveforensics.setup.dependencies.listings import last_change_of, option_line
 from pveforensics.setup.parts import Guest
 from pveforensics.timebase import DAY, Instant, Meaning, duration_words, load_zone

@@ -15,11 +15,16 @@ from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import network_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.network_users import is_inactive_uplink
-from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction, last_boot_start, listed_status
+from pveforensics.setup.dependencies.node_defects import (
+    NodeDefect,
+    NodeFunction,
+    last_boot_start,
+    last_web_clients,
+    listed_status,
+)
 from pveforensics.setup.dependencies.node_network import is_gateway_responding
 from pveforensics.setup.dependencies.services import UNIT_OF_FUNCTION
 from pveforensics.setup.dependencies.units import listed_service
-from pveforensics.setup.dependencies.web_clients import last_web_clients
 from pveforensics.setup.parts import Guest, is_set, name_guests
 from pveforensics.setup.references import parse_properties
 from pveforensics.setup.service_table import AUTOSTART, SERVICES

@@ -11,7 +11,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Member, join_names
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_ip, parse_subnets
-from pveforensics.setup.dependencies.corosync_members import peer_facts, quorate_member
+from pveforensics.setup.dependencies.corosync_setup import peer_facts, quorate_member
 from pveforensics.setup.dependencies.firewall import firewall_of
 from pveforensics.setup.dependencies.node_defects import newest_rows
 from pveforensics.setup.dependencies.node_name import check_hosts_entry, management_address, subnet_of_name

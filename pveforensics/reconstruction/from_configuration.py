@@ -23,7 +23,7 @@ from pveforensics.diagnosis.backup_states import find_guest_backups, find_outdat
 from pveforensics.diagnosis.guests import backup_freezes, disconnected_guests
 from pveforensics.diagnosis.guests import requirements as guest_diagnosis
 from pveforensics.diagnosis.replicas import recovered_guests
-from pveforensics.diagnosis.storage_servers import find_lost_servers
+from pveforensics.diagnosis.storages_and_jobs import find_lost_servers
 from pveforensics.history.actions.assemble import find_actions
 from pveforensics.history.actions.logins import find_logins
 from pveforensics.history.actions.notifications import find_notifications

@@ -10,9 +10,9 @@ from pveforensics.setup.backup_scopes import BackupJob
 from pveforensics.setup.basis import Basis, Dated, date_by_file
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import network_of
-from pveforensics.setup.dependencies.backup_jobs import backup_jobs
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.disks import disk_resource
+from pveforensics.setup.dependencies.jobs import backup_jobs
 from pveforensics.setup.dependencies.network_users import is_spare_interface, networks_above
 from pveforensics.setup.earlier.guests import (
     creation_of,

@@ -12,7 +12,7 @@ from pveforensics.advice.states.storage_facts import (
     unguarded_storages,
     users_of_mount,
 )
-from pveforensics.diagnosis.storage_servers import server_of
+from pveforensics.diagnosis.storages_and_jobs import server_of
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.failures import REQUIREMENT_RULE
 from pveforensics.model import Finding, StepMatch, join_names

@@ -13,7 +13,7 @@ from pveforensics.model import Evidence, Interval, Snapshot, join_names
 from pveforensics.outlook.risks import make_risk
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.standalone import is_standalone
-from pveforensics.setup.dependencies.backup_jobs import lacks_backup_job
+from pveforensics.setup.dependencies.jobs import lacks_backup_job
 from pveforensics.setup.parts import Guest, is_set, name_guests
 
 FULL_PERCENT = 95.0

@@ -55,6 +55,11 @@ def parse_subnets(addresses: Iterable[str]) -> list[Subnet]:
     return subnets
 
 
+def parse_network(text: str) -> Subnet | None:
+    """Return the network for an address with or without a prefix length, or None for other text."""
+    return next(iter(parse_subnets([text.strip()])), None)
+
+
 class Stanza(Struct, frozen=True, dict=True):
     """The options of one interface in /etc/network/interfaces or in a file that it includes."""
 

@@ -22,7 +22,6 @@ from pveforensics.setup.dependencies import (
     jobs,
     logins,
     mounts,
-    name_servers,
     network,
     node_name,
     node_network,
@@ -42,7 +41,7 @@ BUILDERS: tuple[Callable[[TimelineIndex], Iterable[Requirement]], ...] = (
     corosync_setup.build,
     remote_access.build,
     logins.build,
-    name_servers.build,
+    node_network.build_name_servers,
     forwarding.build,
 )
 """The functions that list requirements outright. Their users become users of the model."""

@@ -8,7 +8,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Member
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.collected.interfaces import IpAddress, NodeNetwork, Stanza, network_of, parse_ip
-from pveforensics.setup.dependencies.corosync_members import peer_facts, quorate_member
+from pveforensics.setup.dependencies.corosync_setup import peer_facts, quorate_member
 from pveforensics.setup.dependencies.listings import last_change_of
 from pveforensics.setup.dependencies.network import INTERFACES_FILE, describe_interface
 from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction, locate_option

@@ -11,7 +11,7 @@ from pveforensics.model import Member, join_names
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_subnets
 from pveforensics.setup.dependencies.corosync_addresses import link_addresses
-from pveforensics.setup.dependencies.corosync_members import first_effect, is_corosync_down, outsiders
+from pveforensics.setup.dependencies.corosync_setup import first_effect, is_corosync_down, outsiders
 from pveforensics.setup.dependencies.firewall import FirewallLine, uses_nftables
 from pveforensics.setup.dependencies.listings import last_change_of
 from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction, locate_option

@@ -12,7 +12,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
-from pveforensics.setup.collected.interfaces import Subnet, parse_subnets
+from pveforensics.setup.collected.interfaces import Subnet, parse_network
 from pveforensics.setup.dependencies.node_defects import newest_rows
 
 _MOST_RULES = 2_000
@@ -39,11 +39,6 @@ class FirewallLine(Struct, frozen=True):
     def is_in_blacklist(self) -> bool:
         """Whether it is an entry of the IP set `blacklist`, which no rule can override."""
         return self.row["section"] == _BLACKLIST
-
-
-def parse_network(text: str) -> Subnet | None:
-    """Return the network for an address with or without a prefix length, or None for other text."""
-    return next(iter(parse_subnets([text.strip()])), None)
 
 
 def covers(networks: Sequence[Subnet | None], clients: Subnet) -> bool | None:

@@ -10,8 +10,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.setup.collected.interfaces import Stanza, Subnet, network_of, parse_ip, parse_subnets
-from pveforensics.setup.dependencies.firewall import parse_network
+from pveforensics.setup.collected.interfaces import Stanza, Subnet, network_of, parse_ip, parse_network, parse_subnets
 from pveforensics.setup.dependencies.guest_networks import RunningDevice, running_devices
 from pveforensics.setup.dependencies.listings import ListedRow
 from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction, newest_rows

@@ -16,11 +16,12 @@ from pveforensics.setup.collected.interfaces import parse_ip
 from pveforensics.setup.dependencies.node_defects import (
     NodeDefect,
     NodeFunction,
+    WebClients,
     epoch_time,
     last_boot_start,
+    last_web_clients,
     newest_rows,
 )
-from pveforensics.setup.dependencies.web_clients import WebClients, last_web_clients
 from pveforensics.timebase import HOUR, MINUTE, Instant
 
 _LAST_ATTEMPT_US = HOUR

@@ -1,20 +1,25 @@
-"""The records that the requirements of a node and of its management have in common."""
+"""What the requirements of a node have in common: their records, and what was last seen of its guests and users."""
 
 from collections.abc import Iterator, Mapping
 from enum import StrEnum
+from typing import NamedTuple
 
+from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import NO_FIELDS, Evidence
 from pveforensics.model.dependencies import Defect, Resource, ResourceKind
-from pveforensics.setup.collected.interfaces import Stanza
+from pveforensics.setup.collected.interfaces import Stanza, Subnet, parse_network
 from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.setup.parts import Guest
-from pveforensics.timebase import DAY, SECOND, Instant
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
 _LAST_EPOCH_S = 1 << 33
 _CURRENT_S = 120
 _RECENT_US = 7 * DAY
+
+_APPLY_US = MINUTE
+"""The requests that apply an edit still arrive the old way."""
 
 
 class NodeFunction(StrEnum):
@@ -101,3 +106,37 @@ def locate_option(stanza: Stanza, key: str) -> dict[str, str]:
         return {"iface": stanza.name, "file": "/etc/network/interfaces"}
     file = f"/etc/network/{line.path.rpartition('etc/network/')[2]}"
     return {"iface": stanza.name, "file": file, "number": str(line.line)}
+
+
+class WebClients(NamedTuple):
+    """A /24 or /64 network with logged-in users."""
+
+    last_request: Instant
+    network: Subnet
+    evidence: tuple[Evidence, ...]
+
+    @property
+    def is_local(self) -> bool:
+        """Whether the requests came from the node itself, as through a reverse proxy or an SSH tunnel."""
+        first = self.network.network_address
+        return first.is_loopback or first.is_unspecified
+
+
+@remembered
+def last_web_clients(view: TimelineIndex, node: str) -> WebClients | None:
+    """Return the network that used the web interface last. Shutting out an earlier one may well be intended."""
+    clients = []
+    for row, lines in newest_rows(view, node, "web_clients"):
+        last_request = epoch_time(row["last"])
+        network = parse_network(row["network"])
+        if last_request is not None and network is not None:
+            clients.append(WebClients(last_request, network, lines))
+    return max(clients, key=lambda client: client.last_request.us, default=None)
+
+
+def is_unused_since_edit(view: TimelineIndex, node: str, edited: Instant | None) -> bool:
+    """Return whether the web interface was used before a recent edit, and never after it."""
+    clients = last_web_clients(view, node)
+    if clients is None or edited is None:
+        return False
+    return clients.last_request.us <= edited.us + _APPLY_US and is_recent_edit(view, node, edited)

@@ -1,4 +1,4 @@
-"""What a node needs to reach other networks: an address, a default route and a gateway, and then a time source."""
+"""What a node needs to reach other networks: an address, a default route and a gateway, and then time and DNS."""
 
 from collections.abc import Iterator
 from itertools import chain
@@ -9,6 +9,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.model.wording import guest_label
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import (
     IpAddress,
@@ -24,9 +25,13 @@ from pveforensics.setup.dependencies.network import INTERFACES_FILE, UNANSWERED,
 from pveforensics.setup.dependencies.node_defects import (
     NodeDefect,
     NodeFunction,
+    epoch_time,
     is_recent_edit,
+    is_unused_since_edit,
     last_boot_start,
+    last_web_clients,
     locate_option,
+    newest_rows,
 )
 from pveforensics.setup.dependencies.node_name import check_hosts_entry, hosts_entries, management_address
 from pveforensics.setup.dependencies.packet_filter import find_own_traffic_drop
@@ -37,12 +42,15 @@ from pveforensics.setup.dependencies.uplinks import (
     find_missing_port,
     spare_nics,
 )
-from pveforensics.setup.dependencies.web_clients import is_unused_since_edit, last_web_clients
+from pveforensics.setup.references import parse_properties
 from pveforensics.timebase import duration_words
 
 _PROXMOX_MAC_PREFIX = "bc:24:11:"
 _AGE = LazyPattern(r"([0-9]{1,5})([mhd]?)")
 _SECONDS_OF_UNIT = {"": 1, "m": 60, "h": 3600, "d": 86_400}
+
+_MOST_NAME_SERVERS = 3  # The resolver of glibc ignores any further ones.
+_TAILSCALE_DNS = ("100.100.100.100", "fd7a:115c:a1e0::53")
 
 
 def build(view: TimelineIndex) -> Iterator[Requirement]:
@@ -308,3 +316,41 @@ def _lost_time_sources(view: TimelineIndex, node: str) -> list[ListedRow]:
     """Return the sources that chrony had reached before, if none of its sources responds now."""
     tables = (table for table in view.snapshots_of(node, "chrony_sources")[-1:] if table.fields["responding"] == "none")
     return [ListedRow(row, table) for table in tables for row in table.rows if row["last_reply"] not in ("", "-")]
+
+
+def build_name_servers(view: TimelineIndex) -> Iterator[Requirement]:
+    """Yield an unmet requirement for each node of whose DNS servers none can respond. No query is sent to them."""
+    for node in view.nodes:
+        for row, lines in newest_rows(view, node, "name_servers"):
+            is_edited = is_recent_edit(view, node, epoch_time(row["modified"]))
+            addresses = row["addresses"].split()[:_MOST_NAME_SERVERS] or [""]
+            defects = [_check_name_server(view, node, address, is_edited=is_edited) for address in addresses]
+            if defects[0] is not None and all(defects):
+                defect = replace(defects[0], evidence=(*lines, *defects[0].evidence))
+                file = Resource(ResourceKind.FILE, row["path"], node)
+                yield Requirement(NodeFunction.DNS.on(node), (file,), RequirementPurpose.REACH, defect=defect)
+
+
+def _check_name_server(view: TimelineIndex, node: str, address: str, *, is_edited: bool) -> NodeDefect | None:
+    """Return why a server cannot respond. The installer accepts 127.0.0.1 for a node that is to have no DNS."""
+    network = network_of(view, node)
+    ip = parse_ip(address)
+    if ip is None or ip.is_loopback:
+        is_unserved = listing_of(view, node, "listening_ports", "port").absence_of("53") is not None
+        problem = "not_listening" if address else "none"
+        is_missed = is_unserved and is_edited and bool(default_routes(view, node))
+        return NodeDefect(DefectKind.MISSING, address, problem=problem) if is_missed else None
+    if address in _TAILSCALE_DNS and network.listing and "tailscale0" not in network.live:
+        return NodeDefect(DefectKind.MISSING, address, evidence=network.listing.evidence[:1], problem="tailscale")
+    neighbor = listing_of(view, node, "ip_neighbors", "address").rows.get(address)
+    if neighbor is None or neighbor["state"] not in UNANSWERED or (is_isolated(view, node) and not is_edited):
+        return None
+    facts = {"server": next(_guests_at(view, address), "")}
+    return NodeDefect(DefectKind.DOWN, address, evidence=distinct_lines(neighbor.line), problem="silent", facts=facts)
+
+
+def _guests_at(view: TimelineIndex, address: str) -> Iterator[str]:
+    for guest in configuration_of_view(view).guests.values():
+        nics = (parse_properties(value) for key, value in guest.options.items() if key.startswith(("net", "ipconfig")))
+        if any(nic.get("ip", "").startswith(f"{address}/") for nic in nics):
+            yield guest_label(guest.sid)

@@ -13,8 +13,8 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
-from pveforensics.setup.collected.interfaces import Subnet
-from pveforensics.setup.dependencies.firewall import PROTOCOL_NUMBERS, covers, parse_network
+from pveforensics.setup.collected.interfaces import Subnet, parse_network
+from pveforensics.setup.dependencies.firewall import PROTOCOL_NUMBERS, covers
 from pveforensics.setup.dependencies.listings import ListedRow
 
 _DEEPEST_JUMP = 16

@@ -15,7 +15,7 @@ from pveforensics.model.dependencies import (
 )
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dependencies import packages, web_proxy
-from pveforensics.setup.dependencies.backup_jobs import backup_jobs
+from pveforensics.setup.dependencies.jobs import backup_jobs
 from pveforensics.setup.dependencies.listings import last_change_of
 from pveforensics.setup.dependencies.mounts import find_boot_mount
 from pveforensics.setup.dependencies.node_defects import (

@@ -8,10 +8,16 @@ from pveforensics.model import Evidence, Interval
 from pveforensics.model.dependencies import DefectKind
 from pveforensics.setup.collected.interfaces import network_of, parse_ip
 from pveforensics.setup.dependencies.listings import last_change_of
-from pveforensics.setup.dependencies.node_defects import NodeDefect, epoch_time, last_boot_start, newest_rows
+from pveforensics.setup.dependencies.node_defects import (
+    NodeDefect,
+    epoch_time,
+    is_unused_since_edit,
+    last_boot_start,
+    last_web_clients,
+    newest_rows,
+)
 from pveforensics.setup.dependencies.packages import find_damaged_script
 from pveforensics.setup.dependencies.units import listed_service
-from pveforensics.setup.dependencies.web_clients import is_unused_since_edit, last_web_clients
 from pveforensics.setup.service_table import PROXY, PROXY_DEFAULTS, SERVICES, Service
 from pveforensics.timebase import MINUTE, Instant
 
