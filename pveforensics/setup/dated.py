@@ -101,11 +101,8 @@ class Setup:
 
     def guests_on(self, storages: Sequence[str], at: Instant | None) -> dict[str, Guest]:
         """Return the guests of all nodes that had a disk on one of these storages, or are assumed to."""
-        return {
-            guest.sid: guest
-            for guest in self._guests_naming(storages, at)
-            if set(guest.storages).intersection(storages)
-        }
+        candidates = self._guests_naming(storages, at)
+        return {guest.sid: guest for guest in candidates if set(guest.storages).intersection(storages)}
 
     def guests_behind(self, bridges: Sequence[str], at: Instant | None) -> dict[str, Guest]:
         """Return the guests of all nodes that used one of these bridges or VNets, or are assumed to."""

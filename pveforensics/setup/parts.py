@@ -37,6 +37,12 @@ def bridge_of(value: str) -> str:
     return found["bridge"] if found else ""
 
 
+def port_names(vmid: str, key: str) -> tuple[str, ...]:
+    """Return the interfaces of which one attaches a network device such as `net0` to its bridge."""
+    number = key.removeprefix("net")
+    return f"fwpr{vmid}p{number}", f"tap{vmid}i{number}", f"veth{vmid}i{number}"
+
+
 def split_words(text: str) -> tuple[str, ...]:
     """Split a list at commas, semicolons and whitespace, and drop duplicates."""
     return tuple(dict.fromkeys(filter(None, re.split(r"[,;\s]+", text))))
@@ -115,6 +121,16 @@ class Guest(Struct, frozen=True):
     def current_node(self) -> str:
         """The node that has the guest's configuration, whether or not its disks are there."""
         return self.landed or self.node
+
+    @property
+    def is_container(self) -> bool:
+        """Whether the guest is a container rather than a VM."""
+        return self.sid.startswith("ct:")
+
+    @property
+    def type_directory(self) -> str:
+        """The directory for its type of guest in /etc/pve/nodes/<node>."""
+        return "lxc" if self.is_container else "qemu-server"
 
     @property
     def bridges(self) -> frozenset[str]:

@@ -95,9 +95,8 @@ class Configuration(Struct, frozen=True, dict=True):
 
     def storages_on(self, node: str) -> list[Storage]:
         """Return the storages that are neither disabled nor restricted to other nodes."""
-        return [
-            storage for storage in (self.storages or {}).values() if storage.is_usable_on(node) and not storage.disabled
-        ]
+        storages = (self.storages or {}).values()
+        return [storage for storage in storages if storage.is_usable_on(node) and not storage.disabled]
 
     def guests_on(self, *storages: str) -> dict[str, Guest]:
         """Return the guests of all nodes that cannot run without one of these storages, by service ID."""

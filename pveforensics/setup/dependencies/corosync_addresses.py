@@ -6,7 +6,7 @@ from pveforensics.index.corosync_runs import corosync_runs
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Member
-from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.model.dependencies import DefectKind, Requirement, Resource, ResourceKind
 from pveforensics.setup.collected.interfaces import IpAddress, NodeNetwork, Stanza, network_of, parse_ip
 from pveforensics.setup.dependencies.corosync_setup import peer_facts, quorate_member
 from pveforensics.setup.dependencies.listings import last_change_of
@@ -22,12 +22,11 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
         network = network_of(view, member.name)
         if network.listing is None or not network.live_ips:
             continue
-        user = NodeFunction.CLUSTER_MEMBERSHIP.on(member.name)
         for link, ip in enumerate(link_addresses(view, member)):
             if ip is not None:
                 defect = None if ip in network.live_ips else _describe_loss(view, member, link, ip)
                 address = Resource(ResourceKind.ADDRESS, str(ip), member.name)
-                yield Requirement(user, (address,), RequirementPurpose.REACH, defect=defect)
+                yield NodeFunction.CLUSTER_MEMBERSHIP.requires(address, defect)
 
 
 def link_addresses(view: TimelineIndex, member: Member) -> list[IpAddress | None]:
@@ -124,9 +123,8 @@ def _working_peers(view: TimelineIndex, link: int) -> list[tuple[IpAddress, str]
     peers = []
     for member in view.cluster.members:
         interfaces = network_of(view, member.name).live_ips
-        peers += [
-            (ip, interfaces[ip]) for ip in link_addresses(view, member)[link : link + 1] if ip and ip in interfaces
-        ]
+        of_link = link_addresses(view, member)[link : link + 1]
+        peers += [(ip, interfaces[ip]) for ip in of_link if ip and ip in interfaces]
     return peers
 
 
@@ -142,7 +140,7 @@ def _intended_interface(network: NodeNetwork, ip: IpAddress, peers: Sequence[tup
 
 def _configured_line(view: TimelineIndex, written: str) -> tuple[Evidence, ...]:
     """Return the line of corosync.conf that has an address."""
-    settings = (setting for setting in view.timeline.settings if setting.subject.endswith("_addr"))
+    settings = (setting for setting in view.timeline.settings if setting.setting_key.endswith("_addr"))
     return next((setting.evidence for setting in settings if setting.state == written), view.cluster.evidence)[:1]
 
 

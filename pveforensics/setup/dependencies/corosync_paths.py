@@ -4,11 +4,13 @@ from collections.abc import Iterator
 from ipaddress import ip_network
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.index.corosync_runs import corosync_runs
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Member, join_names
-from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.model.dependencies import DefectKind, Requirement, Resource, ResourceKind
 from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_subnets
 from pveforensics.setup.dependencies.corosync_addresses import link_addresses
 from pveforensics.setup.dependencies.corosync_setup import first_effect, is_corosync_down, outsiders
@@ -54,9 +56,10 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
             or _filter_rules_of_peers(view, link)
             for link in _links_of(view, member)
         )
-        user = NodeFunction.COROSYNC_TRAFFIC.on(member.name)
         for part, defect in dict(filter(None, found)).items():
-            yield Requirement(user, (part,), RequirementPurpose.REACH, defect=defect)
+            changed = last_change_of(view, member.name, part.name[1:]) if part.kind is ResourceKind.FILE else None
+            dated = replace(defect, since=_first_loss(view, member.name, changed))
+            yield NodeFunction.COROSYNC_TRAFFIC.requires(part, dated)
 
 
 def _links_of(view: TimelineIndex, member: Member) -> Iterator[_CorosyncLink]:
@@ -68,7 +71,7 @@ def _links_of(view: TimelineIndex, member: Member) -> Iterator[_CorosyncLink]:
             yield _CorosyncLink(member.name, interfaces[own_ip], _FIRST_PORT + number, ip_network(own_ip), peers)
 
 
-def _first_loss(view: TimelineIndex, node: str, changed: Instant | None = None) -> Instant | None:
+def _first_loss(view: TimelineIndex, node: str, changed: Instant | None) -> Instant | None:
     losses = (at for at, _ in view.dated_events(node, "knet_no_active_links", "totem_token_lost"))
     return first_effect(view, node, changed, (*losses, *(run.start for run in corosync_runs(view, node))))
 
@@ -86,13 +89,8 @@ def _dead_interface(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | Non
         problem = "no_carrier"
     else:
         return None
-    defect = NodeDefect(
-        DefectKind.DOWN,
-        evidence=distinct_lines(interface.evidence),
-        problem=problem,
-        facts={"iface": interface.name},
-        since=_first_loss(view, node),
-    )
+    lines = distinct_lines(interface.evidence)
+    defect = NodeDefect(DefectKind.DOWN, evidence=lines, problem=problem, facts={"iface": interface.name})
     return network.resource(interface.name), defect
 
 
@@ -109,13 +107,8 @@ def _bridge_port(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | None:
     port = network.live[link.iface]
     if port.master not in network.bridges:
         return None
-    defect = NodeDefect(
-        DefectKind.MISMATCH,
-        evidence=distinct_lines(port.evidence),
-        problem="port",
-        facts={"iface": port.name, "master": port.master},
-        since=_first_loss(view, link.node),
-    )
+    facts = {"iface": port.name, "master": port.master}
+    defect = NodeDefect(DefectKind.MISMATCH, evidence=distinct_lines(port.evidence), problem="port", facts=facts)
     return network.resource(port.name), defect
 
 
@@ -136,7 +129,6 @@ def _narrow_subnet(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | None
         evidence=distinct_lines(stanza.line_of("address")),
         problem="prefix",
         facts=locate_option(stanza, "address"),
-        since=_first_loss(view, link.node),
     )
     return network.resource(link.iface), defect
 
@@ -159,20 +151,10 @@ def _firewall_rule(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | None
     rule = _dropping_rule(view, link, "OUT")
     if rule is None or not (rule.file.endswith("/cluster.fw") or _dropping_rule(view, link, "IN")):
         return None
-    defect = NodeDefect(
-        DefectKind.RESTRICTED,
-        actual=rule.row["action"],
-        evidence=rule.evidence,
-        problem="firewall",
-        facts={
-            "file": rule.file,
-            "name": rule.file.rpartition("/")[2],
-            "number": rule.row["line"],
-            "owner": "proxmox-firewall" if uses_nftables(view, link.node) else "pve-firewall",
-            "subnet": link.peer_range,
-        },
-        since=_first_loss(view, link.node, last_change_of(view, link.node, rule.file[1:])),
-    )
+    owner = "proxmox-firewall" if uses_nftables(view, link.node) else "pve-firewall"
+    facts = {**rule.facts, "owner": owner, "subnet": link.peer_range}
+    action = rule.row["action"]
+    defect = NodeDefect(DefectKind.RESTRICTED, actual=action, evidence=rule.evidence, problem="firewall", facts=facts)
     return Resource(ResourceKind.FILE, rule.file, link.node), defect
 
 
@@ -191,14 +173,7 @@ def _filter_rule(view: TimelineIndex, link: _CorosyncLink) -> _Obstacle | None:
     drop = drops[0]
     if drop is None or None in drops or link.peers[0].version != 4:
         return None
-    defect = NodeDefect(
-        DefectKind.RESTRICTED,
-        actual=drop.rule["target"],
-        evidence=distinct_lines(drop.rule.line),
-        problem="filter",
-        facts={**drop.facts, "subnet": link.peer_range},
-        since=_first_loss(view, link.node),
-    )
+    defect = drop.as_defect("filter", {"subnet": link.peer_range})
     return Resource(ResourceKind.PORT, str(link.port), link.node), defect
 
 
@@ -225,7 +200,6 @@ def _filter_rules_of_peers(view: TimelineIndex, link: _CorosyncLink) -> _Obstacl
             "subnet": str(link.address),
             "peers": join_names([peer.name for peer in peers]),
         },
-        since=_first_loss(view, link.node),
     )
     return Resource(ResourceKind.PORT, str(link.port), link.node), defect
 

@@ -40,10 +40,9 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
             Resource(ResourceKind.FILE, _KEY, node): _missing_file(view, node, _KEY) or _other_key(view, node),
             Resource(ResourceKind.UNIT, "corosync.service", node): _inactive_unit(view, node),
         }
-        user = NodeFunction.COROSYNC_SETUP.on(node)
         for part, defect in defects.items():
             if defect is not None:
-                yield Requirement(user, (part,), RequirementPurpose.RUN, defect=defect)
+                yield NodeFunction.COROSYNC_SETUP.requires(part, defect, RequirementPurpose.RUN)
 
 
 @remembered

@@ -85,9 +85,8 @@ def _combined_devices(view: TimelineIndex, node: str) -> Mapping[Resource, Requi
     needs = []
     for output in view.snapshots_of(node, "multipath"):
         device = Resource(ResourceKind.DISK, f"mapper/{output.fields['map']}", node)
-        needs.append(
-            _needs_disks(view, device, (row["path"] for row in output.rows), next(iter(output.evidence), None))
-        )
+        paths = (row["path"] for row in output.rows)
+        needs.append(_needs_disks(view, device, paths, next(iter(output.evidence), None)))
     for output in view.snapshots_of(node, "mdstat"):
         array = Resource(ResourceKind.DISK, output.fields["array"], node)
         for line in output.evidence[:1]:
@@ -120,13 +119,13 @@ def _failed_disks(view: TimelineIndex, node: str) -> Mapping[str, Defect]:
 
 
 @remembered
-def _rows_by_group(view: TimelineIndex, node: str, kind: str, column: str) -> Mapping[str, Sequence[ListedRow]]:
-    return group_by_key((row["vg"], row) for row in listing_of(view, node, kind, "vg", column).rows.values())
+def _physical_volumes_by_group(view: TimelineIndex, node: str) -> Mapping[str, Sequence[ListedRow]]:
+    return group_by_key((row["vg"], row) for row in listing_of(view, node, "pvs", "vg", "device").rows.values())
 
 
 def describe_volume_group(view: TimelineIndex, resource: Resource) -> ResourceState:
     """Return the physical volumes of a group. If it has several, a volume may survive the loss of any one."""
-    members = _rows_by_group(view, resource.node, "pvs", "device").get(resource.name)
+    members = _physical_volumes_by_group(view, resource.node).get(resource.name)
     if members:
         need = _needs_disks(view, resource, (row["device"] for row in members), members[0].line)
         return ResourceState((need,), is_seen=True, is_complete=True)
@@ -155,8 +154,7 @@ def name_thin_pool(view: TimelineIndex, node: str, fault: Mapping[str, str]) -> 
     storage = configuration_of_view(view).storage(fault.get("storage", ""))
     if storage is not None and storage.thin_pool:
         return storage.thin_pool
-    pools = list(_thin_pools(view, node))
-    return only_name(pools)
+    return only_name(list(_thin_pools(view, node)))
 
 
 def parse_mib(size: str) -> int:
@@ -174,9 +172,8 @@ def describe_dataset(view: TimelineIndex, resource: Resource) -> ResourceState:
     """Return the pool of a ZFS dataset, and whether the dataset exists and has free space."""
     datasets = listing_of(view, resource.node, "zfs_list", "name")
     pool = Resource(ResourceKind.POOL, resource.name.partition("/")[0], resource.node)
-    defect = datasets.absence_of(
-        resource.name, (name for name in datasets.rows if "-disk-" not in name and "@" not in name)
-    )
+    parents = (name for name in datasets.rows if "-disk-" not in name and "@" not in name)
+    defect = datasets.absence_of(resource.name, parents)
     need = Requirement(resource, (pool,), RequirementPurpose.RUN)
     row = datasets.rows.get(resource.name)
     return ResourceState((need,), defect or lack_of_space(row), is_seen=row is not None, is_complete=True)
@@ -189,9 +186,8 @@ def lack_of_space(dataset: ListedRow | None) -> Defect | None:
 
 def describe_pool(view: TimelineIndex, resource: Resource) -> ResourceState:
     """Return the disks of a ZFS pool, and whether it is imported and works."""
-    outputs = [
-        output for output in view.snapshots_of(resource.node, "zpool_status") if output.fields["pool"] == resource.name
-    ]
+    statuses = view.snapshots_of(resource.node, "zpool_status")
+    outputs = [output for output in statuses if output.fields["pool"] == resource.name]
     if not outputs:
         datasets = listing_of(view, resource.node, "zfs_list", "name")
         pools = (name for name, row in datasets.rows.items() if "/" not in name and row["avail"])

@@ -36,6 +36,11 @@ class FirewallLine(Struct, frozen=True):
         return bool(self.row["other"]) or self.row["action"] not in ("ACCEPT", "DROP", "REJECT")
 
     @property
+    def facts(self) -> dict[str, str]:
+        """Where it is, for a finding and its repair."""
+        return {"file": self.file, "name": self.file.rpartition("/")[2], "number": self.row["line"]}
+
+    @property
     def is_in_blacklist(self) -> bool:
         """Whether it is an entry of the IP set `blacklist`, which no rule can override."""
         return self.row["section"] == _BLACKLIST
@@ -124,11 +129,8 @@ class HostFirewall:
                 yield rule
             elif (rule.row["direction"], rule.row["enabled"]) == ("GROUP", "yes") and group not in expanded:
                 expanded.add(group)
-                members = (
-                    member
-                    for member in self._sections[f"group {group}"]
-                    if _concerns_port(member.row, port, protocol, direction)
-                )
+                of_group = self._sections[f"group {group}"]
+                members = (member for member in of_group if _concerns_port(member.row, port, protocol, direction))
                 yield from (member for member in members if not rule.row["iface"] or member.row["action"] == "ACCEPT")
 
     def _networks_of(self, source: str) -> list[Subnet | None]:
@@ -165,7 +167,8 @@ def firewall_of(view: TimelineIndex, node: str, local_network: Subnet | None, co
     `copy_on` names another node from whose /etc/pve the configuration is read.
     """
     files = view.snapshots_of(copy_on or node, "firewall_config")
-    dumps = {dump.fields["scope"]: dump for dump in files if _applies_to(dump, node)}
+    applying = (dump for dump in files if dump.fields["scope"] == "cluster" or dump.fields["owner"] == node)
+    dumps = {dump.fields["scope"]: dump for dump in applying}
     cluster = dumps.get("cluster")
     host = dumps.get("host")
     if cluster is None or _enable_option(cluster) in ("", "0") or (host and _enable_option(host) == "0"):
@@ -191,10 +194,6 @@ def uses_nftables(view: TimelineIndex, node: str) -> bool:
 
 def _selects_nftables(row: Mapping[str, str]) -> bool:
     return (row["section"], row["key"], row["value"]) == ("options", "nftables", "1")
-
-
-def _applies_to(dump: Snapshot, node: str) -> bool:
-    return dump.fields["scope"] == "cluster" or dump.fields["owner"] == node
 
 
 def _enable_option(dump: Snapshot) -> str:

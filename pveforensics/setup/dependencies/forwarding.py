@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
-from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.model.dependencies import DefectKind, Requirement, Resource, ResourceKind
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import Stanza, Subnet, network_of, parse_ip, parse_network, parse_subnets
 from pveforensics.setup.dependencies.guest_networks import RunningDevice, running_devices
@@ -31,8 +31,7 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
     for node, of_node in settings.items():
         for bridge, devices in _devices_by_bridge(view, node).items():
             if defect := _check_forwarding(view, of_node, bridge, devices):
-                part = Resource(ResourceKind.FIREWALL, bridge, node)
-                yield Requirement(NodeFunction.FORWARDING.on(node), (part,), RequirementPurpose.REACH, defect=defect)
+                yield NodeFunction.FORWARDING.requires(Resource(ResourceKind.FIREWALL, bridge, node), defect)
 
 
 def find_unevaluated_forwarding(view: TimelineIndex, node: str) -> tuple[Evidence, ...]:
@@ -163,11 +162,6 @@ def _find_filter_drop(view: TimelineIndex, settings: ListedRow, packet: FirstPac
     # The common line joins both effects of one filter in one incident.
     of_node = find_drop(view, settings.source.node, FirstPacket("input", protocol="tcp", port=WEB_PORT))
     common_line = of_node.rule.line if of_node and of_node.owner == drop.owner else None
-    return NodeDefect(
-        DefectKind.RESTRICTED,
-        "ACCEPT",
-        drop.rule["target"],
-        evidence=distinct_lines(drop.rule.line, settings.line, common_line),
-        problem="filter" if packet.inbound == packet.outbound else "routed_filter",
-        facts={**drop.facts, "outbound": packet.outbound},
-    )
+    problem = "filter" if packet.inbound == packet.outbound else "routed_filter"
+    defect = drop.as_defect(problem, {"outbound": packet.outbound}, settings.line, common_line)
+    return replace(defect, expected="ACCEPT")

@@ -14,7 +14,7 @@ from pveforensics.setup.collected.interfaces import NodeNetwork, network_of
 from pveforensics.setup.dependencies.listings import listing_of, sections_of
 from pveforensics.setup.dependencies.network import applied_section, guest_network
 from pveforensics.setup.dependencies.node_defects import listed_status
-from pveforensics.setup.parts import Guest, bridge_of, is_set, split_words
+from pveforensics.setup.parts import Guest, bridge_of, is_set, port_names, split_words
 from pveforensics.setup.references import GuestReference, parse_properties
 
 
@@ -66,9 +66,8 @@ def network_requirements(
     checks = []
     # QEMU passes an MTU only to a VirtIO device.
     if "virtio" in (*properties, properties.get(""), properties.get("model")):
-        checks.append(
-            (bridge, RequirementPurpose.START, _small_mtu(network, bridge, whole_number(properties.get("mtu"))))
-        )
+        mtu = whole_number(properties.get("mtu"))
+        checks.append((bridge, RequirementPurpose.START, _small_mtu(network, bridge, mtu)))
     if not is_set(properties, "link_down"):
         checks.append((bridge, RequirementPurpose.REACH, _unplugged_port(view, network, guest, device)))
     if tag := whole_number(properties.get("tag")):
@@ -93,8 +92,7 @@ def _unplugged_port(view: TimelineIndex, network: NodeNetwork, guest: Guest, dev
     """Return the defect of a running guest whose port is on no bridge, as after a restart of `networking`."""
     if "ovs-netdev" in network.live:  # The ports of the userspace datapath of Open vSwitch have no master.
         return None
-    number = device.key.removeprefix("net")
-    for name in (f"fwpr{guest.vmid}p{number}", f"tap{guest.vmid}i{number}", f"veth{guest.vmid}i{number}"):
+    for name in port_names(guest.vmid, device.key):
         port = network.live.get(name)
         if port is None or port.master or not has_live_port(network, guest, device.key):
             continue
@@ -106,17 +104,14 @@ def _unplugged_port(view: TimelineIndex, network: NodeNetwork, guest: Guest, dev
 
 def has_live_port(network: NodeNetwork, guest: Guest, key: str) -> bool:
     """Return whether `ip` lists the interface of a network device, which exists only while its guest is running."""
-    prefix = "tap" if guest.sid.startswith("vm:") else "veth"
+    prefix = "veth" if guest.is_container else "tap"
     return f"{prefix}{guest.vmid}i{key.removeprefix('net')}" in network.live
 
 
 def _is_vlan_aware(network: NodeNetwork, bridge: str) -> bool:
     live = network.live.get(bridge)
-    return (live is not None and live.is_vlan_aware) or network.option(bridge, "bridge-vlan-aware") in (
-        "yes",
-        "on",
-        "1",
-    )
+    is_configured = network.option(bridge, "bridge-vlan-aware") in ("yes", "on", "1")
+    return is_configured or (live is not None and live.is_vlan_aware)
 
 
 def _refused_tag(view: TimelineIndex, network: NodeNetwork, bridge: Resource) -> Defect | None:
@@ -124,9 +119,8 @@ def _refused_tag(view: TimelineIndex, network: NodeNetwork, bridge: Resource) ->
     if _is_vlan_aware(network, bridge.name):
         return None
     if bridge.kind is ResourceKind.VNET:
-        vnet = (
-            applied_section(view, network.node, "vnet", bridge.name) or sections_of(view, "sdn_vnets").rows[bridge.name]
-        )
+        applied = applied_section(view, network.node, "vnet", bridge.name)
+        vnet = applied or sections_of(view, "sdn_vnets").rows[bridge.name]
         return None if is_set(vnet.values, "vlanaware") else vnet.defect(DefectKind.DISABLED, "vlanaware 1")
     if not network.is_internal_bridge(bridge.name) or network.live_ports(bridge.name):
         return None
@@ -187,7 +181,7 @@ def _may_route(device: RunningDevice, tag: int) -> bool:
     if "trunks" in device.properties:
         return _includes_vlan(device.properties["trunks"].replace(";", " "), tag)
     # The port of an untagged device carries all VLANs, and a VM can set them up without any sign on the node.
-    if not device.tag and device.sid.startswith("vm:"):
+    if not device.tag and not device.guest.is_container:
         return True
     return device.tag in (0, tag) and len(network_devices(device.guest)) > 1
 

@@ -82,9 +82,9 @@ def _lack_of_permission(view: TimelineIndex, script: Resource) -> Defect | None:
 
 def _wrong_file_type(view: TimelineIndex, device: Resource) -> Defect | None:
     row = listing_of(view, device.node, "referenced_paths", "path").rows.get(device.name)
-    return (
-        row.defect(DefectKind.MISMATCH, "device", row["type"]) if row and row["type"] in ("file", "directory") else None
-    )
+    if row is None or row["type"] not in ("file", "directory"):
+        return None
+    return row.defect(DefectKind.MISMATCH, "device", row["type"])
 
 
 def _use_by_other_vm(view: TimelineIndex, guest: Guest, device: Resource) -> Defect | None:
@@ -115,10 +115,9 @@ def _held_pci_devices(view: TimelineIndex, node: str) -> Mapping[str, Sequence[t
 
 def _content_requirements(view: TimelineIndex, guest: Guest, user: Resource) -> Iterator[Requirement]:
     """Yield an unmet requirement for each drive whose storage does not allow its content type."""
-    is_vm = guest.sid.startswith("vm:")
-    content = "images" if is_vm else "rootdir"
+    content = "rootdir" if guest.is_container else "images"
     # The start of a container checks only the storages of its images.
-    for disk in (disk for disk in guest.disks if is_vm or disk.name.startswith("vm-")):
+    for disk in (disk for disk in guest.disks if not guest.is_container or disk.name.startswith("vm-")):
         defect = content_defect(view, disk.storage, "iso" if disk.volume.startswith("iso/") else content)
         if defect is not None and disk.kind != "unused":
             storage = Resource(ResourceKind.STORAGE, disk.storage, user.node)
@@ -138,25 +137,21 @@ class _IdMapping(NamedTuple):
 
 def _capacity_requirements(view: TimelineIndex, guest: Guest, user: Resource) -> Iterator[Requirement]:
     """Yield the unmet requirements of a guest that concern the node as a whole."""
-    if guest.sid.startswith("ct:"):
+    if guest.is_container:
         yield from _id_requirements(view, guest, user)
         return
     uses_kvm = guest.options.get("kvm") != "0" and guest.options.get("arch", "x86_64") == "x86_64"
     host = listing_of(view, user.node, "host_capacity").rows.get("")
+    cpu_count_key = "cores" if "cores" in guest.options else "sockets"
     checks = (
         (ResourceKind.MEMORY, "memory", _lack_of_memory(view, guest, user.node)),
-        (
-            ResourceKind.CPU,
-            "cores" if "cores" in guest.options else "sockets",
-            _lack_of_cpus(view, guest, user.node, host),
-        ),
+        (ResourceKind.CPU, cpu_count_key, _lack_of_cpus(view, guest, user.node, host)),
         (ResourceKind.CPU, "cpu", _lack_of_flags(guest, host) if host and uses_kvm else None),
     )
     for kind, key, defect in checks:
         if defect is not None:
-            yield Requirement(
-                user, (Resource(kind, key, user.node),), RequirementPurpose.START, guest.lines.get(key), key, defect
-            )
+            part = Resource(kind, key, user.node)
+            yield Requirement(user, (part,), RequirementPurpose.START, guest.lines.get(key), key, defect)
     if uses_kvm and _KVM in listing_of(view, user.node, "referenced_paths", "path").rows:
         device = Resource(ResourceKind.DEVICE, _KVM, user.node)
         yield Requirement(user, (device,), RequirementPurpose.START, guest.lines.get("kvm"), "kvm")
@@ -187,9 +182,8 @@ def _lack_of_flags(guest: Guest, host: ListedRow) -> Defect | None:
     cpu_type = properties.get("cputype", "")
     turned_off = properties.get("flags", "").split(";")
     present = host["flags"].split()
-    absent = [
-        flag for flag in _FLAGS_OF_CPU_TYPE.get(cpu_type, ()) if flag not in present and f"-{flag}" not in turned_off
-    ]
+    needed = _FLAGS_OF_CPU_TYPE.get(cpu_type, ())
+    absent = [flag for flag in needed if flag not in present and f"-{flag}" not in turned_off]
     return host.defect(DefectKind.MISMATCH, cpu_type, f"no {absent[0]}") if present and absent else None
 
 

@@ -45,9 +45,8 @@ def _missing_nodes(
     configuration = configuration_of_view(view)
     for name in nodes:
         if configuration.has_all_nodes and name and name not in configuration.nodes:
-            defect = Defect(
-                DefectKind.MISSING, name, ", ".join(configuration.nodes), evidence=view.cluster.evidence[:1]
-            )
+            members = ", ".join(configuration.nodes)
+            defect = Defect(DefectKind.MISSING, name, members, evidence=view.cluster.evidence[:1])
             node = Resource(ResourceKind.NODE, name)
             yield Requirement(user, (node,), RequirementPurpose.RUN, option_line(view, section, key), key, defect)
 
@@ -60,14 +59,12 @@ def _backup_requirements(view: TimelineIndex, job: ListedRow) -> Iterator[Requir
         if job["storage"]:
             storage = Resource(ResourceKind.STORAGE, job["storage"], node)
             line = option_line(view, job.line, "storage")
-            yield Requirement(
-                user, (storage,), RequirementPurpose.RUN, line, "storage", content_defect(view, storage.name, "backup")
-            )
+            defect = content_defect(view, storage.name, "backup")
+            yield Requirement(user, (storage,), RequirementPurpose.RUN, line, "storage", defect)
         if job["script"]:
             script = Resource(ResourceKind.PATH, job["script"], node)
-            yield Requirement(
-                user, (script,), RequirementPurpose.START, option_line(view, job.line, "script"), "script"
-            )
+            line = option_line(view, job.line, "script")
+            yield Requirement(user, (script,), RequirementPurpose.START, line, "script")
 
 
 def _nodes_of_backup(view: TimelineIndex, job: ListedRow) -> list[str]:

@@ -11,14 +11,14 @@ from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_num
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
-from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.model.dependencies import DefectKind, Requirement, Resource, ResourceKind
 from pveforensics.setup.collected.interfaces import parse_ip
 from pveforensics.setup.dependencies.node_defects import (
     NodeDefect,
     NodeFunction,
     WebClients,
     epoch_time,
-    last_boot_start,
+    is_in_this_boot,
     last_web_clients,
     newest_rows,
 )
@@ -54,11 +54,9 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
         if not files and not lockouts and (refusals := _find_repeated_refusals(view, node)):
             lockouts = {_ROOT: refusals}
         for user, defect in lockouts.items():
-            account = Resource(ResourceKind.ACCOUNT, user or "unknown", node)
-            yield Requirement(NodeFunction.LOGIN.on(node), (account,), RequirementPurpose.REACH, defect=defect)
+            yield NodeFunction.LOGIN.requires(Resource(ResourceKind.ACCOUNT, user or "unknown", node), defect)
         for defect in files:
-            file = Resource(ResourceKind.FILE, defect.facts["file"], node)
-            yield Requirement(NodeFunction.LOGIN.on(node), (file,), RequirementPurpose.REACH, defect=defect)
+            yield NodeFunction.LOGIN.requires(Resource(ResourceKind.FILE, defect.facts["file"], node), defect)
 
 
 def _find_broken_files(view: TimelineIndex, node: str) -> Iterator[NodeDefect]:
@@ -196,9 +194,8 @@ def _persists(view: TimelineIndex, node: str, user: str, defect: NodeDefect, att
         return False
     account, _ = _accounts(view, node).get(user, ({}, ()))
     if defect.problem == "locked":
-        booted = last_boot_start(view, node)
         # The tally is in /run, so a reboot clears it.
-        is_cleared = account.get("failures") == "0" or (booted is not None and booted.us > defect.since.us)
+        is_cleared = account.get("failures") == "0" or not is_in_this_boot(view, node, defect.since)
         lock_s = whole_number(account["unlock_s"]) if account.get("unlock_s") else _LOCK_S  # Zero stands for never.
         return not is_cleared and (lock_s == 0 or end.seconds_since(attempt) <= lock_s)
     # Accounts are disabled on purpose too. Somebody who can still log in is able to undo that.

@@ -75,9 +75,8 @@ def describe_mount(view: TimelineIndex, resource: Resource) -> ResourceState:
     is_mounted = resource.name in _mounted(view, node) or resource.name in listing_of(view, node, "df", "mount").rows
     defect = _write_defect(view, resource)
     if table is not None and not is_mounted:
-        defect = Defect(
-            DefectKind.INACTIVE, "mounted", "not mounted", evidence=distinct_lines(line, *table.evidence[:1])
-        )
+        lines = distinct_lines(line, *table.evidence[:1])
+        defect = Defect(DefectKind.INACTIVE, "mounted", "not mounted", evidence=lines)
         defect = with_logged_reason(view, resource, _device_path(row) if row else "", defect)
     return ResourceState(
         requirements=(Requirement(resource, (source,), RequirementPurpose.RUN, line),) if source else (),

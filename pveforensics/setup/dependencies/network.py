@@ -167,9 +167,8 @@ def describe_vnet(view: TimelineIndex, resource: Resource) -> ResourceState:
         return ResourceState(is_seen=True)
     defect = None
     if network.listing is not None and not is_seen:
-        defect = Defect(
-            DefectKind.INACTIVE, resource.name, evidence=distinct_lines(section.line, *network.listing.evidence[:1])
-        )
+        lines = distinct_lines(section.line, *network.listing.evidence[:1])
+        defect = Defect(DefectKind.INACTIVE, resource.name, evidence=lines)
     return ResourceState((need,), defect, is_seen, is_complete=True)
 
 
@@ -273,8 +272,6 @@ def _routes(view: TimelineIndex, node: str) -> Sequence[tuple[Subnet, ListedRow]
 def _lack_of_route(view: TimelineIndex, node: str, ip: IpAddress) -> Defect | None:
     """Return the defect of an address without a route, if the whole table of its IP version is in the bundle."""
     # `ip route get` prints only the route to one host.
-    tables = (
-        row.source for subnet, row in _routes(view, node) if subnet.version == ip.version and subnet.num_addresses > 1
-    )
-    table = next(tables, None)
+    to_networks = ((subnet, row) for subnet, row in _routes(view, node) if subnet.num_addresses > 1)
+    table = next((row.source for subnet, row in to_networks if subnet.version == ip.version), None)
     return missing(str(ip), (), table.evidence[:1]) if table and is_whole_output(view, table) else None

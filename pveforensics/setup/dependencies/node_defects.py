@@ -8,7 +8,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import NO_FIELDS, Evidence
-from pveforensics.model.dependencies import Defect, Resource, ResourceKind
+from pveforensics.model.dependencies import Defect, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.collected.interfaces import Stanza, Subnet, parse_network
 from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.setup.parts import Guest
@@ -46,6 +46,12 @@ class NodeFunction(StrEnum):
         """Return this function of a node."""
         return Resource(ResourceKind.FUNCTION, self.value, node)
 
+    def requires(
+        self, part: Resource, defect: Defect | None, purpose: RequirementPurpose = RequirementPurpose.REACH
+    ) -> Requirement:
+        """Return the need of this function for a part of its node."""
+        return Requirement(self.on(part.node), (part,), purpose, defect=defect)
+
 
 class NodeDefect(Defect, frozen=True, kw_only=True):
     """A defect with the `facts` that its finding and its repair need. Rules select their wording by `problem`."""
@@ -77,6 +83,12 @@ def last_boot_start(view: TimelineIndex, node: str) -> Instant | None:
     return boots[-1].start if boots and not boots[-1].has_ended else None
 
 
+def is_in_this_boot(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether a time is in the current boot of a node, or may be because its start is unknown."""
+    booted = last_boot_start(view, node)
+    return booted is None or booted.us <= at.us
+
+
 def is_recent_edit(view: TimelineIndex, node: str, modified: Instant | None) -> bool:
     """Return whether a file was changed in the last week. One that is older than the logs may be as installed."""
     end = view.last_sign(node)
@@ -87,7 +99,7 @@ def is_recent_edit(view: TimelineIndex, node: str, modified: Instant | None) -> 
 
 def listed_status(view: TimelineIndex, guest: Guest) -> str:
     """Return the status of a guest when its node was collected, or the empty text."""
-    kind = "pct_list" if guest.sid.startswith("ct:") else "qm_list"
+    kind = "pct_list" if guest.is_container else "qm_list"
     row = listing_of(view, guest.node, kind, "vmid").rows.get(guest.vmid)
     if row is not None:
         return row["status"]

@@ -19,14 +19,11 @@ from pveforensics.timebase import Instant
 def build(view: TimelineIndex) -> Iterator[Requirement]:
     """Yield the hosts file that each node needs, and the directory of a node that was renamed."""
     for node in view.nodes:
-        user = NodeFunction.NAME_RESOLUTION.on(node)
         hosts = Resource(ResourceKind.FILE, "/etc/hosts", node)
-        yield Requirement(user, (hosts,), RequirementPurpose.START, defect=check_hosts_entry(view, node))
+        yield NodeFunction.NAME_RESOLUTION.requires(hosts, check_hosts_entry(view, node), RequirementPurpose.START)
         if defect := find_rename(view, node):
             directory = Resource(ResourceKind.FILE, f"/etc/pve/nodes/{defect.expected}", node)
-            yield Requirement(
-                NodeFunction.GUEST_INVENTORY.on(node), (directory,), RequirementPurpose.RUN, defect=defect
-            )
+            yield NodeFunction.GUEST_INVENTORY.requires(directory, defect, RequirementPurpose.RUN)
 
 
 def hosts_entries(view: TimelineIndex, node: str, name: str) -> list[ListedRow]:
@@ -96,7 +93,7 @@ def find_rename(view: TimelineIndex, node: str) -> NodeDefect | None:
         "former": former,
         "sids": " ".join(guest.sid for guest in guests if is_set(guest.options, "onboot") and not guest.template),
         "guests": join_names(sorted(guest.vmid for guest in guests), 12),
-        "types": " ".join(sorted({"lxc" if guest.sid.startswith("ct:") else "qemu-server" for guest in guests})),
+        "types": " ".join(sorted({guest.type_directory for guest in guests})),
         "storages": " ".join(each.id for each in storages if each.is_usable_on(former) and not each.is_usable_on(name)),
         "clustered": "yes" if former in view.numbered else "",
     }

@@ -45,7 +45,7 @@ from pveforensics.setup.dependencies.uplinks import (
 from pveforensics.setup.references import parse_properties
 from pveforensics.timebase import duration_words
 
-_PROXMOX_MAC_PREFIX = "bc:24:11:"
+_GUEST_MAC_PREFIX = "bc:24:11:"
 _AGE = LazyPattern(r"([0-9]{1,5})([mhd]?)")
 _SECONDS_OF_UNIT = {"": 1, "m": 60, "h": 3600, "d": 86_400}
 
@@ -69,15 +69,14 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
             )
             yield Requirement(user, (route,), RequirementPurpose.REACH, stanza.line_of("gateway"), "gateway", defect)
         elif defect := check_without_uplink(view, network) or _find_removed_gateway(view, network):
-            yield Requirement(user, (route,), RequirementPurpose.REACH, defect=defect)
+            yield NodeFunction.NETWORK.requires(route, defect)
         is_excerpt = not network.stanzas or network.listing is None
         if is_excerpt and defect is None and (dead := _find_dead_uplink(view, node)):
-            yield Requirement(user, (route,), RequirementPurpose.REACH, defect=dead)
+            yield NodeFunction.NETWORK.requires(route, dead)
         for source in _lost_time_sources(view, node)[:1]:
             lines = distinct_lines(source.line)
             silence = NodeDefect(DefectKind.DOWN, source["source"], evidence=lines, problem="time_source")
-            server = Resource(ResourceKind.SERVER, source["source"], node)
-            yield Requirement(NodeFunction.CLOCK.on(node), (server,), RequirementPurpose.REACH, defect=silence)
+            yield NodeFunction.CLOCK.requires(Resource(ResourceKind.SERVER, source["source"], node), silence)
 
 
 def _find_dead_uplink(view: TimelineIndex, node: str) -> NodeDefect | None:
@@ -225,7 +224,8 @@ def _blame_edited_path(
     """Return the VLAN or the port of an uplink through which nobody has reached the node since the last edit."""
     node = network.node
     neighbors = listing_of(view, node, "ip_neighbors", "address", "dev").rows.values()
-    states = [row["state"] for row in neighbors if row["dev"] == stanza.name and not _is_guest_mac(row["lladdr"])]
+    hosts = (row for row in neighbors if not row["lladdr"].startswith(_GUEST_MAC_PREFIX))
+    states = [row["state"] for row in hosts if row["dev"] == stanza.name]
     if "REACHABLE" in states or not is_unused_since_edit(view, node, last_change_of(view, node, INTERFACES_FILE)):
         return None
     # A stale entry may be older than the edit. If only the gateway is silent, its address may be the mistake.
@@ -241,10 +241,6 @@ def _blame_edited_path(
     facts = {**locate_option(stanza, stanza.ports_key), "port": ports[0], "spare": spare_nics(network)}
     lines = distinct_lines(stanza.line_of(stanza.ports_key), *silence.evidence)
     return replace(silence, problem="edited_port", facts=facts, evidence=lines)
-
-
-def _is_guest_mac(address: str) -> bool:
-    return address.startswith(_PROXMOX_MAC_PREFIX)
 
 
 def _find_wrong_address(view: TimelineIndex, network: NodeNetwork, stanza: Stanza) -> NodeDefect | None:
@@ -305,10 +301,8 @@ def _check_gateway(view: TimelineIndex, node: str, facts: dict[str, str], *, is_
 
 def _age_of_reply(view: TimelineIndex, node: str, address: str) -> str:
     """Return how long ago a time source last responded, from a value of chrony such as `923` or `17m`."""
-    ages = (
-        _AGE.fullmatch(source["last_reply"]) for source in _lost_time_sources(view, node) if source["source"] == address
-    )
-    age = next(ages, None)
+    sources = (source for source in _lost_time_sources(view, node) if source["source"] == address)
+    age = next((_AGE.fullmatch(source["last_reply"]) for source in sources), None)
     return duration_words(int(age[1]) * _SECONDS_OF_UNIT[age[2]]) if age else ""
 
 
@@ -327,8 +321,7 @@ def build_name_servers(view: TimelineIndex) -> Iterator[Requirement]:
             defects = [_check_name_server(view, node, address, is_edited=is_edited) for address in addresses]
             if defects[0] is not None and all(defects):
                 defect = replace(defects[0], evidence=(*lines, *defects[0].evidence))
-                file = Resource(ResourceKind.FILE, row["path"], node)
-                yield Requirement(NodeFunction.DNS.on(node), (file,), RequirementPurpose.REACH, defect=defect)
+                yield NodeFunction.DNS.requires(Resource(ResourceKind.FILE, row["path"], node), defect)
 
 
 def _check_name_server(view: TimelineIndex, node: str, address: str, *, is_edited: bool) -> NodeDefect | None:

@@ -8,7 +8,12 @@ from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
 from pveforensics.model.dependencies import DefectKind
-from pveforensics.setup.dependencies.node_defects import NodeDefect, epoch_time, last_boot_start, newest_rows
+from pveforensics.setup.dependencies.node_defects import (
+    NodeDefect,
+    epoch_time,
+    is_in_this_boot,
+    newest_rows,
+)
 from pveforensics.setup.service_table import Service
 
 _UNFINISHED = ("unpacked", "half-configured", "half-installed", "not correctly installed")
@@ -52,9 +57,8 @@ def _last_actions(view: TimelineIndex, node: str) -> Mapping[str, tuple[Mapping[
 @remembered
 def module_errors(view: TimelineIndex, node: str) -> list[Event]:
     """Return the errors with which Perl refused to load a program in the current boot."""
-    booted = last_boot_start(view, node)
     errors = view.events_of(node, "service.module_broken")
-    return [error for error in errors if booted is None or error.at is None or booted.us <= error.at.us]
+    return [error for error in errors if error.at is None or is_in_this_boot(view, node, error.at)]
 
 
 @remembered

@@ -13,9 +13,11 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
+from pveforensics.model.dependencies import DefectKind
 from pveforensics.setup.collected.interfaces import Subnet, parse_network
 from pveforensics.setup.dependencies.firewall import PROTOCOL_NUMBERS, covers
 from pveforensics.setup.dependencies.listings import ListedRow
+from pveforensics.setup.dependencies.node_defects import NodeDefect
 
 _DEEPEST_JUMP = 16
 _NTP_PORT = 123
@@ -56,6 +58,14 @@ class FilterDrop(NamedTuple):
         of_rule = {column: self.rule[column] for column in ("program", "table", "number", "client")}
         return {**of_rule, "filter_chain": self.rule["chain"], "base_chain": self.base_chain, "owner": self.owner}
 
+    def as_defect(self, problem: str, facts: Mapping[str, str], *lines: Evidence | None) -> NodeDefect:
+        """Return the defect that cites the rule first, and has further facts."""
+        cited = distinct_lines(self.rule.line, *lines)
+        all_facts = {**self.facts, **facts}
+        return NodeDefect(
+            DefectKind.RESTRICTED, "", self.rule["target"], evidence=cited, problem=problem, facts=all_facts
+        )
+
 
 class _ChainResult(NamedTuple):
     """What a chain does. Unless it may accept or certainly drops the packet, the evaluation continues after it."""
@@ -69,9 +79,8 @@ def filter_chains(view: TimelineIndex, node: str) -> Mapping[_ChainId, Sequence[
     """Return the declaration and the rules of each chain, or None unless all of them were collected."""
     for dump in view.snapshots_of(node, "packet_filter")[-1:]:
         if "is_cut" not in dump.fields:
-            return group_by_key(
-                ((row["program"], row["table"], row["chain"]), ListedRow(row, dump)) for row in dump.rows
-            )
+            rules = (ListedRow(row, dump) for row in dump.rows)
+            return group_by_key(((rule["program"], rule["table"], rule["chain"]), rule) for rule in rules)
     return None
 
 

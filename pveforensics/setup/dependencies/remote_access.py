@@ -3,11 +3,13 @@
 from collections.abc import Iterator
 from ipaddress import ip_network
 
+from msgspec.structs import replace
+
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, join_names
-from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
+from pveforensics.model.dependencies import DefectKind, Requirement, Resource, ResourceKind
 from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_ip, parse_network
 from pveforensics.setup.dependencies.firewall import FirewallLine, HostFirewall, covers, firewall_of
 from pveforensics.setup.dependencies.listings import last_change_of
@@ -59,7 +61,6 @@ _LOCALHOST = ip_network("127.0.0.1/32")
 def build(view: TimelineIndex) -> Iterator[Requirement]:
     """Yield an unmet requirement for each setting that shuts out the last users of a node's web interface."""
     for node in view.nodes:
-        user = NodeFunction.REMOTE_ACCESS.on(node)
         for defect in filter(None, _find_obstacles(view, node)):
             if "file" in defect.facts:
                 part = Resource(ResourceKind.FILE, defect.facts["file"], node)
@@ -67,7 +68,7 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
                 part = Resource(ResourceKind.UNIT, f"{defect.actual}.service", node)
             else:
                 part = Resource(ResourceKind.FIREWALL, defect.facts["owner"], node)
-            yield Requirement(user, (part,), RequirementPurpose.REACH, defect=defect)
+            yield NodeFunction.REMOTE_ACCESS.requires(part, defect)
 
 
 def _find_obstacles(view: TimelineIndex, node: str) -> Iterator[NodeDefect | None]:
@@ -76,7 +77,7 @@ def _find_obstacles(view: TimelineIndex, node: str) -> Iterator[NodeDefect | Non
     has_reverse_proxy = any(row["port"] == str(_HTTPS_PORT) for row, _ in newest_rows(view, node, "listening_ports"))
     port = _HTTPS_PORT if has_reverse_proxy else WEB_PORT
     yield _find_firewall_block(view, node, clients, port)
-    yield find_filter_block(view, node, port)
+    yield _find_filter_block(view, node, port)
     if clients is None:
         return
     if not has_reverse_proxy and (failed_proxy := _find_failed_reverse_proxy(view, node, clients)):
@@ -108,7 +109,7 @@ def _find_firewall_block(view: TimelineIndex, node: str, clients: WebClients | N
     block = firewall.find_block(sources, WEB_PORT)
     if block is None or firewall.find_block(sources, port) is None:
         return None
-    ports = describe_ports(port, has_ssh=firewall.find_block(sources, SSH_PORT) is block)
+    ports = _describe_ports(port, has_ssh=firewall.find_block(sources, SSH_PORT) is block)
     return NodeDefect(
         DefectKind.RESTRICTED,
         expected=str(clients.network) if clients else "",
@@ -129,12 +130,12 @@ def _kind_of_block(firewall: HostFirewall, block: FirewallLine) -> str:
 def find_unevaluated_access(view: TimelineIndex, node: str) -> tuple[Evidence, ...]:
     """Return the line of a rule that may shut out the last users of a node, but cannot be evaluated."""
     clients = last_web_clients(view, node)
-    if clients is None or clients.is_local or is_being_served(view, node, clients):
+    if clients is None or clients.is_local or _is_being_served(view, node, clients):
         return ()
     firewall = host_firewall(view, node)
     if firewall is not None and (rule := firewall.find_unevaluated(clients.network, WEB_PORT)):
         return rule.evidence
-    request = request_of(view, node, clients)
+    request = _request_of(view, node, clients)
     return find_unevaluated_rule(view, node, request) if request else ()
 
 
@@ -156,20 +157,20 @@ def _find_denial(view: TimelineIndex, node: str, clients: WebClients) -> NodeDef
     is_refused = settings.get("POLICY") == "deny" if is_allowed == is_denied else is_denied
     if is_allowed is None or is_denied is None or not is_refused:
         return None
+    return _refusal_by_proxy("access_list", clients, settings.get("ALLOW_FROM", ""), dumps[-1].evidence[:1])
+
+
+def _refusal_by_proxy(problem: str, clients: WebClients, setting: str, lines: tuple[Evidence, ...]) -> NodeDefect:
+    cited = (*lines, *clients.evidence)
+    facts = {"file": PROXY_DEFAULTS}
     return NodeDefect(
-        DefectKind.RESTRICTED,
-        expected=str(clients.network),
-        actual=settings.get("ALLOW_FROM", ""),
-        evidence=(*dumps[-1].evidence[:1], *clients.evidence),
-        problem="access_list",
-        facts={"file": PROXY_DEFAULTS},
+        DefectKind.RESTRICTED, str(clients.network), setting, evidence=cited, problem=problem, facts=facts
     )
 
 
 def _is_listed(entries: str, clients: Subnet) -> bool | None:
-    return covers(
-        [clients if entry == "all" else parse_network(entry) for entry in entries.split(",") if entry], clients
-    )
+    networks = [clients if entry == "all" else parse_network(entry) for entry in entries.split(",") if entry]
+    return covers(networks, clients)
 
 
 def _find_failed_reverse_proxy(view: TimelineIndex, node: str, clients: WebClients) -> NodeDefect | None:
@@ -198,14 +199,7 @@ def _find_loopback_listener(view: TimelineIndex, node: str, clients: WebClients)
     address = parse_ip(row["address"])
     if address is None or not address.is_loopback or not row["process"].startswith("pveproxy"):
         return None
-    return NodeDefect(
-        DefectKind.RESTRICTED,
-        expected=str(clients.network),
-        actual=str(address),
-        evidence=(*lines, *clients.evidence),
-        problem="listen",
-        facts={"file": PROXY_DEFAULTS},
-    )
+    return _refusal_by_proxy("listen", clients, str(address), lines)
 
 
 def _find_new_address(view: TimelineIndex, node: str, clients: WebClients) -> NodeDefect | None:
@@ -277,22 +271,18 @@ def _find_narrow_subnet(view: TimelineIndex, node: str, clients: WebClients) -> 
     return NodeDefect(DefectKind.MISMATCH, str(clients.network), prefix, evidence=lines, problem="prefix", facts=facts)
 
 
-def find_filter_block(view: TimelineIndex, node: str, port: int) -> NodeDefect | None:
+def _find_filter_block(view: TimelineIndex, node: str, port: int) -> NodeDefect | None:
     """Return what drops the requests of the last clients to a port, the replies, or the local requests to pvedaemon."""
     known = last_web_clients(view, node)
-    is_served = known is not None and is_being_served(view, node, known)
+    is_served = known is not None and _is_being_served(view, node, known)
     clients = None if is_served else known or _presumed_clients(view, node)
     if clients is not None and (defect := _find_client_block(view, node, clients, port)):
         return defect
     drop = _find_loopback_drop(view, node, "input") or _find_loopback_drop(view, node, "output")
-    if drop is None:
-        return None
-    lines = distinct_lines(drop.rule.line)
-    facts = {**drop.facts, "loopback": "yes"}
-    return NodeDefect(DefectKind.RESTRICTED, "", drop.rule["target"], evidence=lines, problem="loopback", facts=facts)
+    return drop.as_defect("loopback", {"loopback": "yes"}) if drop else None
 
 
-def is_being_served(view: TimelineIndex, node: str, clients: WebClients) -> bool:
+def _is_being_served(view: TimelineIndex, node: str, clients: WebClients) -> bool:
     """Return whether requests still arrived when the rules were listed, which outranks what the rules suggest."""
     listed = next((dump.at for dump in view.snapshots_of(node, "packet_filter")[-1:]), None)
     if listed is None or listed.seconds_since(clients.last_request) > _STILL_SERVED_S:
@@ -304,14 +294,14 @@ def is_being_served(view: TimelineIndex, node: str, clients: WebClients) -> bool
 
 def find_ssh_drop(view: TimelineIndex, node: str, clients: WebClients) -> FilterDrop | None:
     """Return what keeps these clients from the SSH port, unless sshd is shown to use another one."""
-    request = request_of(view, node, clients)
+    request = _request_of(view, node, clients)
     ports = {row["port"] for row, _ in newest_rows(view, node, "listening_ports")}
     if request is None or (ports and str(SSH_PORT) not in ports):
         return None
     return find_drop(view, node, request._replace(port=SSH_PORT))
 
 
-def describe_ports(port: int, *, has_ssh: bool) -> dict[str, str]:
+def _describe_ports(port: int, *, has_ssh: bool) -> dict[str, str]:
     """Return the facts about the ports that a repair opens. SSH is among them only if the same rule blocks it."""
     if not has_ssh:
         return {"ports": str(port), "port_set": str(port)}
@@ -331,7 +321,7 @@ def _presumed_clients(view: TimelineIndex, node: str) -> WebClients | None:
     return None
 
 
-def request_of(view: TimelineIndex, node: str, clients: WebClients) -> FirstPacket | None:
+def _request_of(view: TimelineIndex, node: str, clients: WebClients) -> FirstPacket | None:
     """Return the first packet of these clients, if it arrives from the network and the collected rules apply to it."""
     if clients.is_local or clients.network.version != 4:
         return None
@@ -346,7 +336,7 @@ def request_of(view: TimelineIndex, node: str, clients: WebClients) -> FirstPack
 
 
 def _find_client_block(view: TimelineIndex, node: str, clients: WebClients, port: int) -> NodeDefect | None:
-    request = request_of(view, node, clients)
+    request = _request_of(view, node, clients)
     if request is None:
         return None
     reply = FirstPacket(
@@ -363,19 +353,12 @@ def _find_client_block(view: TimelineIndex, node: str, clients: WebClients, port
     else:
         return None
     facts = {
-        **drop.facts,
-        **describe_ports(port, has_ssh=has_ssh),
+        **_describe_ports(port, has_ssh=has_ssh),
         "loopback": "yes" if _find_loopback_drop(view, node, hook) == drop else "",
         "stateless": "yes" if hook == reply.hook or find_own_traffic_drop(view, node) == drop else "",
     }
-    return NodeDefect(
-        DefectKind.RESTRICTED,
-        expected=drop.rule["client"] or str(clients.network),
-        actual=drop.rule["target"],
-        evidence=distinct_lines(drop.rule.line, *clients.evidence),
-        problem=problem,
-        facts=facts,
-    )
+    defect = drop.as_defect(problem, facts, *clients.evidence)
+    return replace(defect, expected=drop.rule["client"] or str(clients.network))
 
 
 def _find_loopback_drop(view: TimelineIndex, node: str, hook: str) -> FilterDrop | None:

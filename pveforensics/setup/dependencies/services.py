@@ -47,8 +47,7 @@ def build(view: TimelineIndex) -> Iterator[Requirement]:
     for node in view.nodes:
         for function, unit in UNIT_OF_FUNCTION.items():
             if not is_retired(view, node, unit):
-                service = Resource(ResourceKind.SERVICE, unit, node)
-                yield Requirement(function.on(node), (service,), RequirementPurpose.RUN)
+                yield function.requires(Resource(ResourceKind.SERVICE, unit, node), None, RequirementPurpose.RUN)
 
 
 def is_retired(view: TimelineIndex, node: str, unit: str) -> bool:
@@ -197,8 +196,7 @@ def _own_settings(
 def _broken_ssh_files(view: TimelineIndex, node: str, unit: ListedUnit) -> Iterator[NodeDefect]:
     """Yield what keeps root from logging in through SSH. A running sshd keeps its previous configuration."""
     for row, lines in newest_rows(view, node, "login_faults"):
-        if row["part"] in ("shell", "home") or (
-            row["part"] in ("sshd_config", "host_keys") and unit.active == "failed"
-        ):
+        keeps_sshd_down = row["part"] in ("sshd_config", "host_keys") and unit.active == "failed"
+        if keeps_sshd_down or row["part"] in ("shell", "home"):
             facts = {"file": row["path"], "number": row["number"]}
             yield NodeDefect(DefectKind.MISMATCH, actual=row["name"], evidence=lines, problem=row["part"], facts=facts)

@@ -163,9 +163,8 @@ def _look_up_volume(view: TimelineIndex, storage: Storage, volume: Resource) -> 
     name = volume.name.partition(":")[2].rpartition("/")[2]
     listing = listing_of(view, volume.node, *table)
     if row := listing.rows.get(f"{parent}/{name}"):
-        return ResourceState(
-            defect=lack_of_space(row), is_seen=True, has_space=row["avail"] not in ("", "-", "0", "0B")
-        )
+        has_space = row["avail"] not in ("", "-", "0", "0B")
+        return ResourceState(defect=lack_of_space(row), is_seen=True, has_space=has_space)
     if not parent or not listing.proof:
         return ResourceState()
     owned = _OWNED_VOLUME.match(name)
@@ -177,9 +176,8 @@ def _look_up_file(view: TimelineIndex, storage: Storage, volume: Resource) -> Re
     """Return whether a file exists. If it does, a mount that only fstab expects is not needed for it."""
     state = state_of_path(listing_of(view, volume.node, "referenced_paths", "volume").rows.get(volume.name))
     is_usable = storage_defect(configuration_of_view(view), storage.id, volume.node) is None
-    return replace(
-        state, is_working=state.is_seen and is_usable and storage.type == "dir" and not storage.required_mount_point
-    )
+    is_plain_directory = storage.type == "dir" and not storage.required_mount_point
+    return replace(state, is_working=state.is_seen and is_usable and is_plain_directory)
 
 
 @remembered

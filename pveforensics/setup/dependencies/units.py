@@ -12,7 +12,7 @@ from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot, join_names
 from pveforensics.model.dependencies import DefectKind
-from pveforensics.setup.dependencies.node_defects import NodeDefect, last_boot_start, newest_rows
+from pveforensics.setup.dependencies.node_defects import NodeDefect, is_in_this_boot, last_boot_start, newest_rows
 from pveforensics.setup.service_table import PROXMOX_UNITS
 from pveforensics.timebase import Instant
 
@@ -54,10 +54,9 @@ def listed_units(view: TimelineIndex, node: str) -> Mapping[str, ListedUnit]:
             if not unit.active or has_started_meanwhile:
                 unit = ListedUnit(row["active"], row["startup"], listed_at=dump.at, evidence=lines_of_rows(dump, row))
             order = tuple(row["after"].split())
+            required = tuple(row["requires"].split())
             is_queued = unit.is_queued or bool(row["job"])
-            units[row["unit"]] = replace(
-                unit, is_queued=is_queued, after=order, requires=tuple(row["requires"].split())
-            )
+            units[row["unit"]] = replace(unit, is_queued=is_queued, after=order, requires=required)
     return units
 
 
@@ -86,8 +85,7 @@ def _has_just_failed(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]
     """Return whether a unit is starting only because systemd restarts it after each failure."""
     since = row_time(view, dump.node, row.get("since", ""))
     failures = view.events_with(dump.node, "unit", row["unit"], "service.failed")
-    booted = last_boot_start(view, dump.node)
-    in_this_boot = (at for at, _ in failures[-1:] if booted is None or booted.us <= at.us)
+    in_this_boot = (at for at, _ in failures[-1:] if is_in_this_boot(view, dump.node, at))
     return since is not None and any(since.seconds_since(at) <= _START_TIMEOUT_S for at in in_this_boot)
 
 
@@ -134,9 +132,8 @@ def _path_to(successors: Mapping[str, str], first: str, last: str) -> list[str]:
 def _find_cycle(view: TimelineIndex, node: str, name: str) -> NodeDefect | None:
     """Return the ordering cycle that has a unit, from the order of all units or else from the log of this boot."""
     successors = _paths_from(listed_units(view, node), name)
-    booted = last_boot_start(view, node)
     drops = view.events_with(node, "unit", name, "service.ordering_cycle")[-1:]
-    logged = tuple(line for at, event in drops if booted is None or booted.us <= at.us for line in event.evidence[:1])
+    logged = tuple(line for at, event in drops if is_in_this_boot(view, node, at) for line in event.evidence[:1])
     if name not in successors and not logged:
         return None
     cycle = _path_to(successors, name, name) if name in successors else []
@@ -190,10 +187,6 @@ def _custom_lines(
             link = (other, row["unit"]) if row["directive"] == "Before" else (row["unit"], other)
             if link in links:
                 remaining = " ".join(name for name in names if name != other)
-                facts = {
-                    "culprit": row["unit"],
-                    "file": row["path"],
-                    "number": str(whole_number(row["number"])),
-                    "other": other,
-                }
+                number = str(whole_number(row["number"]))
+                facts = {"culprit": row["unit"], "file": row["path"], "number": number, "other": other}
                 yield {**facts, "new_line": f"{row['directive']}={remaining}"}, lines

@@ -10,7 +10,7 @@ from pveforensics.model.dependencies import DefectKind, ResourceKind
 from pveforensics.setup.collected.interfaces import IpAddress, LiveInterface, NodeNetwork, Stanza, parse_subnets
 from pveforensics.setup.dependencies.listings import ListedRow, last_change_of, listing_of
 from pveforensics.setup.dependencies.network import INTERFACES_FILE, PHYSICAL_NIC, UNANSWERED, best_route
-from pveforensics.setup.dependencies.node_defects import NodeDefect, last_boot_start, locate_option
+from pveforensics.setup.dependencies.node_defects import NodeDefect, is_in_this_boot, last_boot_start, locate_option
 from pveforensics.setup.dependencies.node_name import hosts_entries
 from pveforensics.setup.dependencies.packages import broken_packages
 from pveforensics.setup.dependencies.units import listed_service
@@ -101,14 +101,12 @@ def _explain_by_stanza(view: TimelineIndex, network: NodeNetwork, stanza: Stanza
     started = {name for other in network.stanzas.values() for name in other.file.fields.get("auto", "").split()}
     if started and stanza.name not in started:
         since = _boot_with_current_file(view, network.node)
-        return replace(
-            defect, problem="no_auto", since=since, evidence=distinct_lines(stanza.line_of(), *defect.evidence)
-        )
+        lines = distinct_lines(stanza.line_of(), *defect.evidence)
+        return replace(defect, problem="no_auto", since=since, evidence=lines)
     if invalid := [address for address in stanza.addresses if not parse_subnets([address])]:
         lines = distinct_lines(stanza.line_of("address"))
-        return replace(
-            defect, problem="invalid", actual=invalid[0], evidence=lines, facts=locate_option(stanza, "address")
-        )
+        facts = locate_option(stanza, "address")
+        return replace(defect, problem="invalid", actual=invalid[0], evidence=lines, facts=facts)
     if defect.problem == "no_address" and not stanza.addresses:
         return replace(defect, problem="unconfigured", expected=_named_address(view, network.node))
     nics = network.configured_ports(stanza.name) or [stanza.name]
@@ -120,9 +118,8 @@ def _explain_by_stanza(view: TimelineIndex, network: NodeNetwork, stanza: Stanza
 
 
 def _with_logged_error(view: TimelineIndex, node: str, stanza: Stanza, defect: NodeDefect) -> NodeDefect:
-    booted = last_boot_start(view, node)
     for at, error in view.events_with(node, "iface", stanza.name, "net.ifreload_error")[-1:]:
-        if booted is None or booted.us <= at.us:
+        if is_in_this_boot(view, node, at):
             facts = {**defect.facts, "error": error.fields["detail"]}
             return replace(defect, evidence=(*defect.evidence, *error.evidence[:1]), facts=facts, since=at)
     return defect

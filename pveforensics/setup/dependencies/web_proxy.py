@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Evidence, Interval
+from pveforensics.model import Evidence
 from pveforensics.model.dependencies import DefectKind
 from pveforensics.setup.collected.interfaces import network_of, parse_ip
 from pveforensics.setup.dependencies.listings import last_change_of
@@ -86,12 +86,9 @@ def _find_absent_address(view: TimelineIndex, node: str) -> NodeDefect | None:
     # An interface that should have the address is the fault, and not this setting.
     if network.interfaces_with([str(ip)]) or not (is_bound or listed_service(view, node, PROXY).is_down):
         return None
-    lines = tuple(line for each in view.timeline.settings if _is_listen_address(each, node) for line in each.evidence)
+    settings = (setting for setting in view.timeline.settings if setting.setting_key == "pveproxy_defaults.LISTEN_IP")
+    lines = tuple(line for setting in settings if setting.node == node for line in setting.evidence)
     return NodeDefect(DefectKind.MISSING, str(ip), evidence=lines, problem="listen", facts={"file": PROXY_DEFAULTS})
-
-
-def _is_listen_address(setting: Interval, node: str) -> bool:
-    return setting.subject.endswith(f":{node}/pveproxy_defaults.LISTEN_IP")
 
 
 def _find_inaccessible_paths(view: TimelineIndex, node: str) -> Iterator[NodeDefect]:
@@ -110,9 +107,8 @@ def _find_inaccessible_paths(view: TimelineIndex, node: str) -> Iterator[NodeDef
 
 def _find_unusable_certificate(view: TimelineIndex, node: str, service: Service) -> NodeDefect | None:
     """Return what is wrong with the certificate that a service serves (pve-manager:PVE/Service/pveproxy.pm)."""
-    files = {
-        row["path"].rpartition("/")[2]: (row, lines) for row, lines in newest_rows(view, node, "certificate_files")
-    }
+    listed = newest_rows(view, node, "certificate_files")
+    files = {row["path"].rpartition("/")[2]: (row, lines) for row, lines in listed}
     for name in filter(files.__contains__, service.certificates):
         row, lines = files[name]
         if name != service.certificates[-1] and "missing" in (row["state"], row["private"]):

@@ -9,7 +9,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.model.changes import SECTION_KEY, ValueSource
 from pveforensics.setup.collected.interfaces import network_of
-from pveforensics.setup.parts import GUEST_PORT
+from pveforensics.setup.parts import GUEST_PORT, port_names
 from pveforensics.setup.versions.differences import FileVersion
 from pveforensics.setup.versions.settings import FileId, SettingKey, Settings, SettingValue
 
@@ -30,9 +30,7 @@ def find_live_bridges(view: TimelineIndex, node: str, guest: str, settings: Sett
     found = {}
     for (subject, key), value in settings.items():
         configured = _BRIDGE.search(value.text) if key.startswith("net") else None
-        number = key.removeprefix("net")
-        names = (f"fwpr{vmid}p{number}", f"tap{vmid}i{number}", f"veth{vmid}i{number}") if configured else ()
-        port = next((live[name] for name in names if name in live), None)
+        port = next((live[name] for name in port_names(vmid, key) if name in live), None)
         if not configured or port is None or port.master in ("", "ovs-system") or GUEST_PORT.fullmatch(port.master):
             continue
         # A tag on a bridge that is not VLAN aware creates a bridge such as vmbr0v20.
