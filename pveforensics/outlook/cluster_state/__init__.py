@@ -61,8 +61,6 @@ class ClusterNode(Struct, frozen=True):
     """The last state that the bundle shows. A node that is not offline takes part in the cluster whatever this is."""
     is_unreachable: bool = False
     """Whether a peer lost the node and did not see it return. A peer without quorum may be the one that is cut off."""
-    status_evidence: Evidence | None = None
-    """The line that shows that the node is offline or in maintenance."""
     memory_bytes: int | None = None
     memory_evidence: Evidence | None = None
     subnets: tuple[Subnet, ...] | None = None
@@ -72,14 +70,12 @@ class ClusterNode(Struct, frozen=True):
 class HaServiceStatus(Struct, frozen=True):
     """The current state of an HA resource, such as `started`, `stopped`, `freeze`, `migrate` or `error`.
 
-    `target` is the destination of a migration in progress. `maintenance_node` is the node that the resource left for
-    that node's maintenance, and to which it returns afterward.
+    `target` is the destination of a migration in progress.
     """
 
     state: str
     node: str
     target: str = ""
-    maintenance_node: str = ""
     evidence: Evidence | None = None
 
 
@@ -102,12 +98,9 @@ class HaManager(Struct, frozen=True):
     shutdown_policy: str = "conditional"
     shutdown_policy_evidence: Evidence | None = None
     scheduler: str = "basic"
-    rebalances_on_start: bool = False
     rebalances_automatically: bool = False
-    scheduler_evidence: Evidence | None = None
     version: tuple[int, ...] | None = None
     """The version of pve-ha-manager on the master, or else the oldest one on any node, such as `(5, 1, 2)`."""
-    version_evidence: Evidence | None = None
 
     @property
     def is_disarmed(self) -> bool:

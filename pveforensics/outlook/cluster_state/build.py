@@ -25,6 +25,7 @@ def build_cluster_state(view: TimelineIndex, history: History) -> ClusterState:
     records = guest_records(history)
     configuration = with_guests_on_last_nodes(view, configured, ha, nodes, records)
     locks = (interval.fields for interval in intervals if interval.is_about("lock") and interval.state == "set")
+    ongoing = [interval for interval in intervals if interval.end is None]
     return ClusterState(
         configuration=configuration,
         cluster=view.cluster,
@@ -36,15 +37,11 @@ def build_cluster_state(view: TimelineIndex, history: History) -> ClusterState:
         shared_storages=find_shared_storages(view, configuration, intervals),
         unchanged_replicas=_unchanged_replicas(intervals),
         stale_locks=frozenset(lock["guest"] for lock in locks if lock["held"] == "no"),
-        failing_jobs=frozenset(job.fields["jobid"] for job in _ongoing(intervals, "job:") if job.state == "failing"),
-        ceph_faults=frozenset(fault.state for fault in _ongoing(intervals, "ceph:health")),
+        failing_jobs=frozenset(job.fields["jobid"] for job in ongoing if job.qualified_state == "job.failing"),
+        ceph_faults=frozenset(fault.state for fault in ongoing if fault.subject == f"ceph:health@{fault.node}"),
     )
 
 
 def _unchanged_replicas(intervals: Sequence[Interval]) -> frozenset[tuple[str, str]]:
     replicas = (interval.fields for interval in intervals if interval.state == "replica")
     return frozenset((job["guest"], job["target"]) for job in replicas if job["unchanged"] == "yes")
-
-
-def _ongoing(intervals: Sequence[Interval], subject_prefix: str) -> list[Interval]:
-    return [interval for interval in intervals if interval.end is None and interval.subject.startswith(subject_prefix)]

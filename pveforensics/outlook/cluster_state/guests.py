@@ -49,11 +49,7 @@ def with_guests_on_last_nodes(
         for sid, guest in configuration.guests.items()
     }
     homes = {guest.vmid: guest.node for guest in guests.values()}
-    jobs = (
-        None
-        if configuration.jobs is None
-        else tuple(_job_from(homes.get(job.vmid, ""), job) for job in configuration.jobs)
-    )
+    jobs = configuration.jobs and tuple(_job_from(homes.get(job.vmid, ""), job) for job in configuration.jobs)
     moved = replace(configuration, guests=guests, jobs=jobs)
     # A recovered guest gains the node that it came from. A stranded one stays where its configuration is.
     recovered = move_stranded_guests_back(view, moved).guests
@@ -166,10 +162,8 @@ def _listings(view: TimelineIndex) -> Iterator[tuple[tuple[str, str], StateReadi
         at_us = time_of_dump_us(view, dump)
         for row in dump.rows:
             if (runs := _RUNS_BY_LISTED_STATUS.get(row.get("status", ""))) is not None:
-                yield (
-                    (f"{kind}:{row.get('vmid', '')}", dump.node),
-                    StateReading(at_us, runs, dump.line_of_row(row)),
-                )
+                sid = f"{kind}:{row.get('vmid', '')}"
+                yield (sid, dump.node), StateReading(at_us, runs, dump.line_of_row(row))
 
 
 def _configured_memory(guest: Guest) -> int | None:

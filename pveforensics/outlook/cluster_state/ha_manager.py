@@ -9,7 +9,7 @@ from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKi
 from pveforensics.index.by_node import remembered
 from pveforensics.index.copies_of_etc_pve import copy_of_file
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Evidence, Interval, Snapshot
+from pveforensics.model import Interval, Snapshot
 from pveforensics.outlook.cluster_state import HaManager, HaServiceStatus
 from pveforensics.outlook.cluster_state.recency import (
     UNDATED_US,
@@ -20,7 +20,7 @@ from pveforensics.outlook.cluster_state.recency import (
     quorate_dumps,
     time_of_dump_us,
 )
-from pveforensics.outlook.cluster_state.settings import FileSettings, datacenter_settings
+from pveforensics.outlook.cluster_state.settings import datacenter_settings
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.timebase import MINUTE
 
@@ -28,6 +28,7 @@ _STATE_OF_STATUS_WORD = {"disabled": "stopped", "starting": "started", "stopping
 """The words of `ha-manager status` that differ from the state in manager_status."""
 
 _WORDS_OF_UNMANAGED = ("queued", "ignored", "deleting")
+_TRUE_WORDS = ("1", "yes", "on", "true")
 
 
 @remembered
@@ -53,7 +54,6 @@ def find_ha_manager(view: TimelineIndex, configuration: Configuration, intervals
     status = newest_ha_status(view)
     master = newest(_masters(view, intervals))
     disarm = newest(_disarm_modes(view, intervals))
-    version, version_line = _version(view, master.value if master else "")
     datacenter = datacenter_settings(view, copy_of_file(status) if status else "")
     has_file = any(source.path.endswith("datacenter.cfg") for source in view.timeline.sources)
     return HaManager(
@@ -65,16 +65,9 @@ def find_ha_manager(view: TimelineIndex, configuration: Configuration, intervals
         shutdown_policy=datacenter.value("datacenter.ha.shutdown_policy", "conditional"),
         shutdown_policy_evidence=datacenter.line("datacenter.ha.shutdown_policy"),
         scheduler=datacenter.value("datacenter.crs.ha", "basic"),
-        rebalances_on_start=_is_enabled(datacenter, "datacenter.crs.ha-rebalance-on-start"),
-        rebalances_automatically=_is_enabled(datacenter, "datacenter.crs.ha-auto-rebalance"),
-        scheduler_evidence=datacenter.line("datacenter.crs"),
-        version=version,
-        version_evidence=version_line,
+        rebalances_automatically=datacenter.value("datacenter.crs.ha-auto-rebalance").lower() in _TRUE_WORDS,
+        version=_version(view, master.value if master else ""),
     )
-
-
-def _is_enabled(settings: FileSettings, key: str) -> bool:
-    return settings.value(key).lower() in ("1", "yes", "on", "true")
 
 
 def _masters(view: TimelineIndex, intervals: tuple[Interval, ...]) -> Iterator[StateReading[str]]:
@@ -100,16 +93,15 @@ def _disarm_modes(view: TimelineIndex, intervals: tuple[Interval, ...]) -> Itera
             yield StateReading(at.us, "" if period.end else "freeze")
 
 
-def _version(view: TimelineIndex, master: str) -> tuple[tuple[int, ...] | None, Evidence | None]:
-    """Return the version of pve-ha-manager on the master, or else the oldest one, and its line."""
+def _version(view: TimelineIndex, master: str) -> tuple[int, ...] | None:
+    """Return the version of pve-ha-manager on the master, or else the oldest one."""
     installed = [
-        (dump.node != master, numbers, dump.line_of_row(row))
+        (dump.node != master, numbers)
         for dump in view.dumps("pveversion")
         for row in dump.rows
         if row["package"] == "pve-ha-manager" and (numbers := _version_numbers(row["version"]))
     ]
-    _, version, line = min(installed, key=lambda each: each[:2], default=(False, None, None))
-    return version, line
+    return min(installed)[1] if installed else None
 
 
 def _version_numbers(version: str) -> tuple[int, ...]:
@@ -139,7 +131,6 @@ def _service(view: TimelineIndex, status: Snapshot, row: Mapping[str, str]) -> H
         state=row.get("crm_state") or _STATE_OF_STATUS_WORD.get(word, word) or row.get("state", ""),
         node=view.resolve(row.get("node", "")),
         target=row.get("target", ""),
-        maintenance_node=row.get("maintenance_node", ""),
         evidence=status.line_of_row(row),
     )
 
@@ -149,11 +140,11 @@ def _after_change(service: HaServiceStatus, change: GuestChange, configuration: 
     line = first_line(change.evidence)
     if change.what == GuestChangeKind.STATE:
         return replace(service, state=change.to, target="", evidence=line)
-    node = node_after_change(change)
+    node = _node_after_change(change)
     return replace(service, node=node, evidence=line) if node in configuration.nodes else service
 
 
-def node_after_change(change: GuestChange) -> str:
+def _node_after_change(change: GuestChange) -> str:
     """Return the node on which a log message shows a guest, or an empty string if it shows none."""
     if change.what == GuestChangeKind.RECOVERED:
         return change.to

@@ -115,11 +115,7 @@ def _shared_storage(
 
 def _nodes_without(storage: Storage, intervals: Sequence[Interval]) -> tuple[str, ...]:
     """Return the nodes on which an outage of the storage has no end."""
-    outages = (
-        interval
-        for interval in intervals
-        if interval.is_about("storage") and interval.state == "offline" and interval.end is None
-    )
+    outages = (state for state in intervals if state.qualified_state == "storage.offline" and state.end is None)
     nodes = {outage.node for outage in outages if outage.fields.get("storage") == storage.id}
     return tuple(sorted(filter(None, nodes)))
 
@@ -139,7 +135,7 @@ def _own_ceph_monitors(view: TimelineIndex) -> tuple[NetworkAddress, ...]:
     ceph_conf = next(view.dumps("ceph_conf"), None)
     if ceph_conf is None:
         return ()
-    lines = (each.evidence[0] for each in view.timeline.settings if each.subject.endswith("/ceph_conf.mon_host"))
+    lines = (each.evidence[0] for each in view.timeline.settings if each.setting_key == "ceph_conf.mon_host")
     line = first_line(lines)
     # A monitor may be written with its protocols, as in `[v2:10.0.0.1:3300,v1:10.0.0.1:6789]`.
     hosts = (each.split("v1:")[-1].split("v2:")[-1] for each in split_words(ceph_conf.fields.get("mon_host", "")))

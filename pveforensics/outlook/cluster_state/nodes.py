@@ -45,11 +45,9 @@ def _node(view: TimelineIndex, corosync: FileSettings, member: Member, history: 
     ha_states = list(_states_for_ha(view, name))
     # HA keeps a node in `maintenance` after it has gone down, so that state shows nothing about it.
     decisive = (state for state in ha_states if state.value != "maintenance")
-    reports = [StateReading(state.at_us, state.value in _OFFLINE_FOR_HA, state.evidence) for state in decisive]
+    reports = [StateReading(state.at_us, state.value in _OFFLINE_FOR_HA) for state in decisive]
     reports += _offline_by_member_lists(view, member)
     offline = newest((*reports, *_returns(name, history.intervals), *_offline_by_record(periods)))
-    maintenance = _maintenance(newest(ha_states), lrm)
-    reasons = [each for each in (offline, maintenance) if each is not None and each.value]
     memory = newest(_memory_sizes(view, name))
     return ClusterNode(
         name=name,
@@ -58,11 +56,10 @@ def _node(view: TimelineIndex, corosync: FileSettings, member: Member, history: 
         links=links_of_member(view, corosync, member),
         evidence=corosync.line(f"nodelist.{name}.quorum_votes", f"nodelist.{name}.name"),
         lrm=lrm.value if lrm else None,
-        in_maintenance=maintenance is not None and maintenance.value,
+        in_maintenance=_is_in_maintenance(newest(ha_states), lrm),
         is_offline=offline is not None and offline.value,
         last_state=_last_state(periods, offline),
         is_unreachable=_is_unreachable(name, history.intervals),
-        status_evidence=reasons[0].evidence if reasons else None,
         memory_bytes=memory.value if memory else None,
         memory_evidence=memory.evidence if memory else None,
         subnets=subnets_of_node(view, name),
@@ -74,11 +71,11 @@ def _is_unreachable(node: str, intervals: Sequence[Interval]) -> bool:
     return any(outage.state == "unreachable" for outage in outages)
 
 
-def _maintenance(ha_state: StateReading[str] | None, lrm: StateReading[LrmStatus] | None) -> StateReading[bool] | None:
+def _is_in_maintenance(ha_state: StateReading[str] | None, lrm: StateReading[LrmStatus] | None) -> bool:
     """Return whether a node is in maintenance according to the master, or else according to its LRM."""
     if ha_state is not None:
-        return StateReading(ha_state.at_us, ha_state.value == "maintenance", ha_state.evidence)
-    return StateReading(lrm.at_us, lrm.value.mode == "maintenance", lrm.value.evidence) if lrm else None
+        return ha_state.value == "maintenance"
+    return lrm is not None and lrm.value.mode == "maintenance"
 
 
 def _states_for_ha(view: TimelineIndex, node: str) -> Iterator[StateReading[str]]:
@@ -88,10 +85,10 @@ def _states_for_ha(view: TimelineIndex, node: str) -> Iterator[StateReading[str]
         if status and row.get("type") == "node" and row.get("name") == node:
             is_entering_maintenance = row["status"] == "online" and _is_maintenance_requested(status, node)
             state = "maintenance" if is_entering_maintenance else row["status"]
-            yield StateReading(time_of_dump_us(view, status), state, status.line_of_row(row))
+            yield StateReading(time_of_dump_us(view, status), state)
     for at, event in view.events_of_all("crm_node_state_changed"):
         if event.fields.get("node") == node:
-            yield StateReading(at.us, event.fields.get("to", ""), first_line(event.evidence))
+            yield StateReading(at.us, event.fields.get("to", ""))
 
 
 def _is_maintenance_requested(status: Snapshot, node: str) -> bool:
@@ -107,11 +104,11 @@ def _offline_by_member_lists(view: TimelineIndex, member: Member) -> Iterator[St
     for dump in quorate_dumps(view, "members", "cluster_status"):
         for row in dump.rows:
             if row.get("name") == member.name and row.get("online"):
-                yield StateReading(time_of_dump_us(view, dump), row["online"] == "no", dump.line_of_row(row))
+                yield StateReading(time_of_dump_us(view, dump), row["online"] == "no")
     for dump in view.uncut_dumps("quorum_status"):
         if dump.fields.get("quorate") == "yes" and dump.rows and dump.at is not None:
             listed = {view.resolve(row.get("nodeid") or row.get("name", "")) for row in dump.rows}
-            yield StateReading(dump.at.us, member.name not in listed, first_line(dump.evidence))
+            yield StateReading(dump.at.us, member.name not in listed)
 
 
 def _returns(node: str, intervals: Sequence[Interval]) -> Iterator[StateReading[bool]]:
@@ -126,7 +123,7 @@ def _offline_by_record(periods: Sequence[NodePeriod]) -> Iterator[StateReading[b
     """Yield since when a node is out of the cluster at the end of the logs."""
     for period in (*periods[-1:], last_logged_period(periods)):
         if period is not None and period.since is not None and _is_out_of_cluster(period):
-            yield StateReading(period.since.us, True, first_line(period.evidence))
+            yield StateReading(period.since.us, True)
 
 
 def _is_out_of_cluster(last: NodePeriod) -> bool:

@@ -29,7 +29,7 @@ def corosync_settings(view: TimelineIndex) -> FileSettings:
 
 def datacenter_settings(view: TimelineIndex, preferred_copy: str) -> FileSettings:
     """Return the settings of datacenter.cfg, from the preferred copy of /etc/pve if that has the file."""
-    paths = [each.evidence[0].path for each in view.timeline.settings if "/datacenter." in each.subject]
+    paths = [each.evidence[0].path for each in view.timeline.settings if each.setting_key.startswith("datacenter.")]
     if not paths:
         return FileSettings()
     return _settings_of_file(view, next((path for path in paths if path.startswith(f"{preferred_copy}/")), paths[0]))
