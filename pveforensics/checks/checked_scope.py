@@ -77,10 +77,7 @@ def _modified_files(view: TimelineIndex) -> tuple[str, ...]:
 
 def _are_storages_active(view: TimelineIndex, node: str) -> bool | None:
     configuration = configuration_of_view(view)
-    enabled = (
-        each for each in (configuration.storages or {}).values() if each.is_usable_on(node) and not each.disabled
-    )
-    statuses = {configuration.status_of(node, storage.id)[0] for storage in enabled}
+    statuses = {configuration.status_of(node, storage.id)[0] for storage in configuration.storages_on(node)}
     return statuses == {"active"} if statuses and "" not in statuses else None
 
 

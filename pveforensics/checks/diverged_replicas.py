@@ -33,6 +33,7 @@ SLACK_S = 900
 NEVER = 1 << 40
 
 _SIZE = LazyPattern(r"(?P<number>\d{1,15}(?:\.\d{1,4})?)(?P<unit>[KMGTP]?)B?", re.ASCII)
+_WHY_UNSURE = "the two snapshot lists may have been collected at different times or during a replication run"
 
 
 class DivergenceRule(StrEnum):
@@ -147,9 +148,8 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
             ha_nodes = set(possible_nodes(configuration, started[guest.sid], guest.node))
         for target in configuration.nodes:
             if target != guest.node:
-                yield from _faults_on_target(
-                    view, configuration, guest, target, ha="yes" if target in ha_nodes else "no"
-                )
+                ha = "yes" if target in ha_nodes else "no"
+                yield from _faults_on_target(view, configuration, guest, target, ha)
 
 
 def _can_have_copies(configuration: Configuration, guest: Guest) -> bool:
@@ -328,11 +328,9 @@ def _compare_with_recorded_run(pair: VolumePair) -> Iterator[CopyFault]:
     # A newer replica is a fault only if its run was over when the state was read, so that it should be recorded.
     is_newer = copied > recorded + 1 and not sync.running and (sync.cut_at is not None or read_after_run)
     if is_older or is_newer:
-        yield CopyFault(
-            DivergenceRule.OLDER_THAN_RECORDED if is_older else DivergenceRule.NEWER_THAN_RECORDED,
-            distinct_lines(sync.evidence, pair.away.runs[copied]),
-            {"recorded": Instant(recorded * SECOND).utc_words()},
-        )
+        rule = DivergenceRule.OLDER_THAN_RECORDED if is_older else DivergenceRule.NEWER_THAN_RECORDED
+        lines = distinct_lines(sync.evidence, pair.away.runs[copied])
+        yield CopyFault(rule, lines, {"recorded": Instant(recorded * SECOND).utc_words()})
 
 
 def _snapshot_only_on_target(pair: VolumePair, common: Sequence[DatasetSnapshot]) -> Iterator[CopyFault]:
@@ -345,18 +343,16 @@ def _snapshot_only_on_target(pair: VolumePair, common: Sequence[DatasetSnapshot]
     """
     names = list(pair.away.snapshots)
     last_common = max(common, key=lambda each: names.index(each.name))
+    last_common_index = names.index(last_common.name)
     for index, each in enumerate(pair.away.snapshots.values() if not pair.sync.running else ()):
         is_unknown_to_source = each.name not in pair.home.snapshots and each.name not in pair.guest.snapshots
         # Without creation times, the order of the list decides. It begins with the oldest snapshot.
-        is_younger = (
-            each.creation > last_common.creation
-            if each.creation and last_common.creation
-            else index > names.index(last_common.name)
-        )
+        is_younger = index > last_common_index
+        if each.creation and last_common.creation:
+            is_younger = each.creation > last_common.creation
         if is_unknown_to_source and is_younger and replication_snapshot_time(each.name) is None:
-            yield CopyFault(
-                DivergenceRule.SNAPSHOT_ONLY_ON_TARGET, distinct_lines(each.evidence), {"snapshot": each.name}
-            )
+            lines = distinct_lines(each.evidence)
+            yield CopyFault(DivergenceRule.SNAPSHOT_ONLY_ON_TARGET, lines, {"snapshot": each.name})
             return
 
 
@@ -445,12 +441,8 @@ def _copies_without_job(
     for disk in guest.disks:
         dataset, storage = configuration.dataset(disk), configuration.storage(disk.storage)
         by_zsync = any(each.name.startswith("rep_") for each in listing.snapshots.get(dataset, ()))
-        if (
-            on_zfs
-            and configuration.holds(target, disk)
-            and not by_zsync
-            and configuration.holds(guest.node, disk) is not False
-        ):
+        is_second_copy = configuration.holds(target, disk) and configuration.holds(guest.node, disk) is not False
+        if on_zfs and is_second_copy and not by_zsync:
             yield disk, dataset, distinct_lines(listing.evidence.get(dataset), disk.evidence)
         # No job can replicate an LVM volume.
         if storage is not None and not storage.shared and storage.type in ("lvm", "lvmthin"):
@@ -474,9 +466,7 @@ def _diverged(pair: VolumePair, fault: CopyFault, ha: str) -> Interval:
         "target": pair.job.target,
         "rule": fault.rule.value,
         "present": "yes" if fault.sure else "unknown",
-        "why": ""
-        if fault.sure
-        else "the two snapshot lists may have been collected at different times or during a replication run",
+        "why": "" if fault.sure else _WHY_UNSURE,
         "last": Instant(newest * SECOND).utc_words() if newest else "",
         "age": duration_words(listed_at - newest) if newest and listed_at > newest else "",
         "later_sync": Instant(pair.recorded * SECOND).utc_words() if has_later_sync else "",

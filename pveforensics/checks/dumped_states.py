@@ -11,7 +11,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.standalone import is_standalone, reports_no_cluster
-from pveforensics.setup.service_table import PROXMOX_UNITS, RESULTS, unit_of
+from pveforensics.setup.service_table import PROXMOX_UNITS, RESULTS, unit_or_corosync
 from pveforensics.timebase import DAY, SECOND, Instant
 
 _VIRTUAL = LazyPattern(r"lo$|vmbr|tap|veth|fwbr|fwpr|fwln|bond|vlan|docker|wg|tun|.*\.\d+$")
@@ -57,22 +57,13 @@ def installed_packages(view: TimelineIndex, _: Configuration, __: Sequence[Inter
     """
     seen = set()
     for dump in (*view.dumps("pveversion"), *view.dumps("dpkg_list")):
-        found = [
-            (row["package"], row["version"], lines_of_rows(dump, row))
-            for row in dump.rows
-            if row["package"] in PACKAGES
-        ]
+        rows = (row for row in dump.rows if row["package"] in PACKAGES)
+        found = [(row["package"], row["version"], lines_of_rows(dump, row)) for row in rows]
         for package, version, lines in (("kernel", dump.fields.get("kernel", ""), dump.evidence), *found):
             if version[:1].isdigit() and (package, dump.node) not in seen:
                 seen.add((package, dump.node))
-                yield Interval(
-                    f"package:{package}@{dump.node}",
-                    "installed",
-                    None,
-                    None,
-                    {"package": package, "version": version, "kernel_package": _kernel_package(dump, version)},
-                    lines,
-                )
+                fields = {"package": package, "version": version, "kernel_package": _kernel_package(dump, version)}
+                yield Interval(f"package:{package}@{dump.node}", "installed", None, None, fields, lines)
 
 
 def _kernel_package(dump: Snapshot, release: str) -> str:
@@ -99,15 +90,11 @@ def expired_certificates(view: TimelineIndex, known: Configuration, _: Sequence[
         name = name if is_served else "pve-ssl.pem"
         now = max(filter(None, (dump.at, view.last_sign(dump.node))), default=None)
         expiry = Instant(whole_number(row.get("not_after")) * SECOND)
+        if now is None or not expiry.us or node not in known.nodes or (name, node) in reported:
+            continue
         # pveupdate renews a certificate in its last two weeks (pve-manager:bin/pveupdate), so one that expires sooner
         # has not been renewed.
-        if (
-            now is None
-            or not expiry.us
-            or node not in known.nodes
-            or expiry.us - now.us > 14 * DAY
-            or (name, node) in reported
-        ):
+        if expiry.us - now.us > 14 * DAY:
             continue
         reported.add((name, node))
         days = str(abs(expiry.us - now.us) // DAY)
@@ -140,7 +127,7 @@ def failed_units(view: TimelineIndex, _: Configuration, intervals: Sequence[Inte
 
 def _unit_failure(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> Interval | None:
     """Return the `down` state of a unit that has failed or is restarting after a failure, or None for other units."""
-    unit = "corosync" if row["unit"] == "corosync.service" else unit_of(row["unit"])
+    unit = unit_or_corosync(row["unit"])
     result = row.get("result", "")
     is_restarting = row["active"] == "activating" and result
     if not unit or not (row["active"] == "failed" or is_restarting):
@@ -210,12 +197,9 @@ def _went_down_after(view: TimelineIndex, node: str, at: Instant | None) -> bool
     Usually the boot that includes `at` then has a known end. But the system log may stop before the change, so that
     `at` falls between the logged end of one boot and the start of the next. That counts too.
     """
-    boots_ending_before_change = (
-        boot
-        for boot in view.boots_of(node)
-        if at and boot.end and boot.next_start and boot.end.us <= at.us < boot.next_start.us
-    )
-    return boot_end_after(view, node, at) is not None or any(boots_ending_before_change)
+    gaps = ((boot.end, boot.next_start) for boot in view.boots_of(node))
+    is_in_gap = any(at and end and next_start and end.us <= at.us < next_start.us for end, next_start in gaps)
+    return is_in_gap or boot_end_after(view, node, at) is not None
 
 
 def _package_name(word: str) -> str:

@@ -38,7 +38,7 @@ def find_guest_backups(
         last = _last_backup(view, guest)
         since_us = last.at.us + SECOND if last else created_us(view, guest.vmid)
         later = (setback for setback in setbacks.get(guest.sid, ()) if setback[0] > since_us)
-        _, state = max(later, default=(0, _state_without_setback(view, guest, last)))
+        _, state = max(later, default=(0, _state_without_setback(view, guest, last, since_us)))
         if last is None:
             rows.append(GuestBackup(guest.sid, guest.name, state))
         else:
@@ -57,7 +57,7 @@ def _setbacks(intervals: Sequence[Interval]) -> Iterator[tuple[str, tuple[int, B
     """Yield each guest that did not get a backup, with the time and the reason."""
     for interval in intervals:
         fields = interval.fields
-        if interval.subject.startswith("task:vzdump:") and interval.state == "failed" and not fields.get("saved"):
+        if interval.qualified_state == "task.failed" and fields["type"] == "vzdump" and not fields.get("saved"):
             state = BackupState.FAILED
         elif interval.is_about("backup"):
             state = BackupState(interval.state)
@@ -67,9 +67,9 @@ def _setbacks(intervals: Sequence[Interval]) -> Iterator[tuple[str, tuple[int, B
             yield from ((guest, (at.us, state)) for guest in fields["guest"].split())
 
 
-def _state_without_setback(view: TimelineIndex, guest: Guest, last: GoodBackup | None) -> BackupState:
+def _state_without_setback(view: TimelineIndex, guest: Guest, last: GoodBackup | None, since_us: int) -> BackupState:
     node = guest.current_node
-    if _has_logged_failure(view, guest, last):
+    if _has_logged_failure(view, guest, since_us):
         return BackupState.FAILED
     if lacks_backup_job(view, guest.vmid, node):
         return BackupState.JOB_DISABLED if _jobs_of(view, guest) else BackupState.NO_JOB
@@ -78,9 +78,8 @@ def _state_without_setback(view: TimelineIndex, guest: Guest, last: GoodBackup |
     return BackupState.SUCCEEDED if last else BackupState.NOT_LOGGED
 
 
-def _has_logged_failure(view: TimelineIndex, guest: Guest, last: GoodBackup | None) -> bool:
+def _has_logged_failure(view: TimelineIndex, guest: Guest, since_us: int) -> bool:
     """Return whether the journal has a newer error, for bundles without the tasks."""
-    since_us = last.at.us + SECOND if last else created_us(view, guest.vmid)
     errors = view.events_with(guest.node, "vmid", guest.vmid, "backup.guest_failed")
     return any(at.us > since_us and not step_after_backup(error.fields.get("reason", "")) for at, error in errors)
 

@@ -21,7 +21,7 @@ from pveforensics.setup.dependencies.guest_networks import has_live_port, networ
 from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.setup.dependencies.network_users import is_inactive_uplink, networks_above
 from pveforensics.setup.dependencies.node_defects import NodeFunction
-from pveforensics.setup.parts import Guest, bridge_of, is_set, name_guests
+from pveforensics.setup.parts import Guest, bridge_of, is_set, name_guests, port_names
 from pveforensics.setup.references import parse_properties
 from pveforensics.timebase import Instant
 
@@ -68,11 +68,10 @@ class GuestsBehindPorts:
         # A fault that lasts affects the guests according to the collected configuration.
         view = self._view
         at = fault.start if fault.end else None
-        dead = (
-            bridges_without_uplink(view, fault.node, interface, at)
-            if at
-            else set(networks_above(view, fault.node, interface))
-        )
+        if at:
+            dead = bridges_without_uplink(view, fault.node, interface, at)
+        else:
+            dead = set(networks_above(view, fault.node, interface))
         if not dead:
             return {}
         network = network_of(self._view, fault.node)
@@ -116,7 +115,7 @@ def _nodes_of_stays(record: GuestRecord) -> Iterator[str]:
 
 def _is_running(view: TimelineIndex, guest: Guest, node: str) -> bool:
     """Return whether the list of guests or of interfaces shows a guest running on a node."""
-    row = listing_of(view, node, "qm_list" if guest.sid.startswith("vm:") else "pct_list", "vmid").rows.get(guest.vmid)
+    row = listing_of(view, node, "pct_list" if guest.is_container else "qm_list", "vmid").rows.get(guest.vmid)
     if row is not None:
         return row["status"] == "running"
     return any(has_live_port(network_of(view, node), guest, key) for key in network_devices(guest))
@@ -149,9 +148,8 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         if fault.how in _PERHAPS_INTENDED and _may_be_internal(view, chains[0]):
             continue
         for unmet in chains:
-            yield Interval(
-                f"need:{unmet.user.name}@{fault.node}", "unreached", None, None, unmet.state_fields, unmet.evidence
-            )
+            subject = f"need:{unmet.user.name}@{fault.node}"
+            yield Interval(subject, "unreached", None, None, unmet.state_fields, unmet.evidence)
         is_logged = any((fault.node, resource.name) in logged for unmet in chains for resource in unmet.resources[2:])
         is_fault_of_node = is_inactive_uplink(view, chains[0].resources[1])
         if not is_logged and not is_fault_of_node and fault.how != "without_port":
@@ -167,19 +165,15 @@ def _find_path_faults(
         if not unmet.key.startswith("net") or not _is_running(view, guest, node):
             continue
         if unmet.purpose is RequirementPurpose.REACH or _has_lost_bridge(view, guest, unmet):
-            yield (
-                _PathFault(node, bridge_of(guest.options[unmet.key]), _how_cut_off(unmet), unmet.defect.expected),
-                unmet,
-            )
+            bridge = bridge_of(guest.options[unmet.key])
+            yield _PathFault(node, bridge, _how_cut_off(unmet), unmet.defect.expected), unmet
 
 
 def _has_lost_bridge(view: TimelineIndex, guest: Guest, unmet: UnmetRequirement) -> bool:
     """Return whether a bridge was removed under a running guest. A guest can also still be on its former bridge."""
     network = network_of(view, unmet.user.node)
     is_gone = unmet.resource.kind is ResourceKind.BRIDGE and unmet.resource.name not in network.live
-    number = unmet.key.removeprefix("net")
-    names = (f"fwpr{guest.vmid}p{number}", f"tap{guest.vmid}i{number}", f"veth{guest.vmid}i{number}")
-    ports = filter(None, map(network.live.get, names))
+    ports = filter(None, map(network.live.get, port_names(guest.vmid, unmet.key)))
     return is_gone and len(unmet.chain) == 1 and any(not port.master for port in ports)
 
 

@@ -10,7 +10,7 @@ from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval, NodeClock, Snapshot
 from pveforensics.setup.dependencies.services import is_retired
-from pveforensics.setup.service_table import ServiceRole, unit_of, units_with
+from pveforensics.setup.service_table import ServiceRole, unit_of, unit_or_corosync, units_with
 from pveforensics.timebase import Instant
 
 _DRIFT = "detected time drift"
@@ -124,7 +124,7 @@ def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
         is_stopped = _is_stopped_daemon(view, node, row)
         if is_stopped and unit_of(name) == "pve-cluster" and row.get("since"):
             continue  # This has a state of its own, `stopped`.
-        is_other_failure = row["active"] == "failed" and not unit_of(name) and name != "corosync.service"
+        is_other_failure = row["active"] == "failed" and not unit_or_corosync(name)
         if is_stopped or (is_other_failure and not view.whole_coverage(node)):
             fields = {"unit": name, "status": row["active"], "vmid": _container_of(name)}
             since = row_time(view, node, row.get("since", ""))

@@ -100,8 +100,7 @@ class _JobOnNode:
         # Without a backup, the job or the guest's membership in the pool may be new.
         if not backups and (self._job.scope.pool or last_change_of(view, node, self._job.path) is None):
             return self._first_logged_run() if self._job.scope.has_all else None
-        directory = "lxc" if guest.sid.startswith("ct:") else "qemu-server"
-        configured = last_change_of(view, node, f"etc/pve/nodes/{node}/{directory}/{guest.vmid}.conf")
+        configured = last_change_of(view, node, f"etc/pve/nodes/{node}/{guest.type_directory}/{guest.vmid}.conf")
         local = [backup.at for backup in backups[-1:] if any(line.node == node for line in backup.evidence)]
         present = first_sign_on_node(view, guest.vmid, node, [*local, *filter(None, [configured])])
         return max(present, backups[-1].at) if present and backups else present

@@ -18,6 +18,7 @@ from pveforensics.setup.dependencies.network_users import is_inactive_uplink
 from pveforensics.setup.dependencies.node_defects import (
     NodeDefect,
     NodeFunction,
+    is_in_this_boot,
     last_boot_start,
     last_web_clients,
     listed_status,
@@ -132,9 +133,8 @@ def _lost_carrier(view: TimelineIndex, unmet: UnmetRequirement, guests: Sequence
     port = unmet.resource
     interfaces = {resource.name for resource in unmet.resources}
     has_guests = any(guest.bridges & interfaces and listed_status(view, guest) == "running" for guest in guests)
-    booted = last_boot_start(view, port.node)
     losses = view.events_with(port.node, "ifname", port.name, "nic_link_down")
-    is_logged = any(booted is None or booted.us <= at.us for at, _ in losses)
+    is_logged = any(is_in_this_boot(view, port.node, at) for at, _ in losses)
     if not has_guests and not is_logged and is_gateway_responding(view, port.node) is not True:
         problem = "down" if unmet.defect.actual == "DOWN" else "no_link"
         defect = NodeDefect(unmet.defect.kind, unmet.defect.expected, unmet.defect.actual, problem=problem)
@@ -210,11 +210,8 @@ def _first_failure(view: TimelineIndex, node: str, units: Sequence[str], logged:
     times = [outage.start for outage in logged]
     for unit in units:
         # systemd forgets when a masked or disabled unit stopped.
-        stops = (
-            at
-            for name in (unit, f"{unit}.service")
-            for at, _ in view.events_with(node, "unit", name, "service.stopped")
-        )
+        names = (unit, f"{unit}.service")
+        stops = (at for name in names for at, _ in view.events_with(node, "unit", name, "service.stopped"))
         listed = listed_service(view, node, unit)
         stopped = None if listed.active == "failed" else max(filter(None, (booted, *stops)), default=None)
         times.append(listed.since or stopped)

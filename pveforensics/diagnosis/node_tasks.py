@@ -120,7 +120,7 @@ def _lock_interval(view: TimelineIndex, configuration: Configuration, guest: Gue
         "cleared_by": _cleared_by(configuration, guest.lock),
         "written": written.utc_words() if written is not None else "",
         "ha": ha,
-        "tool": "pct" if guest.sid.startswith("ct:") else "qm",
+        "tool": "pct" if guest.is_container else "qm",
     }
     lines = distinct_lines(guest.lines.get("lock"), *(_lines_of_holder(view, task) if task is not None else ()))
     since = _stale_since(view, task, holder.why) if task is not None else None
@@ -135,8 +135,7 @@ def _lines_of_holder(view: TimelineIndex, task: NodeTask) -> tuple[Evidence, ...
 
 def _configuration_written_at(view: TimelineIndex, guest: Guest, node: str) -> Instant | None:
     """Return when config.db last recorded a write to the guest's configuration. The lock was set then or earlier."""
-    directory = "lxc" if guest.sid.startswith("ct:") else "qemu-server"
-    path = f"nodes/{node}/{directory}/{guest.vmid}.conf"
+    path = f"nodes/{node}/{guest.type_directory}/{guest.vmid}.conf"
     return max(_writes_by_path(view).get(path, ()), default=None)
 
 
@@ -171,11 +170,9 @@ def _holder(view: TimelineIndex, guest: Guest) -> _LockHolder:
     if not is_held and _may_be_newer_than_tasks(view, guest, home):
         return _LockHolder("unknown", f"only another node shows the lock, and {home} was collected at a different time")
     holder = holder or _after_remote_migration(view, guest, setters)
-    return holder or _without_running_task(view, home, nodes, _last_holder(view, home, guest, setters))
-
-
-def _last_holder(view: TimelineIndex, node: str, guest: Guest, setters: Sequence[NodeTask]) -> NodeTask | None:
-    return _killed_backup(view, node, guest) or _last_task_of(guest, setters)
+    if holder is not None:
+        return holder
+    return _without_running_task(view, home, nodes, _killed_backup(view, home, guest) or _last_task_of(guest, setters))
 
 
 def _killed_backup(view: TimelineIndex, node: str, guest: Guest) -> NodeTask | None:
@@ -252,7 +249,7 @@ def _holder_during_collection(view: TimelineIndex, guest: Guest, setters: Sequen
     """
     home = guest.current_node
     # A clone has the ID of its source, but locks the new guest.
-    is_new_guest = guest.lock == ("create" if guest.sid.startswith("ct:") else "clone")
+    is_new_guest = guest.lock == ("create" if guest.is_container else "clone")
     if is_new_guest and (clone := _clone_in_progress(view, home, "vzclone" if guest.lock == "create" else "qmclone")):
         return _LockHolder("yes", task=clone)
     for task in setters:

@@ -108,9 +108,8 @@ def _interval(
         **dict.fromkeys(("level", "age_s", "age", "allowed"), ""),
         **age,
     }
-    return Interval(
-        f"job:{job.id}@{sync.source}", state, start, None, fields, distinct_lines(sync.evidence, job.evidence)
-    )
+    lines = distinct_lines(sync.evidence, job.evidence)
+    return Interval(f"job:{job.id}@{sync.source}", state, start, None, fields, lines)
 
 
 def find_refused_keys(
@@ -147,7 +146,7 @@ def _departures(intervals: Sequence[Interval]) -> Mapping[str, SortedTimes]:
     """Return when each guest left each node, by keys such as `100@pve1`."""
     stays = (stay for stay in intervals if stay.state == "hosted")
     return sort_times_by_name(
-        (f"{stay.subject.rpartition(':')[2]}@{stay.fields['node']}", stay.end) for stay in stays if stay.end
+        (f"{stay.guest.partition(':')[2]}@{stay.fields['node']}", stay.end) for stay in stays if stay.end
     )
 
 

@@ -15,11 +15,11 @@ from pveforensics.setup.dependencies.corosync_setup import peer_facts, quorate_m
 from pveforensics.setup.dependencies.firewall import firewall_of
 from pveforensics.setup.dependencies.node_defects import newest_rows
 from pveforensics.setup.dependencies.node_name import check_hosts_entry, management_address, subnet_of_name
+from pveforensics.setup.service_table import SSH_PORT
 from pveforensics.timebase import DAY, MINUTE, Instant
 
 _SERIES_US = 5 * MINUTE  # An earlier failure may have had another cause.
 _MOST_CITED = 4
-_SSH_PORT = 22
 _CONNECTION_ERRORS = ("port 22:", "using public key", "exit code 255")
 _ERRORS_OF_PROBLEM = {
     "refused": _CONNECTION_ERRORS,
@@ -112,12 +112,9 @@ def _lines_of_newest(failures: Sequence[Interval]) -> Iterator[Evidence]:
 
 def _start_of_last_series(failures: Sequence[Interval]) -> Instant | None:
     """Return when the last migrations began to fail, or a job that has been failing ever since."""
-    dated = [(failure.end or failure.start, failure.subject) for failure in failures if failure.start]
+    dated = [(failure.end or failure.start, failure.is_about("job")) for failure in failures if failure.start]
     last_us = max((start.us for start, _ in dated), default=0)
-    return min(
-        (start for start, subject in dated if subject.startswith("job:") or last_us - start.us <= _SERIES_US),
-        default=None,
-    )
+    return min((start for start, is_job in dated if is_job or last_us - start.us <= _SERIES_US), default=None)
 
 
 def _unreachable_members(view: TimelineIndex, source: Member, transfers: Sequence[Interval]) -> Iterator[_Obstacle]:
@@ -158,18 +155,12 @@ def _wrong_address(
 def _firewall_block(view: TimelineIndex, source: Member, target: Member, clients: Sequence[Subnet]) -> _Obstacle | None:
     """Return the line that blocks SSH from a peer. It also keeps the target out of the collection."""
     firewall = firewall_of(view, target.name, subnet_of_name(view, target.name), copy_on=source.name)
-    blocks = (firewall.find_block(client, _SSH_PORT) for client in clients) if firewall else ()
+    blocks = (firewall.find_block(client, SSH_PORT) for client in clients) if firewall else ()
     block = next(filter(None, blocks), None)
     if block is None:
         return None
-    facts = {
-        "problem": "firewall",
-        "file": block.file,
-        "name": block.file.rpartition("/")[2],
-        "number": block.row["line"],
-        "clients": "" if block.is_in_blacklist else ",".join(str(client.network_address) for client in clients),
-    }
-    return target, facts, block.evidence
+    addresses = "" if block.is_in_blacklist else ",".join(str(client.network_address) for client in clients)
+    return target, {"problem": "firewall", **block.facts, "clients": addresses}, block.evidence
 
 
 def _refusing_policy(view: TimelineIndex, target: Member, transfers: Sequence[Interval]) -> _Obstacle | None:

@@ -125,9 +125,13 @@ def with_effects(view: TimelineIndex, tracked: Sequence[Interval], notes: list[s
     """Return the tracked intervals in their order and with more fields, followed by those that they imply."""
     intervals = list(tracked)
     for find in _FIELD_FINDERS:
-        added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, tracked)
-        for position, fields in added:
-            intervals[position] = replace(intervals[position], fields={**intervals[position].fields, **fields})
+        add_fields(intervals, attempt(notes, (), find, view, tracked))
     for tracker in _EFFECT_TRACKERS:
         intervals += attempt(notes, (), tracker, view, tracked)
     return intervals
+
+
+def add_fields(intervals: list[Interval], found: Iterable[tuple[int, dict[str, str]]]) -> None:
+    """Add fields to the intervals at the given positions."""
+    for position, fields in found:
+        intervals[position] = replace(intervals[position], fields={**intervals[position].fields, **fields})

@@ -35,11 +35,6 @@ def _preferred_targets(configuration: Configuration, resource: HaResource) -> It
     for node, priority in priorities.items():
         if priority <= own_priority:
             continue
-        fields = {
-            "guest": guest.sid,
-            "to": node,
-            "by": "group" if is_group else "rule",
-            "id": rule.id,
-        }
+        fields = {"guest": guest.sid, "to": node, "by": "group" if is_group else "rule", "id": rule.id}
         lines = distinct_lines(rule.evidence, resource.evidence)
         yield Interval(f"guest:{guest.sid}@{home}", "failback", None, None, fields, lines)

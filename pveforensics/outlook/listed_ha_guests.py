@@ -18,7 +18,7 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
     """Yield the `unreplicated` state of `guest:<sid>@<node>` for started HA guests that have only local disks.
 
     This is a fallback that uses the newest output of `ha-manager status`. Guests whose configuration is fully in the
-    bundle are skipped, because `history.placement` checks them in more detail.
+    bundle are skipped, because `outlook.placement` checks them in more detail.
     """
     statuses = sorted(view.dumps("ha_status"), key=lambda dump: dump.at.us if dump.at is not None else 0)
     if not statuses:
@@ -36,11 +36,8 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
 
 def _is_fully_configured(configuration: Configuration, sid: str) -> bool:
     """Return whether the bundle has all the configuration that the placement table needs to judge the guest."""
-    return sid in configuration.guests and None not in (
-        configuration.storages,
-        configuration.resources,
-        configuration.jobs,
-    )
+    files = (configuration.storages, configuration.resources, configuration.jobs)
+    return sid in configuration.guests and None not in files
 
 
 def _judge_guest(

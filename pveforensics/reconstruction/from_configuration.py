@@ -33,7 +33,7 @@ from pveforensics.history.guests.guest_listings import listed_names
 from pveforensics.history.guests.starts import find_guest_starts_us
 from pveforensics.history.jobs.good_backups import find_good_backups
 from pveforensics.history.jobs.tasks import names_in_backup_logs
-from pveforensics.history.registry import with_effects
+from pveforensics.history.registry import add_fields, with_effects
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
@@ -132,9 +132,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         replication_runs.find_refused_keys,
         replication_runs.find_departed_jobs,
     ):
-        added: Iterable[tuple[int, dict[str, str]]] = attempt(notes, (), find, view, configuration, history.intervals)
-        for position, fields in added:
-            intervals[position] = replace(intervals[position], fields={**intervals[position].fields, **fields})
+        add_fields(intervals, attempt(notes, (), find, view, configuration, history.intervals))
     intervals = guest_diagnosis.mark_blocked_tasks(intervals, new_intervals)
     rows = tuple(map(_table_row, guest_placements[:MOST_PLACEMENTS]))
     every_change: tuple[Change, ...] = attempt(notes, (), find_changes, view, history.intervals)

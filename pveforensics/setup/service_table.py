@@ -105,6 +105,11 @@ def unit_of(unit: str, description: str = "") -> str:
     return name if name in _TRACKED or _INSTANCE_UNIT.match(name) else ""
 
 
+def unit_or_corosync(unit: str) -> str:
+    """Return the short name of a tracked unit or of corosync, whose log has trackers of its own."""
+    return "corosync" if unit == "corosync.service" else unit_of(unit)
+
+
 def unit_of_process(process: str) -> str:
     """Return the tracked unit whose main process has this name, or the empty text. A worker has another name."""
     return unit_of(_UNIT_BY_PROCESS.get(process, process))

@@ -20,8 +20,8 @@ _ROUNDING_US = 2 * SECOND
 
 def track(view: TimelineIndex, configuration: Configuration, _intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `guest:<sid>@<n>` frozen_by_backup."""
-    for sid, guest in configuration.guests.items():
-        if sid.startswith("ct:"):
+    for guest in configuration.guests.values():
+        if guest.is_container:
             yield from _ended_freezes(view, guest)
             yield from list(_deadlock(view, guest)) or _stall(view, guest)
 

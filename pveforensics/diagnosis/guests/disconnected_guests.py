@@ -206,7 +206,7 @@ def _as_state(view: TimelineIndex, guest: Guest, fault: _Disconnection) -> Inter
         "subnet": str(subnets[0]) if subnets else "",
         "candidate": next(iter(fault.corrected.values()), ""),
         "new_value": ",".join(f"{name}={value}".lstrip("=") for name, value in properties.items() if value),
-        "api_type": "qemu" if guest.sid.startswith("vm:") else "lxc",
+        "api_type": "lxc" if guest.is_container else "qemu",
     }
     lines = distinct_lines(guest.lines.get(fault.key), *fault.evidence)
     state = OUTBOUND_ONLY if fault.how == OUTBOUND_ONLY else "disconnected"

@@ -27,7 +27,7 @@ _INIT = "/sbin/init"
 def find_unusable_disks(view: TimelineIndex, guest: Guest, error: TaskError) -> Iterator[Obstacle]:
     """Yield what is wrong with the content of a guest's disks and fits its error, the most certain first."""
     disks = [disk for disk in guest.disks if disk.holds_data]
-    if guest.sid.startswith("vm:"):
+    if not guest.is_container:
         yield from _refused_images(guest, disks, error)
         return
     if error.hook == "pre-start":

@@ -166,9 +166,8 @@ def _missing_mount_source(
     for unmet in blocking:
         if unmet.key.startswith(("mp", "rootfs", "dev")):
             return Obstacle(unmet, ObstacleRole.CAUSE)
-    binds = [
-        need for need in unverified if need.key.startswith("mp") and need.any_of[0].kind is not ResourceKind.VOLUME
-    ]
+    mounts = (need for need in unverified if need.key.startswith("mp"))
+    binds = [need for need in mounts if need.any_of[0].kind is not ResourceKind.VOLUME]
     return Obstacle(as_missing(binds[0], error), ObstacleRole.CAUSE, "suspected") if len(binds) == 1 else None
 
 

@@ -120,13 +120,8 @@ def _rejection(
 ) -> Obstacle:
     is_shown = shown_value(setting.key, setting.value) == setting.value and "(masked)" not in setting.value
     value = setting.value if is_shown else ""
-    defect = Defect(
-        DefectKind.REJECTED,
-        value,
-        "" if is_vague(error.reason) else error.reason,
-        evidence=error.stating_line,
-        problem=problem,
-    )
+    reason = "" if is_vague(error.reason) else error.reason
+    defect = Defect(DefectKind.REJECTED, value, reason, evidence=error.stating_line, problem=problem)
     setting_itself = (ResourceKind.SETTING, setting.key)
     return own_obstacle(
         guest, setting.key, setting_itself, defect, line=setting.line, basis="stated", correction=correction

@@ -79,7 +79,7 @@ class SymptomFinder:
     def should_run(self, sid: str) -> bool:
         """Return whether HA or "Start at boot" keeps a guest running. HA overrides that option."""
         if self.is_managed(sid):
-            return self._ha_resources[sid].state in ("started", "enabled")
+            return self._ha_resources[sid].should_run
         return sid in self._guests and self._guests[sid].options.get("onboot") == "1"
 
     def is_managed(self, sid: str) -> bool:

@@ -19,7 +19,7 @@ from pveforensics.model.outages import (
 )
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.service_table import PROXY, unit_of
+from pveforensics.setup.service_table import PROXY, unit_or_corosync
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _MOST_PERCENT_USED = 95
@@ -125,9 +125,8 @@ def _storages(view: TimelineIndex) -> Iterator[_OutputReading]:
             lines = lines_of_rows(dump, row)
             name = row.get("storage", "")
             yield _OutputReading(Capability(Aspect.STORAGE, name, dump.node), is_active, dump.at, lines, age_s)
-            yield _OutputReading(
-                Capability(Aspect.SPACE, name, dump.node), is_active and _has_space(row), dump.at, lines, age_s
-            )
+            has_space = is_active and _has_space(row)
+            yield _OutputReading(Capability(Aspect.SPACE, name, dump.node), has_space, dump.at, lines, age_s)
 
 
 def _age_of_storage_status(view: TimelineIndex, status: Snapshot) -> int:
@@ -168,23 +167,21 @@ def _system_disks(view: TimelineIndex) -> Iterator[_OutputReading]:
         below_var = [row for row in dump.rows if f"{row['mount']}/".startswith("/var/")]
         if root:
             has_space = all(map(_has_space, (*root, *below_var)))
-            yield _OutputReading(
-                Capability(Aspect.SYSTEM_DISK, node=dump.node), has_space, dump.at, lines_of_rows(dump, *root), _QUIET_S
-            )
+            disk = Capability(Aspect.SYSTEM_DISK, node=dump.node)
+            yield _OutputReading(disk, has_space, dump.at, lines_of_rows(dump, *root), _QUIET_S)
 
 
 def _units(view: TimelineIndex) -> Iterator[_OutputReading]:
     """Yield `service:<unit>` for each tracked unit whose state systemd shows."""
     for dump in view.dumps("unit_status"):
         for row in dump.rows:
-            unit = "corosync" if row["unit"] == "corosync.service" else unit_of(row["unit"])
+            unit = unit_or_corosync(row["unit"])
             if unit and row["active"]:
                 capability = Capability(Aspect.SERVICE, unit, dump.node)
                 # pve-guests runs only at boot and refuses a manual start, so its repair leaves it inactive.
                 is_cleared = unit == "pve-guests" and row["active"] == "inactive"
-                yield _OutputReading(
-                    capability, row["active"] == "active" or is_cleared, dump.at, lines_of_rows(dump, row)
-                )
+                is_working = row["active"] == "active" or is_cleared
+                yield _OutputReading(capability, is_working, dump.at, lines_of_rows(dump, row))
 
 
 def _writing_pmxcfs(view: TimelineIndex) -> Iterator[_OutputReading]:
@@ -196,9 +193,8 @@ def _writing_pmxcfs(view: TimelineIndex) -> Iterator[_OutputReading]:
             written = row_time(view, dump.node, row.get("at", ""))
             is_working = written is not None and dump.fields.get("quorate") == "yes" and DEAD not in row["status"]
             age_s = max(0, dump.at.seconds_since(written)) if dump.at and written else 0
-            yield _OutputReading(
-                Capability(Aspect.PMXCFS, node=dump.node), is_working, dump.at, lines_of_rows(dump, row), age_s
-            )
+            pmxcfs = Capability(Aspect.PMXCFS, node=dump.node)
+            yield _OutputReading(pmxcfs, is_working, dump.at, lines_of_rows(dump, row), age_s)
 
 
 def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
@@ -226,9 +222,8 @@ def _replication_jobs(configuration: Configuration) -> Iterator[_OutputReading]:
             finished = sync.last.plus(duration_s) if is_working and sync.last else None
             yield _OutputReading(Capability(Aspect.JOB, job_id), is_working, finished, (sync.evidence,), duration_s)
             if finished:
-                yield _OutputReading(
-                    Capability(Aspect.REPLICATION, node=sync.source), is_working, finished, (sync.evidence,), duration_s
-                )
+                replication = Capability(Aspect.REPLICATION, node=sync.source)
+                yield _OutputReading(replication, is_working, finished, (sync.evidence,), duration_s)
 
 
 def _started_guests(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
@@ -282,6 +277,5 @@ def _guest_locks(
     for sid in sorted(refused & configuration.guests.keys()):
         guest = configuration.guests[sid]
         if guest.evidence is not None:
-            yield _OutputReading(
-                Capability(Aspect.UNLOCKED, sid), not guest.lock, guest.evidence.at or collected, (guest.evidence,)
-            )
+            at = guest.evidence.at or collected
+            yield _OutputReading(Capability(Aspect.UNLOCKED, sid), not guest.lock, at, (guest.evidence,))

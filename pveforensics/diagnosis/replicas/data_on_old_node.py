@@ -104,9 +104,8 @@ def find_saved_volumes(configuration: Configuration, found: RecoveredGuest, *, i
     volumes: dict[str, bool] = {}
     for disk in disks:
         if is_replaced or configuration.holds(found.before, disk) is False:
-            others = (
-                name for name in listing.possible_copies(disk, found.job.id) if name != configuration.dataset(disk)
-            )
+            copies = listing.possible_copies(disk, found.job.id)
+            others = (name for name in copies if name != configuration.dataset(disk))
             volumes |= _former_disk(listing, others, disk, found, is_only_disk=len(disks) == 1)
     if not volumes or len(volumes) < len(disks):
         return SavedVolumes(names=tuple(volumes))

@@ -46,18 +46,14 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
                 fields = {name: fields[name] for name in _LEFT_OVER_FIELDS}
                 yield Interval(subject, "left_over", down.end, end, fields, down.evidence)
             continue
-        fields["blocked"] = (
-            _is_job_blocked(configuration, found, diverged_jobs) if fields["overwritten"] == "no" else "unknown"
-        )
+        is_intact = fields["overwritten"] == "no"
+        fields["blocked"] = _is_job_blocked(configuration, found, diverged_jobs) if is_intact else "unknown"
         if fields["overwritten"] == "possibly" and end is None:
             end = max(filter(None, (found.returned, down.end)))
             fields["closed_by"] = ClosedBy.QUIET
         synced = (sync.evidence for sync in configuration.syncs_of(found.job.vmid) if sync.last is not None)
-        lines = (
-            *distinct_lines(next(synced, None), found.job.evidence or next(iter(found.evidence), None)),
-            *down.evidence,
-        )
-        yield Interval(subject, "restored", down.end, end, fields, lines)
+        of_job = distinct_lines(next(synced, None), found.job.evidence or next(iter(found.evidence), None))
+        yield Interval(subject, "restored", down.end, end, fields, (*of_job, *down.evidence))
 
 
 def _is_back_on_own_disks(configuration: Configuration, found: RecoveredGuest) -> bool:

@@ -86,8 +86,8 @@ class HaManager(Struct, frozen=True):
     or `ignore` while HA is disarmed, and otherwise empty.
 
     `shutdown_policy` is `conditional`, `freeze`, `failover` or `migrate`, and `scheduler` is `basic`, `static` or
-    `dynamic`. They have their defaults and no evidence if datacenter.cfg does not set them. `has_datacenter_cfg` is
-    false if the bundle leaves open whether it does.
+    `dynamic`. They have their defaults if datacenter.cfg does not set them. `has_datacenter_cfg` is false if the
+    bundle leaves open whether it does.
     """
 
     master: str | None = None

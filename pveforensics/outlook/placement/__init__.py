@@ -164,11 +164,10 @@ def _why_no_node_is_left(
     rest = f"the guest stays down if {guest.node} fails"
     if taken:
         others = ", ".join(f"{name_guests(sid)} on {node}" for node, sid in sorted(taken.items()))
+        apart = f"the guest must be kept apart from {others}"
         if has_lower_priorities:
-            return (
-                f"the guest must be kept apart from {others}, and HA does not try nodes of a lower priority, so {rest}"
-            )
-        return f"the guest must be kept apart from {others}, which leaves only {guest.node}, so {rest}"
+            return f"{apart}, and HA does not try nodes of a lower priority, so {rest}"
+        return f"{apart}, which leaves only {guest.node}, so {rest}"
     if bound is not None and bound.avoided:
         return f"{bound.id} excludes all other nodes, so {rest}"
     return f"{bound.id if bound is not None else 'the cluster'} allows only {guest.node}, so {rest}"
@@ -230,20 +229,15 @@ def move_stranded_guests_back(view: TimelineIndex, configuration: Configuration)
     guests = dict(configuration.guests)
     former_by_job: dict[ReplicationJob, ReplicationJob] = {}
     changes = guest_changes(view)
-    last_start = {
-        (change.guest, change.node): change.at for change in changes if change.what == GuestChangeKind.STARTED
-    }
+    starts = (change for change in changes if change.what == GuestChangeKind.STARTED)
+    last_start = {(start.guest, start.node): start.at for start in starts}
     last_recovery = {change.guest: change for change in changes if change.what == GuestChangeKind.RECOVERED}
     last_failure_us = _last_start_failures(view)
     for sid, recovery in sorted(last_recovery.items()):
         guest = guests.get(sid)
         # Only a guest that is still where HA recovered it to, and whose old node is still known, can be moved back.
-        if (
-            guest is None
-            or guest.node != recovery.to
-            or recovery.was == recovery.to
-            or recovery.was not in configuration.nodes
-        ):
+        has_old_node = recovery.was != recovery.to and recovery.was in configuration.nodes
+        if guest is None or guest.node != recovery.to or not has_old_node:
             continue
         moved_back = replace(guest, node=recovery.was, landed=recovery.to, landing=next(iter(recovery.evidence), None))
         former_jobs = {job: _job_before_move(job, guest, recovery.was) for job in configuration.jobs_of(guest.vmid)}
@@ -256,13 +250,8 @@ def move_stranded_guests_back(view: TimelineIndex, configuration: Configuration)
             former_by_job |= former_jobs
         else:
             guests[sid] = replace(guest, came_from=recovery.was, landing=moved_back.landing)
-    return replace(configuration, guests=guests, jobs=_replace_jobs(configuration.jobs, former_by_job))
-
-
-def _replace_jobs(
-    jobs: tuple[ReplicationJob, ...] | None, replacements: Mapping[ReplicationJob, ReplicationJob]
-) -> tuple[ReplicationJob, ...] | None:
-    return None if jobs is None else tuple(replacements.get(job, job) for job in jobs)
+    jobs = configuration.jobs and tuple(former_by_job.get(job, job) for job in configuration.jobs)
+    return replace(configuration, guests=guests, jobs=jobs)
 
 
 def _last_start_failures(view: TimelineIndex) -> dict[str, int]:

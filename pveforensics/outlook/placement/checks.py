@@ -178,30 +178,20 @@ def _check_disk(
 ) -> PlacementCheck:
     """Check whether a disk is available on the node, depending on the type of its storage."""
     if configuration.storages is None:
-        return _check_result(
-            disk,
-            PlacementRow.UNDETERMINED,
-            "unknown",
-            f"storage.cfg is not in the bundle, so the type of storage {disk.storage} is unknown",
-        )
+        why = f"storage.cfg is not in the bundle, so the type of storage {disk.storage} is unknown"
+        return _check_result(disk, PlacementRow.UNDETERMINED, "unknown", why)
     storage = configuration.storage(disk.storage)
     defect = storage_defect(configuration, disk.storage, node)
     if storage is None or (defect is not None and defect.kind is not DefectKind.INACTIVE):
         return _on_unusable_storage(disk, storage, defect)
     lines = (disk.evidence, storage.evidence)
     if disk.kind == "cloudinit":
-        return _check_result(
-            disk, PlacementRow.CLOUD_INIT, "ok", "the cloud-init image is regenerated at each start", disk.evidence
-        )
+        why = "the cloud-init image is regenerated at each start"
+        return _check_result(disk, PlacementRow.CLOUD_INIT, "ok", why, disk.evidence)
     if disk.kind == "cdrom":
         if storage.shared or disk.shared:
-            return _check_result(
-                disk,
-                PlacementRow.SHARED_STORAGE,
-                "ok",
-                f"the image in {disk.key} is on shared storage",
-                storage.evidence,
-            )
+            why = f"the image in {disk.key} is on shared storage"
+            return _check_result(disk, PlacementRow.SHARED_STORAGE, "ok", why, storage.evidence)
         image = f"{disk.storage}:{disk.volume}"
         why = f"the image {image} in {disk.key} is on local storage, and the guest cannot start on a node that lacks the file"
         # The confidence is lower because the node may have its own copy of the image.
@@ -243,29 +233,14 @@ def _on_shared_storage(
             disk, PlacementRow.SHARED_STORAGE_INACTIVE, "start_fails", why, line, disk.evidence, bad=False
         )
     home_status, home_total, home_line = configuration.status_of(guest.node, storage.id)
+    are_sizes_known = status == home_status == "active" and total.isdigit() and home_total.isdigit()
     # `shared` is only a claim. Different sizes show that each node has its own file system at that path.
-    if (
-        storage.type == "dir"
-        and status == home_status == "active"
-        and total != home_total
-        and total.isdigit()
-        and home_total.isdigit()
-    ):
+    if storage.type == "dir" and are_sizes_known and total != home_total:
         why = f"storage {storage.id} is marked as shared, but its size differs between {guest.node} and {node}"
-        return _check_result(
-            disk,
-            PlacementRow.FALSELY_SHARED,
-            "start_fails",
-            why,
-            storage.evidence,
-            line,
-            home_line,
-            disk.evidence,
-            sure=0.8,
-        )
-    return _check_result(
-        disk, PlacementRow.SHARED_STORAGE, "ok", f"{disk.key} is on shared storage {storage.id}", storage.evidence
-    )
+        lines = (storage.evidence, line, home_line, disk.evidence)
+        return _check_result(disk, PlacementRow.FALSELY_SHARED, "start_fails", why, *lines, sure=0.8)
+    why = f"{disk.key} is on shared storage {storage.id}"
+    return _check_result(disk, PlacementRow.SHARED_STORAGE, "ok", why, storage.evidence)
 
 
 def _on_local_storage(
@@ -292,33 +267,19 @@ def _on_zfs(
     """Check a disk on a local ZFS pool, which is available on another node only through replication."""
     lines = (disk.evidence, storage.evidence)
     if configuration.jobs is None:
-        return _check_result(
-            disk,
-            PlacementRow.UNDETERMINED,
-            "unknown",
-            "replication.cfg is not in the bundle, so it is unknown whether the disk is replicated",
-            *lines,
-        )
-    jobs, dataset, has_dataset = (
-        configuration.jobs_of(guest.vmid),
-        configuration.dataset(disk),
-        configuration.holds(node, disk),
-    )
-    # `has_dataset` is None if no dataset list shows whether the node has the disk.
+        why = "replication.cfg is not in the bundle, so it is unknown whether the disk is replicated"
+        return _check_result(disk, PlacementRow.UNDETERMINED, "unknown", why, *lines)
+    jobs = configuration.jobs_of(guest.vmid)
+    dataset = configuration.dataset(disk)
+    has_dataset = configuration.holds(node, disk)  # This is None if no dataset list shows it either way.
     job = next((job for job in jobs if job.target == node and not job.removing), None)
     if has_dataset is not False and _is_former_home(configuration, guest, disk, node):
         why = f"{disk.key} has not been replicated back to {node}, so it lacks the data written since the guest left that node"
         return _check_result(disk, PlacementRow.FORMER_HOME, "stale", why, guest.landing, *lines, bad=False)
     if has_dataset and (job is None or not disk.replicated):
         why = f"{node} has a dataset {dataset} that no replication job updates"
-        return _check_result(
-            disk,
-            PlacementRow.UNMANAGED_DATASET,
-            "wrong_data",
-            why,
-            configuration.listing(node).evidence.get(dataset),
-            *lines,
-        )
+        listed = configuration.listing(node).evidence.get(dataset)
+        return _check_result(disk, PlacementRow.UNMANAGED_DATASET, "wrong_data", why, listed, *lines)
     if job is not None:
         return _replicated(configuration, guest, disk, job, now)
     hint = "" if has_dataset is False else f" (run `zfs list` on {node} to check for an old replica)"
@@ -328,13 +289,8 @@ def _on_zfs(
         return _check_result(
             disk, PlacementRow.REPLICATED_ELSEWHERE, "start_fails", why, *lines, *(each.evidence for each in jobs)
         )
-    return _check_result(
-        disk,
-        PlacementRow.NOT_REPLICATED,
-        "start_fails",
-        f"{disk.key} is on a local ZFS pool of {guest.node}, and no job replicates it to {node}{hint}",
-        *lines,
-    )
+    why = f"{disk.key} is on a local ZFS pool of {guest.node}, and no job replicates it to {node}{hint}"
+    return _check_result(disk, PlacementRow.NOT_REPLICATED, "start_fails", why, *lines)
 
 
 def _is_former_home(configuration: Configuration, guest: Guest, disk: Disk, node: str) -> bool:
@@ -434,18 +390,13 @@ def _check_options(configuration: Configuration, guest: Guest, node: str) -> Ite
                 reference.key, found.row, found.verdict, found.why, reference.evidence, missing=found.missing
             )
     for disk in guest.disks:
-        if disk.kind in ("bind", "device") and guest.sid.startswith("ct:"):
+        if disk.kind in ("bind", "device") and guest.is_container:
             how = (
                 "uses whatever that path holds on each node" if disk.shared else "cannot start on a node that lacks it"
             )
             why = f"{disk.key} is the host path {disk.volume}, and the container {how}"
-            yield _check_result(
-                disk,
-                PlacementRow.SHARED_HOST_PATH if disk.shared else PlacementRow.HOST_PATH,
-                "unknown",
-                why,
-                guest.lines.get(disk.key),
-            )
+            row = PlacementRow.SHARED_HOST_PATH if disk.shared else PlacementRow.HOST_PATH
+            yield _check_result(disk, row, "unknown", why, guest.lines.get(disk.key))
     if guest.lock and guest.lock != "suspended" and guest.lock not in configuration.recovery_clears:
         why = f"the guest is locked ({guest.lock}), and HA recovery does not remove that lock"
         yield _check_result(

@@ -16,10 +16,10 @@ from pveforensics.model import Cluster, Evidence, Interval, Member, Snapshot, jo
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.outlook.risks import make_risk
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.interfaces import Stanza, network_of
+from pveforensics.setup.collected.interfaces import Stanza, Subnet, network_of, parse_network
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.listings import sections_of
-from pveforensics.setup.parts import SERVER_OPTIONS, Storage, split_words
+from pveforensics.setup.parts import SERVER_OPTIONS, split_words
 from pveforensics.setup.quorum_votes import (
     CONSENSUS_PER_TOKEN,
     DEFAULT_TOKEN_MS,
@@ -37,7 +37,6 @@ SMALL_TOKEN_MS, SMALL_STEP_MS = 1000, 100
 New clusters get 3000 and 125 (pve-cluster 9.1.0).
 """
 
-Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 
 SharedFault = tuple[str, str, Sequence[Evidence], Mapping[str, object]]
 """The topic, kind, proving lines and facts of a fault that every node has."""
@@ -88,9 +87,8 @@ def _unknown_ha_nodes(view: TimelineIndex) -> Iterator[Interval]:
 def _missing_ha_guests(view: TimelineIndex) -> Iterator[Interval]:
     """Yield the guests that an HA resource or rule names although they do not exist."""
     of_ha = dependencies_of_view(view).all_unmet(ResourceKind.HA_RESOURCE, ResourceKind.HA_RULE)
-    by_guest = group_by_key(
-        (unmet.resource.name, unmet) for unmet in of_ha if unmet.resource.kind is ResourceKind.GUEST
-    )
+    absent = (unmet for unmet in of_ha if unmet.resource.kind is ResourceKind.GUEST)
+    by_guest = group_by_key((unmet.resource.name, unmet) for unmet in absent)
     for guest, entries in by_guest.items():
         rules = ", ".join(entry.user.name for entry in entries if entry.user.kind is ResourceKind.HA_RULE)
         lines = distinct_lines(*(line for entry in entries for line in entry.evidence))
@@ -104,9 +102,8 @@ def _faults_of_ha_rules(view: TimelineIndex, configuration: Configuration) -> It
         yield make_risk("rules", "", rule.id, lines, reason=why)
     if configuration.groups and configuration.rules:
         first_group = next(iter(configuration.groups.values()))
-        yield make_risk(
-            "rules", "", "half_upgraded", distinct_lines(first_group.evidence, configuration.rules[0].evidence)
-        )
+        lines = distinct_lines(first_group.evidence, configuration.rules[0].evidence)
+        yield make_risk("rules", "", "half_upgraded", lines)
 
 
 # --- corosync.conf ---------------------------------------------------------------------------
@@ -287,21 +284,13 @@ def _outdated_corosync_confs(view: TimelineIndex) -> Iterator[Interval]:
     )
     if len(versions) < 2:
         return
-    newest = max(versions)
-    for version, lines in sorted(versions.items()):
-        first_line_by_node = {view.naming.node_of_path.get(line.path, ""): line for line in reversed(lines)}
-        for node, line in sorted(first_line_by_node.items()) if version != newest else ():
-            newest_line = versions[newest][0]
-            yield make_risk(
-                "copies",
-                node,
-                "older",
-                (line, newest_line),
-                path=line.path,
-                version=version,
-                newer_path=newest_line.path,
-                newer=newest,
-            )
+    *older, newest = sorted(versions)
+    newest_line = versions[newest][0]
+    for version in older:
+        first_line_by_node = {view.naming.node_of_path.get(line.path, ""): line for line in reversed(versions[version])}
+        for node, line in sorted(first_line_by_node.items()):
+            facts = {"path": line.path, "version": version, "newer_path": newest_line.path, "newer": newest}
+            yield make_risk("copies", node, "older", (line, newest_line), **facts)
 
 
 # --- dumps -----------------------------------------------------------------------------------
@@ -317,11 +306,8 @@ def _old_copies_of_etc_pve(view: TimelineIndex) -> Iterator[Interval]:
     `since` is the last change of the old copy, and `behind` is how long that was before the newest change. `version`
     and `newer` are the database versions, and `missing` lists the changed files.
     """
-    copies = {
-        view.resolve(dump.node): dump
-        for dump in view.dumps_of_known_nodes("config_db")
-        if _number(dump.fields, "version")
-    }
+    databases = view.dumps_of_known_nodes("config_db")
+    copies = {view.resolve(dump.node): dump for dump in databases if _number(dump.fields, "version")}
     if len(copies) < 2:
         return
     newest_node = max(copies, key=lambda node: _number(copies[node].fields, "version"))
@@ -412,8 +398,7 @@ def _shared_networks(view: TimelineIndex, configuration: Configuration, cluster:
         for stanza in stanzas:
             yield from _networks_of_interface(view, configuration, member, stanza)
     for topic, cidr, user, lines in _networks_with_bulk_traffic(view):
-        with contextlib.suppress(ValueError):
-            network = ipaddress.ip_network(cidr.strip(), strict=False)
+        if network := parse_network(cidr):
             for member in cluster.members:
                 yield from _shared_links(view, member, topic, network, user, lines)
 
@@ -428,9 +413,8 @@ def _networks_of_interface(
         if len(links) > 1:
             facts = {"addresses": ", ".join(links), "network": network, "interface": stanza.name}
             yield make_risk("paths", member.name, "one_network", (*_lines_of_links(view, links), *address), **facts)
-        storages = [
-            each for each in (configuration.storages or {}).values() if _addresses_in(_servers_of(each), network)
-        ]
+        enabled = (each for each in (configuration.storages or {}).values() if not each.disabled)
+        storages = [each for each in enabled if _addresses_in(each.servers, network)]
         if storages:
             servers = [lines_of_options(view, each.evidence, *SERVER_OPTIONS)[:1] for each in storages]
             lines = (*itertools.chain(*servers), *address)
@@ -442,11 +426,6 @@ def _lines_of_links(view: TimelineIndex, addresses: Sequence[str]) -> tuple[Evid
     return distinct_lines(*(line for each in addresses for line in _conf_lines(view, _LINK_ADDRESSES, value=each)))
 
 
-def _servers_of(storage: Storage) -> list[str]:
-    """Return the addresses or names of a storage's servers, or none if it is disabled and causes no traffic."""
-    return [] if storage.disabled else list(storage.servers)
-
-
 def _networks_with_bulk_traffic(view: TimelineIndex) -> Iterator[tuple[str, str, str, Sequence[Evidence]]]:
     """Yield the topic, CIDR, user and source lines of each migration, replication and Ceph network.
 
@@ -454,8 +433,8 @@ def _networks_with_bulk_traffic(view: TimelineIndex) -> Iterator[tuple[str, str,
     """
     # Both transfer entire disks (pve-cluster:src/PVE/DataCenterConfig.pm).
     for user in ("migration", "replication"):
-        key = f"/datacenter.{user}.network"
-        settings = [each for each in reversed(view.timeline.settings) if each.subject.endswith(key)]
+        key = f"datacenter.{user}.network"
+        settings = [each for each in reversed(view.timeline.settings) if each.setting_key == key]
         for network, lines in {setting.state: setting.evidence for setting in settings}.items():
             yield "migration", network, user, lines
     # Recovery after a disk failure saturates Ceph's networks for hours.
@@ -470,7 +449,7 @@ def _networks_with_bulk_traffic(view: TimelineIndex) -> Iterator[tuple[str, str,
 
 
 def _shared_links(
-    view: TimelineIndex, member: Member, topic: str, network: Network, user: str, lines: Sequence[Evidence]
+    view: TimelineIndex, member: Member, topic: str, network: Subnet, user: str, lines: Sequence[Evidence]
 ) -> Iterator[Interval]:
     """Yield a risk if the member has corosync links in a network that `user` can saturate."""
     links = _addresses_in(member.addresses, network)
@@ -480,7 +459,7 @@ def _shared_links(
         yield make_risk(topic, member.name, what, shown, addresses=", ".join(links), network=network, user=user)
 
 
-def _addresses_in(texts: Iterable[str], network: Network) -> list[str]:
+def _addresses_in(texts: Iterable[str], network: Subnet) -> list[str]:
     """Return those of the texts that are IP addresses in the network."""
     found = []
     for text in texts:

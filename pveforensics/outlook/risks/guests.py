@@ -57,9 +57,8 @@ def _guests_outside_ha(configuration: Configuration) -> Iterator[Interval]:
     """Yield the guests that start at boot without HA, if HA manages any guest."""
     if not any(each.should_run for each in configuration.resources or ()):
         return
-    started = [
-        each for each in configuration.guests.values() if not each.template and each.options.get("onboot") == "1"
-    ]
+    guests = configuration.guests.values()
+    started = [each for each in guests if not each.template and each.options.get("onboot") == "1"]
     outside = [(each, each.lines.get("onboot")) for each in started if not configuration.is_under_ha(each.sid)]
     yield from _by_node("unwatched", "not_under_ha", outside)
 
@@ -104,9 +103,8 @@ def _mounts(view: TimelineIndex, configuration: Configuration) -> Iterator[Inter
         for node in filter(storage.is_usable_on, configuration.nodes) if path and not storage.disabled else ():
             if node not in df_by_node:
                 why = f"the `df` output of {node} is missing, so it is unknown whether {path} (storage {storage.id}) is a separate file system"
-                yield make_risk(
-                    "mounts", node, "not_marked", distinct_lines(storage.evidence), present="unknown", why=why
-                )
+                lines = distinct_lines(storage.evidence)
+                yield make_risk("mounts", node, "not_marked", lines, present="unknown", why=why)
             elif row := next((row for row in df_by_node[node].rows if row["mount"].rstrip("/") == path), None):
                 lines = distinct_lines(
                     *lines_of_options(view, storage.evidence, "path"), df_by_node[node].line_of_row(row)
@@ -208,9 +206,8 @@ def _by_node(
     """Yield one risk per node that lists its affected guests. Each guest is given with the line to cite."""
     for node, found in sorted(group_by_key((guest.node, (guest, line)) for guest, line in guests).items()):
         lines = (*first_lines, *distinct_lines(*(line for _, line in found))[:6])
-        yield make_risk(
-            topic, node, what, lines, guests=name_guests([guest for guest, _ in found], 12), count=len(found)
-        )
+        names = name_guests([guest for guest, _ in found], 12)
+        yield make_risk(topic, node, what, lines, guests=names, count=len(found))
 
 
 def _journals(view: TimelineIndex) -> Iterator[Interval]:
