@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.history.cluster.ha_dumps import DEAD
+from pveforensics.history.cluster.listed_members import member_rows
 from pveforensics.history.storage.storage_signs import is_healthy_pool
 from pveforensics.index.evidence import line_of_field, lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
@@ -203,7 +204,7 @@ def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
         if not dump.fields.get("quorate"):
             continue  # `pvecm nodes` lists the members without the state of the quorum.
         is_quorate = dump.fields["quorate"] == "yes"
-        rows = [row for row in dump.rows if row.get("nodeid", "0") != "0"]  # The QDevice has the ID 0.
+        rows = member_rows(dump)
         for row in rows:
             node = view.resolve(row["nodeid"])
             lines = lines_of_rows(dump, row)

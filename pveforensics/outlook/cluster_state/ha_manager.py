@@ -1,6 +1,5 @@
 """Finds the last known status of the HA manager, and its cluster-wide settings."""
 
-import re
 from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
@@ -21,6 +20,7 @@ from pveforensics.outlook.cluster_state.recency import (
     time_of_dump_us,
 )
 from pveforensics.outlook.cluster_state.settings import datacenter_settings
+from pveforensics.setup.collected.build import version_numbers
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.timebase import MINUTE
 
@@ -99,13 +99,9 @@ def _version(view: TimelineIndex, master: str) -> tuple[int, ...] | None:
         (dump.node != master, numbers)
         for dump in view.dumps("pveversion")
         for row in dump.rows
-        if row["package"] == "pve-ha-manager" and (numbers := _version_numbers(row["version"]))
+        if row["package"] == "pve-ha-manager" and (numbers := version_numbers(row["version"]))
     ]
     return min(installed)[1] if installed else None
-
-
-def _version_numbers(version: str) -> tuple[int, ...]:
-    return tuple(int(part) for part in re.findall(r"\d{1,6}", version)[:3])
 
 
 def _services(view: TimelineIndex, configuration: Configuration) -> dict[str, HaServiceStatus] | None:

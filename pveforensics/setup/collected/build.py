@@ -189,9 +189,14 @@ def _has_old_recovery(version: str) -> bool:
 
     When these versions recover a guest, they remove only its `backup` and `mounted` locks. Later ones remove more.
     """
-    numbers = tuple(int(part) for part in re.findall(r"\d{1,6}", version)[:3])
+    numbers = version_numbers(version)
     first_new_version = (3, 0, 5) if "-" in version else (3, 0)
     return bool(numbers) and numbers < first_new_version
+
+
+def version_numbers(version: str) -> tuple[int, ...]:
+    """Return the first three numbers in the version of a package."""
+    return tuple(int(part) for part in re.findall(r"\d{1,6}", version)[:3])
 
 
 def _cluster_size(view: TimelineIndex) -> int:

@@ -47,9 +47,8 @@ def earlier_state(view: TimelineIndex, resource: Resource, collected: ResourceSt
 def network_written_at(view: TimelineIndex, node: str) -> Instant | None:
     """Return when the network configuration of a node was last saved."""
     lines = (line for file in view.snapshots_of(node, "interfaces") for line in file.evidence[:1])
-    return max(
-        filter(None, (written_at(view, line) for line in lines if line.path.endswith(INTERFACES[1:]))), default=None
-    )
+    times = (written_at(view, line) for line in lines if line.path.endswith(INTERFACES[1:]))
+    return max(filter(None, times), default=None)
 
 
 def _without_edited(
@@ -71,15 +70,9 @@ def _of_guest(
     earlier = list(references_of(dated.value))
     current = list(references_of(collected))
     edited_keys = {reference.key for reference in current if reference not in earlier}
-    former = (
-        Requirement(
-            user,
-            (Resource(reference.kind, reference.name, user.node),),
-            reference.purpose,
-            reference.evidence,
-            reference.key,
-        )
-        for reference in earlier
-        if reference not in current
-    )
+    former = []
+    for reference in earlier:
+        if reference not in current:
+            part = Resource(reference.kind, reference.name, user.node)
+            former.append(Requirement(user, (part,), reference.purpose, reference.evidence, reference.key))
     return dated.with_value((*(need for need in needs if need.key not in edited_keys), *former))

@@ -46,11 +46,8 @@ def _with_earlier_section(
     storages: Mapping[str, Storage], name: str, earlier: Mapping[str, Dated[str]]
 ) -> Mapping[str, Storage]:
     storage = storages.get(name, Storage(name, ""))
-    values = {
-        **storage.options,
-        SECTION_KEY: storage.type,
-        **{key: dated.or_else("") for key, dated in earlier.items()},
-    }
+    changed = {key: dated.or_else("") for key, dated in earlier.items()}
+    values = {**storage.options, SECTION_KEY: storage.type, **changed}
     if not values[SECTION_KEY]:
         return {other: section for other, section in storages.items() if other != name}
     row = {key: value for key, value in values.items() if value} | {"_id": name, "_type": values[SECTION_KEY]}
