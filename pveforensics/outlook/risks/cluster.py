@@ -1,7 +1,5 @@
 """Risks in the cluster's configuration and networks. Each is reported only if the bundle shows it."""
 
-import contextlib
-import ipaddress
 import itertools
 import re
 from collections import defaultdict
@@ -16,7 +14,7 @@ from pveforensics.model import Cluster, Evidence, Interval, Member, Snapshot, jo
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.outlook.risks import make_risk
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.interfaces import Stanza, Subnet, network_of, parse_network
+from pveforensics.setup.collected.interfaces import Stanza, Subnet, network_of, parse_ip, parse_network
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.listings import sections_of
 from pveforensics.setup.parts import SERVER_OPTIONS, split_words
@@ -460,10 +458,5 @@ def _shared_links(
 
 
 def _addresses_in(texts: Iterable[str], network: Subnet) -> list[str]:
-    """Return those of the texts that are IP addresses in the network."""
-    found = []
-    for text in texts:
-        with contextlib.suppress(ValueError):  # The text may be a host name or empty.
-            if ipaddress.ip_address(text.strip("[]")) in network:
-                found.append(text)
-    return found
+    """Return those of the texts that are IP addresses in the network, with or without a port."""
+    return [text for text in texts if (ip := parse_ip(text)) is not None and ip in network]

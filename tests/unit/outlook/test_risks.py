@@ -235,6 +235,19 @@ def test_a_risk_quotes_the_lines_that_prove_it(files, topic, lines):
     assert quoted in (lines, [*lines, "totem {"])  # The line that identifies corosync.conf follows the settings.
 
 
+@pytest.mark.parametrize(
+    ("section", "is_shared"),
+    [
+        ("iscsi: san\n\tportal 10.0.0.50:3260\n", True),
+        ("rbd: san\n\tmonhost 10.0.0.50:6789 10.0.0.51:6789\n", True),
+        ("iscsi: san\n\tportal 10.0.9.50:3260\n", False),
+    ],
+)
+def test_a_storage_server_with_a_port_counts_by_its_address(section, is_shared):
+    found = risks({**SHARED_NETWORK, "alpha/etc/pve/storage.cfg": section}, "network")
+    assert [risk.fields["user"] for risk in found] == (["storage san"] if is_shared else [])
+
+
 @pytest.mark.parametrize("votes", [(1, 1), (1, 1, 1, 1)])
 def test_auto_tie_breaker_is_a_tie_breaker(votes):
     assert risks({CONF_PATH: corosync_conf(votes, quorum="auto_tie_breaker: 1")}, "votes") == []
