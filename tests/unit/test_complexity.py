@@ -13,7 +13,6 @@ LIMIT = 15
 LIMIT_OF_FLAT_CASES = 25
 FLAT_CASES = {
     "findings/sentences.py:SentenceWords._value",
-    "history/nodes/boot_ends.py:_indicates_node_shutdown",
 }
 
 

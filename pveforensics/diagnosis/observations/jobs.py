@@ -50,8 +50,7 @@ def _after_last_failure(
         since = max((last, *(sync.last.plus(1) for sync in failing if sync.last)))
         yield Observation(capability, since, Effect.FAILING, source=SeenIn.INFERENCE, is_open=True)
         return
-    runs = [sync.last for sync in states if sync.last is not None]
-    runs += (at for at, _ in view.events_with(failed.node, "jobid", jobid, "replication.run_ok"))
+    runs = _known_successes(view, failed.node, jobid, states)
     if job is not None and not states:
         runs += runs_copied_to(configuration, job.target, jobid)
     later = [run for run in runs if run.us > last.us]
@@ -73,6 +72,13 @@ def _runs_on_any_node(view: TimelineIndex, configuration: Configuration, jobid: 
         if is_of_job and sync.last is not None:
             runs.append(sync.last)
     return runs
+
+
+def _known_successes(view: TimelineIndex, node: str, jobid: str, states: Sequence[ReplicationState]) -> list[Instant]:
+    """Return the times of the successful runs that a job's replication states and the node's logs show."""
+    recorded = [sync.last for sync in states if sync.last is not None]
+    logged = [at for at, _ in view.events_with(node, "jobid", jobid, "replication.run_ok")]
+    return recorded + logged
 
 
 def _does_silence_show_success(

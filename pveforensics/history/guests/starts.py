@@ -106,13 +106,17 @@ def find_unstarted(view: TimelineIndex, changes: Sequence[GuestChange], homes: M
         since = _fully_logged_since(view, node)
         if since is None or since.start is None or guest in seen_elsewhere:
             continue
-        requests = requests_between(view, guest, since.start.us, FOREVER_US)
-        until = next((request.at for request in requests if request.type in STARTING_TASKS), None)
+        until = _first_start(view, guest, since.start)
         first = first_changes.get(guest)
         if first is not None and (first.what is not GuestChangeKind.STARTED or until is None):
             continue
         if until is not None or guest not in running:
             yield Interval(f"guest:{guest}", "not_started", since.start, until, {"node": node}, since.evidence[:1])
+
+
+def _first_start(view: TimelineIndex, guest: str, since: Instant) -> Instant | None:
+    requests = requests_between(view, guest, since.us, FOREVER_US)
+    return next((request.at for request in requests if request.type in STARTING_TASKS), None)
 
 
 def _is_collected_whole(view: TimelineIndex, node: str, start: Instant, end: Instant) -> bool:

@@ -107,8 +107,8 @@ class _Recorder:
         last_lines = [*(boot.end for boot in boots), *(end for _, end in self._logged)]
         last_lines += [loss.end for loss in losses_of_node(view, self._node)]
         for peer in witnesses_of(view, self._node):
-            changes += (ring.at for ring in ring_memberships(view, peer) if not self._is_logged(ring.at))
-            last_lines += (end for end in self._ends_of_witness(peer) if not self._is_logged(end))
+            changes += self._outside_of_own_log(ring.at for ring in ring_memberships(view, peer))
+            last_lines += self._outside_of_own_log(self._ends_of_witness(peer))
         yield from ((at.us, at) for at in filter(None, changes))
         # A state still holds at its last line.
         yield from ((at.us + 1, at) for at in filter(None, last_lines))
@@ -119,6 +119,9 @@ class _Recorder:
         ends += corosync_stops(self._view, peer).at
         ends += [ring.at for ring in ring_memberships(self._view, peer) if self._node not in ring.members]
         return (Instant(end.us - LOSS_NOTICED_US) for end in ends)
+
+    def _outside_of_own_log(self, times: Iterable[Instant]) -> list[Instant]:
+        return [at for at in times if not self._is_logged(at)]
 
     def _is_logged(self, at: Instant) -> bool:
         position = bisect_right(self._logged, at.us, key=lambda span: span[0].us)

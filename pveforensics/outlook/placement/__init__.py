@@ -229,8 +229,9 @@ def move_stranded_guests_back(view: TimelineIndex, configuration: Configuration)
     guests = dict(configuration.guests)
     former_by_job: dict[ReplicationJob, ReplicationJob] = {}
     changes = guest_changes(view)
-    starts = (change for change in changes if change.what == GuestChangeKind.STARTED)
-    last_start = {(start.guest, start.node): start.at for start in starts}
+    last_start = {
+        (change.guest, change.node): change.at for change in changes if change.what == GuestChangeKind.STARTED
+    }
     last_recovery = {change.guest: change for change in changes if change.what == GuestChangeKind.RECOVERED}
     last_failure_us = _last_start_failures(view)
     for sid, recovery in sorted(last_recovery.items()):
@@ -250,8 +251,13 @@ def move_stranded_guests_back(view: TimelineIndex, configuration: Configuration)
             former_by_job |= former_jobs
         else:
             guests[sid] = replace(guest, came_from=recovery.was, landing=moved_back.landing)
-    jobs = configuration.jobs and tuple(former_by_job.get(job, job) for job in configuration.jobs)
-    return replace(configuration, guests=guests, jobs=jobs)
+    return replace(configuration, guests=guests, jobs=_replace_jobs(configuration.jobs, former_by_job))
+
+
+def _replace_jobs(
+    jobs: tuple[ReplicationJob, ...] | None, replacements: Mapping[ReplicationJob, ReplicationJob]
+) -> tuple[ReplicationJob, ...] | None:
+    return None if jobs is None else tuple(replacements.get(job, job) for job in jobs)
 
 
 def _last_start_failures(view: TimelineIndex) -> dict[str, int]:

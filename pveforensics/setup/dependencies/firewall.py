@@ -167,8 +167,7 @@ def firewall_of(view: TimelineIndex, node: str, local_network: Subnet | None, co
     `copy_on` names another node from whose /etc/pve the configuration is read.
     """
     files = view.snapshots_of(copy_on or node, "firewall_config")
-    applying = (dump for dump in files if dump.fields["scope"] == "cluster" or dump.fields["owner"] == node)
-    dumps = {dump.fields["scope"]: dump for dump in applying}
+    dumps = {dump.fields["scope"]: dump for dump in files if _applies_to(dump, node)}
     cluster = dumps.get("cluster")
     host = dumps.get("host")
     if cluster is None or _enable_option(cluster) in ("", "0") or (host and _enable_option(host) == "0"):
@@ -194,6 +193,10 @@ def uses_nftables(view: TimelineIndex, node: str) -> bool:
 
 def _selects_nftables(row: Mapping[str, str]) -> bool:
     return (row["section"], row["key"], row["value"]) == ("options", "nftables", "1")
+
+
+def _applies_to(dump: Snapshot, node: str) -> bool:
+    return dump.fields["scope"] == "cluster" or dump.fields["owner"] == node
 
 
 def _enable_option(dump: Snapshot) -> str:

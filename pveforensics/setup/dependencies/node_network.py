@@ -224,8 +224,7 @@ def _blame_edited_path(
     """Return the VLAN or the port of an uplink through which nobody has reached the node since the last edit."""
     node = network.node
     neighbors = listing_of(view, node, "ip_neighbors", "address", "dev").rows.values()
-    hosts = (row for row in neighbors if not row["lladdr"].startswith(_GUEST_MAC_PREFIX))
-    states = [row["state"] for row in hosts if row["dev"] == stanza.name]
+    states = [row["state"] for row in neighbors if row["dev"] == stanza.name and not _is_guest_mac(row["lladdr"])]
     if "REACHABLE" in states or not is_unused_since_edit(view, node, last_change_of(view, node, INTERFACES_FILE)):
         return None
     # A stale entry may be older than the edit. If only the gateway is silent, its address may be the mistake.
@@ -241,6 +240,10 @@ def _blame_edited_path(
     facts = {**locate_option(stanza, stanza.ports_key), "port": ports[0], "spare": spare_nics(network)}
     lines = distinct_lines(stanza.line_of(stanza.ports_key), *silence.evidence)
     return replace(silence, problem="edited_port", facts=facts, evidence=lines)
+
+
+def _is_guest_mac(address: str) -> bool:
+    return address.startswith(_GUEST_MAC_PREFIX)
 
 
 def _find_wrong_address(view: TimelineIndex, network: NodeNetwork, stanza: Stanza) -> NodeDefect | None:
