@@ -104,7 +104,15 @@ def _awaits_cluster(context: StateContext, guest: str) -> bool:
     if autostart.is_waiting or autostart.active == "activating" or find_boot_mount(context.view, node):
         return True
     waits = context.view.events_of(node, "guests_waiting_for_quorum", "guests_got_quorum", "boot_started")
-    return context.is_off(node) or (bool(waits) and waits[-1].kind == "guests_waiting_for_quorum")
+    is_waiting = bool(waits) and waits[-1].kind == "guests_waiting_for_quorum"
+    return is_waiting or context.is_off(node) or _is_lost_with_node(context, guest)
+
+
+def _is_lost_with_node(context: StateContext, guest: str) -> bool:
+    """Return whether a guest went down with a node that is not back. The node may have been collected just before."""
+    index = context.index
+    causes = index.look_up(outage.caused_by for outage in index.outages_of(guest)[-1:] if outage.caused_by)
+    return any(cause.is_node_end and cause.id in index.ongoing for cause in causes)
 
 
 def awaits_backup(context: StateContext, guest: str) -> bool:

@@ -208,7 +208,8 @@ def _stopped_services(context: StateContext) -> Iterator[_Override]:
         state = listing_of(context.view, action.node, "unit_properties", "unit").rows.get(f"{unit}.service")
         if state and state["active"] == "inactive" and unit not in _UNITS_WITH_OWN_REPAIR:
             facts = {"unit": unit, "node": action.node, "startup": state["startup"]}
-            yield _Override("leftover-service", f"{unit} on {action.node}", action.at, facts, [action.node])
+            names = [action.node, f"service:{unit}@{action.node}"]
+            yield _Override("leftover-service", f"{unit} on {action.node}", action.at, facts, names)
 
 
 def _ceph_flags(context: StateContext) -> Iterator[_Override]:
