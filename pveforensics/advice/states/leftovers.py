@@ -125,8 +125,8 @@ def _guests_outside_ha(context: StateContext) -> Iterator[_Override]:
         if configured is None or state not in ("removed", "ignored", "disabled"):
             continue
         is_replicated = bool(configuration.jobs_of(configured.vmid))
-        storages = map(configuration.storage, configured.storages)
-        if not is_replicated and any(storage and not storage.shared for storage in storages):
+        storages = filter(None, map(configuration.storage, configured.storages))
+        if not is_replicated and not all(storage.shared for storage in storages):
             continue  # The next recovery would move the guest away from its disks.
         facts = {**context.guest_facts(guest), "state": state, "is_running": guest in running}
         facts["is_replicated"] = is_replicated

@@ -32,11 +32,7 @@ _FindingsByUnit = Mapping[str, Sequence[Finding]]
 
 def find_failed_services(context: StateContext) -> Iterator[Need]:
     """Yield a need for each running node with services that may still be out of order."""
-    findings = _without_blocked_units(context, context.open_findings(*_RULES_OF_ANY_UNIT, *_UNIT_OF_RULE))
-    findings = (finding for finding in findings if not _is_lrm_waiting_for_quorum(context, finding))
-    by_node = group_by_key(
-        (node, each) for each in findings if _unit_of_finding(each) in PROXMOX_UNITS for node in each.nodes
-    )
+    by_node = group_by_key((node, failure) for failure in _failures_of_units(context) for node in failure.nodes)
     without_watchdog = {node for each in context.open_findings("watchdog-not-available") for node in each.nodes}
     # The repair of such a file system reboots the node. Until then, a pmxcfs that was stopped cannot start again.
     read_only = {need.facts["node"] for need in find_read_only_file_systems(context) if need.facts["is_system"]}
@@ -51,6 +47,13 @@ def find_failed_services(context: StateContext) -> Iterator[Need]:
             yield _pmxcfs_need(context, node, of_node, facts)
         else:
             yield Need("services-down", subject=node, facts=facts, findings=tuple(of_node), nodes=(node,))
+
+
+def _failures_of_units(context: StateContext) -> Iterator[Finding]:
+    """Yield the open findings about a Proxmox VE service that needs a restart of its own."""
+    for finding in _without_blocked_units(context, context.open_findings(*_RULES_OF_ANY_UNIT, *_UNIT_OF_RULE)):
+        if _unit_of_finding(finding) in PROXMOX_UNITS and not _is_lrm_waiting_for_quorum(context, finding):
+            yield finding
 
 
 def _without_blocked_units(context: StateContext, findings: Sequence[Finding]) -> Iterator[Finding]:

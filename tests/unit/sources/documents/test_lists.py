@@ -196,6 +196,7 @@ def test_mounts_as_they_are_planned_and_as_they_are():
         ("/dev/pve/root", "/"),
         ("UUID=0000-0001", "/boot/efi"),
         ("/dev/sdb1", "/mnt/disk2"),
+        ("proc", "/proc"),
     ]
     assert [(row["device"], row["mount"], row["type"]) for row in rows(MOUNT)] == [("/dev/sdb1", "/mnt/disk2", "ext4")]
 
