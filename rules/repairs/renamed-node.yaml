@@ -59,6 +59,15 @@ steps:
     on: "{node}"
     command: qm list; pct list
     expect: the lists have {renamed.fields.guests}.
+  - role: verify
+    unless: renamed.fields.clustered
+    when: is_ha
+    each: guest_records
+    text: Verify that HA has started {every_guest}.
+    on: "{renamed.fields.actual}"
+    command: ha-manager status
+    expect: each service that should run is `started`.
+    otherwise: Read the error of the start task, and collect again.
 examples:
   - name: a standalone node has a new name
     lines:

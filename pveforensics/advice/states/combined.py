@@ -17,7 +17,6 @@ _UNMET_REQUIREMENT = "requirement-unmet"
 _RECONNECT = "reconnect-guests"
 _NEW_BRIDGE = "requirement-network"
 _RENAMED = "renamed-node"
-_REVIVING = ("node-down", "services-down")
 _HA_GUESTS = ConditionalText(each="guest_records", when=("is_ha",))
 """Selects the guests that HA moves to the new name of their node and starts there."""
 
@@ -35,7 +34,7 @@ def combine_needs(needs: Sequence[Need], corrections: Collection[str]) -> list[N
     replaced = group_by_key((guest, need) for need in filter(ends_with_move, needs) for guest in need.guests)
     remaining = (need for need in needs if not ends_with_move(need))
     merged = [_absorb(need, replaced[need.subject]) if need.procedure in _MOVING_BACK else need for need in remaining]
-    distinct = _without_manual_reconnects(_without_former_nodes(merged))
+    distinct = _without_manual_reconnects([_with_starts_by_ha(need) for need in merged])
     return list(_inform_ha_errors(distinct, corrections))
 
 
@@ -44,20 +43,11 @@ def _absorb(move: Need, replaced: Sequence[Need]) -> Need:
     return replace(move, findings=findings, unsaved=next((need.unsaved for need in replaced if need.unsaved), None))
 
 
-def _without_former_nodes(needs: Sequence[Need]) -> list[Need]:
-    """Return the needs without the attempts to revive the former name of a standalone node, which HA takes for dead."""
-    remaining = {need: need for need in needs}
-    revivals = group_by_key((str(need.facts.get("node")), need) for need in needs if need.procedure in _REVIVING)
-    for rename in needs:
-        if rename.procedure != _RENAMED or rename.facts.get("renamed.fields.clustered"):
-            continue
-        futile = revivals.pop(str(rename.facts["renamed.fields.former"]), [])
-        findings = [finding for need in (rename, *futile) for finding in need.findings]
-        started_by_ha = [str(record["guest"]) for record in select_facts(_HA_GUESTS, rename.facts)]
-        remaining[rename] = replace(rename, findings=findings, settles=started_by_ha)
-        for need in futile:
-            del remaining[need]
-    return list(remaining.values())
+def _with_starts_by_ha(need: Need) -> Need:
+    """Return a need, with the guests that HA starts if it is about a renamed standalone node."""
+    if need.procedure != _RENAMED or need.facts.get("renamed.fields.clustered"):
+        return need
+    return replace(need, settles=[str(record["guest"]) for record in select_facts(_HA_GUESTS, need.facts)])
 
 
 def _without_manual_reconnects(needs: Sequence[Need]) -> list[Need]:

@@ -251,7 +251,7 @@ def test_no_step_is_typed_on_the_former_name_of_a_standalone_node():
     case = edited_example("renamed-node", "HA manages a guest of the old name", {"alpha/ha.txt": dead_agent})
     (repair,) = case.repairs
     assert {step.node for step in repair.steps} == {"alpha"}
-    assert "lrm-dead" in {finding.rule for finding in case.findings if finding.id in repair.findings}
+    assert [finding.rule for finding in case.findings] == ["guests-under-former-name"]
 
 
 def test_the_balloon_is_lowered_with_the_memory():
