@@ -45,6 +45,8 @@ def _ha_daemons(view: TimelineIndex, dump: Snapshot) -> Iterator[Interval]:
         state = next(filter(row["status"].startswith, _BAD_DAEMON_STATES), "")
         if not state or row["type"] not in ("master", "lrm") or (state == DEAD and _is_recent(view, dump, row)):
             continue
+        if view.is_former_name(row["name"]):
+            continue  # The daemon now runs under the new name, which has its own row.
         node = view.resolve(row["name"])
         since = row_time(view, node, row.get("at", "")) if state == DEAD else None
         fields = {"role": row["type"], "status": row["status"], "quorate": "yes" if has_quorum_row else ""}

@@ -423,6 +423,10 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
         by_node = group_by_key((dump.node, dump) for dump in self.timeline.snapshots)
         return {node: DumpsByKind(dumps) for node, dumps in by_node.items()}
 
+    def is_former_name(self, name: str) -> bool:
+        """Return whether a short node name, as HA lists it, now stands for a node with another name."""
+        return self.resolve(name).lower() != name.lower()
+
     def resolve(self, who: str | int) -> str:
         """Return the node name for a corosync ID (`3`, `0x3`), an address, or a long or short host name.
 

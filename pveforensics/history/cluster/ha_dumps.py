@@ -245,9 +245,7 @@ def _reliable_lrm_rows(view: TimelineIndex, dump: Snapshot) -> list[Mapping[str,
     it has quorum, only its own LRM is reliable.
     """
     quorate = dump.fields.get("quorate", "")
-    listed = (row for row in dump.rows if row["type"] == "lrm")
-    # The row for the former name of a node says nothing about the LRM that runs under its new name.
-    lrms = [row for row in listed if view.resolve(row["name"]).lower() == row["name"].lower()]
+    lrms = [row for row in dump.rows if row["type"] == "lrm" and not view.is_former_name(row["name"])]
     if quorate == "no":
         return []
     if not quorate or is_outdated_status(view, dump):
