@@ -20,7 +20,7 @@ _TABLE = read_table(__file__, "layouts.toml")
 _GENERIC = _HOSTLIKE.union(_TABLE["kinds"].split())
 """Words that describe the content of a file rather than its origin."""
 
-_NO_NAMES = re.compile(_TABLE["no_names"], re.IGNORECASE | re.VERBOSE)
+_NO_NAMES = LazyPattern(_TABLE["no_names"], re.IGNORECASE | re.VERBOSE)
 """Common file and directory names, and parts of a node that a file can be about. On their own, they name no node."""
 
 _HOST_SUFFIXES_IN_FILES = frozenset({"host", "server", "node", "srv"})

@@ -21,16 +21,16 @@ _OWN_WORD = r"(?<![\w/@-])(?:{})(?![\w/@=-])"
 _QUOTED_NAME = LazyPattern(r"""(?<!\w)(['"])[\w.-]+\1""")
 _TROUBLE = LazyPattern(_OWN_WORD.format(_WORDS["trouble"]), re.IGNORECASE)
 _REFUSAL = LazyPattern(_OWN_WORD.format(_WORDS["refusal"]), re.IGNORECASE)
-_NOTICE = re.compile(_WORDS["notice"], re.IGNORECASE)
+_NOTICE = LazyPattern(_WORDS["notice"], re.IGNORECASE)
 _QUIET = LazyPattern(rf"(?:{_WORDS['quiet']})(?!\S)")
 _OBJECTION = LazyPattern(_OWN_WORD.format(_WORDS["objection"]), re.IGNORECASE)
-_ROUTINE = re.compile(_WORDS["routine"], re.IGNORECASE)
+_ROUTINE = LazyPattern(_WORDS["routine"], re.IGNORECASE)
 _REMARK = LazyPattern(
     r"#{2,6} |(?:[A-Za-z][a-z']*,? (?:[\w',.-]+ ){0,30})?(?:`[^`']+`|(?:I|I'\w+|me|[Mm]y|We|[Oo]ur) )"
 )
 _GAVE_UP = LazyPattern(r"\b(?:too many .*(?:failures|errors|retries)|giving up)\b")
 _FAILED_STEP = LazyPattern(r"\w.*(?::| -) command '.*' failed: (?:exit code|got signal)")
-_HARMLESS = re.compile(_WORDS["harmless"])
+_HARMLESS = LazyPattern(_WORDS["harmless"])
 _WRAPPED = LazyPattern(rf"^(?:{_WORDS['wrapped']})")
 _EXPLAINED = LazyPattern(rf"[.,]? (?:{_WORDS['explained']})\b.*")
 _SYSLOG = r"[A-Z][a-z]{2} +\d\d? \d\d:\d\d:\d\d [\w.-]+ [\w.-]+(?:\[\d+\])?:"

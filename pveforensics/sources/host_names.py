@@ -22,7 +22,7 @@ _LAST_LINES = 10
 _CLUSTER_DAEMONS = frozenset({"corosync", "pmxcfs"})
 _MAX_DOWNTIME_S = 900
 """A machine that reboots under a new name is down for at most this long."""
-_NODE_NUMBER = re.compile(r"\d+|(?<=[-_.])[a-z]$", re.IGNORECASE)
+_NODE_NUMBER = LazyPattern(r"\d+|(?<=[-_.])[a-z]$", re.IGNORECASE)
 """This matches the part that distinguishes `pve1` from `pve2`, or `node-a` from `node-b`."""
 _UNNAMED_HOSTS = frozenset({"", "-", "(none)", "localhost"})
 """These appear in the host column before the host name is set."""

@@ -16,6 +16,7 @@ from pveforensics.bundle.limits import size_words
 from pveforensics.bundle.member import HEAD, BundleMember, ReadJob
 from pveforensics.bundle.stream import SizeAndHash
 from pveforensics.bundle.unpack import ReadingRecord
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import InputError
 from pveforensics.model import REMARK, BundleInfo, NotRead
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
@@ -70,7 +71,7 @@ _TOO_FAR_APART = (
     "from the one it belongs to, so it was not read"
 )
 
-_LOGS_AND_METRICS = re.compile(r"(?:^|/)(?:(?:var|run)/log|var/lib/rrdcached)/")
+_LOGS_AND_METRICS = LazyPattern(r"(?:^|/)(?:(?:var|run)/log|var/lib/rrdcached)/")
 
 
 class Sources(NamedTuple):

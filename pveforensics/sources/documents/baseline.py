@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.stored_formats import require_known_format, stated_schema
 from pveforensics.errors import UsageError
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -13,12 +14,12 @@ from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 KIND = "baseline"
 SCHEMA = "pveforensics.baseline/1"
 SUFFIX = ".baseline"
-STORED = re.compile(r"(?:^|/)\d{8}T\d{6}Z\.baseline$")
+STORED = LazyPattern(r"(?:^|/)\d{8}T\d{6}Z\.baseline$")
 
 _TITLE = "# Configuration baseline"
-_PERIOD = re.compile(r"# seen from (?P<first>\d{1,11}) to (?P<last>\d{1,11})", re.ASCII)
-_ROW = re.compile(r"file(?:\t[^\t]*){2}\t-?[0-9]+|set(?:\t[^\t]*){3}")
-_CONTROL = re.compile(r"[\x00-\x1f]")
+_PERIOD = LazyPattern(r"# seen from (?P<first>\d{1,11}) to (?P<last>\d{1,11})", re.ASCII)
+_ROW = LazyPattern(r"file(?:\t[^\t]*){2}\t-?[0-9]+|set(?:\t[^\t]*){3}")
+_CONTROL = LazyPattern(r"[\x00-\x1f]")
 
 
 class BaselineFile(NamedTuple):

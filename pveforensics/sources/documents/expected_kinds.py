@@ -1,6 +1,6 @@
 """Says which readers can apply to a long or frequent file, because its command or path shows what wrote it."""
 
-import re
+from pveforensics.common.lazy_pattern import LazyPattern
 
 _BY_COMMAND = {
     "corosync-cmapctl -m stats": ("link_statistics",),
@@ -14,7 +14,7 @@ _BY_COMMAND = {
     "query cluster_log": ("clusterlog",),
     "zfs list": ("zfs_list",),
 }
-_JOB_LOG = re.compile(r"var/log/(?:vzdump/(?:qemu|lxc)-\d+\.log|pve/replicate/\d+-\d+)$")
+_JOB_LOG = LazyPattern(r"var/log/(?:vzdump/(?:qemu|lxc)-\d+\.log|pve/replicate/\d+-\d+)$")
 
 
 def kinds_of_command(command: str) -> tuple[str, ...]:

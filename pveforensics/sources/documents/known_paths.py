@@ -4,11 +4,11 @@ A cluster has tens of thousands of such files, so they are offered to one reader
 exactly as its program writes it is declined, and must be identified by its content.
 """
 
-import re
 from collections.abc import Callable
 
 from msgspec import Struct
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents import baseline, read_page_with
 from pveforensics.sources.documents.dumps import collect_manifest
 from pveforensics.sources.documents.dumps.tasks import task_files
@@ -20,7 +20,7 @@ from pveforensics.sources.readings import Document
 class KnownPath(Struct, frozen=True):
     """A pattern for paths, the reader of the files there, and the test for a file that nobody has altered."""
 
-    pattern: re.Pattern[str]
+    pattern: LazyPattern
     reader: DocumentReader
     is_original: Callable[[DocumentPage], bool]
 

@@ -1,16 +1,15 @@
 """Files that hold the earlier or the next content of a configuration file, and that must not pass for it."""
 
-import re
-
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.dates import find_date
 from pveforensics.sources.readings import Document
 
 KIND = "other_version"
 
-_SUFFIX = re.compile(r"(?<=etc/network/interfaces)\.new$|\.(?:dpkg|ucf)-old$")
-_RUN_OF_IFUPDOWN = re.compile(
+_SUFFIX = LazyPattern(r"(?<=etc/network/interfaces)\.new$|\.(?:dpkg|ucf)-old$")
+_RUN_OF_IFUPDOWN = LazyPattern(
     r"var/log/ifupdown2/network_config_ifupdown2_\d+_"
     r"(?P<month>\w+)-(?P<day>\d+)-(?P<year>\d+)_(?P<time>[\d:]+)[^/]*/(?=interfaces)"
 )

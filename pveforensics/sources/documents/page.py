@@ -22,15 +22,15 @@ LARGEST_JSON = 16 << 20
 _LARGEST_YAML = 256 << 10
 _MAX_PROMPT_LENGTH = 1000
 _JSON_OR_YAML_START = re.compile(rb"^[ \t\r]*(?=[\[{]|---\s|- [a-z][\w-]*: )", re.MULTILINE)
-_QUOTED = re.compile(r'"(?:[^"\\]|\\.)*+"')
-_PROMPT = re.compile(r"[#$](?: |$)")
+_QUOTED = LazyPattern(r'"(?:[^"\\]|\\.)*+"')
+_PROMPT = LazyPattern(r"[#$](?: |$)")
 _LAST_PROMPT = LazyPattern(r"\n[^\n:]{1,80}:[^\n]{0,80}[#$]\s*$")
-_ANCHOR = re.compile(r"(?:^|[:-]\s+)[&*]\w", re.MULTILINE)
+_ANCHOR = LazyPattern(r"(?:^|[:-]\s+)[&*]\w", re.MULTILINE)
 _OPENED = LazyPattern(r"[\[{](?!\s*[\]}])|[?-]\s+(?=[?-]\s)")
 _MOST_OPENED = 500
 """The limit on nested lists and objects. libyaml needs quadratic time for them and crashes if they are too deep."""
 
-LOG_LINE = re.compile(
+LOG_LINE = LazyPattern(
     r"\s*(?:<\d+>)?(?:[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\S* \S+ \S+\[\d+\]:|\[ *\d+\.\d{6}\]|\[[A-Z][a-z]{2} [A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d \d{4})",
     re.ASCII,
 )

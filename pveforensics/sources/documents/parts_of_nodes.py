@@ -17,17 +17,17 @@ _HEADING = LazyPattern(
     re.ASCII,
 )
 """The heading that a shell loop prints above the output of each node."""
-_UNDECORATED_FORM = re.compile(r"#? *\0:?")
+_UNDECORATED_FORM = LazyPattern(r"#? *\0:?")
 """The form of an undecorated heading, which any word could match.
 
 Such a name counts only if it differs from the first one by nothing but its number.
 """
-_NUMBER = re.compile(r"\d+(?:\.\D.*)?$")
-_TITLE = re.compile(r"[A-Z][a-z]+")
+_NUMBER = LazyPattern(r"\d+(?:\.\D.*)?$")
+_TITLE = LazyPattern(r"[A-Z][a-z]+")
 """A capitalized word, which is more likely a section title than a node name."""
 _PREFIX = re.compile(rf"(?!\d+-)({_HOST}): ?".encode())
 _QUOTED = re.compile(rb'\s*("(?:[^"\\]|\\["\\/bfnrt]|\\u[0-9a-f]{4})*"),?\s*$')
-_MAIL = re.compile(r"^(?:> )+")
+_MAIL = LazyPattern(r"^(?:> )+")
 _LIST_BEGINS = (b'_lines": [', b'"msg": [')
 _LONGEST_HEADING = 200
 _MOST_LINES = 10_000_000

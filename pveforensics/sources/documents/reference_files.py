@@ -1,7 +1,6 @@
 """Files of a node that are known by their path and kept for the reader of a report. No finding is based on them."""
 
-import re
-
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.page import DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -9,7 +8,7 @@ from pveforensics.sources.readings import DocumentReading
 KIND = "reference_file"
 
 _TABLE = read_table(__file__, "reference_files.toml")
-_FILES, _LOGS = (re.compile(rf"(?:^|/)(?:{'|'.join(_TABLE[name])})$") for name in ("files", "logs"))
+_FILES, _LOGS = (LazyPattern(rf"(?:^|/)(?:{'|'.join(_TABLE[name])})$") for name in ("files", "logs"))
 
 
 def is_known_log(path: str) -> bool:

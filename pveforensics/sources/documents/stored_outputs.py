@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.terminal_session import path_shown_by
 
 MOST_OUTPUTS = 1000
@@ -15,12 +16,12 @@ _DEEPEST = 12
 _JSON_START = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"')
 _SEVERAL_LINES = re.compile(rb'\\n|"\s*:\s*\[\s*"[^"]* [^"]*"\s*,')
 _STRING = re.compile(rb'"(?:[^"\\]++|\\.)*+"?', re.DOTALL)
-_HOST = re.compile(r"[A-Za-z][\w.-]{0,252}", re.ASCII)
+_HOST = LazyPattern(r"[A-Za-z][\w.-]{0,252}", re.ASCII)
 _NODE_KEYS = ("host", "hostname", "node", "nodename", "node_name")
 _NODE_LISTS = ("hosts", "nodes", "servers")
 _COMMAND_KEYS = ("command", "cmd", "path", "file", "name")
 _TEXT_KEYS = frozenset({"output", "out", "stdout", "stdout_lines", "lines", "text", "content", "result"})
-_NUMBERED_NAME = re.compile(r"[A-Za-z][\w.-]*\d")
+_NUMBERED_NAME = LazyPattern(r"[A-Za-z][\w.-]*\d")
 
 
 class StoredOutput(NamedTuple):

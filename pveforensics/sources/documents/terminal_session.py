@@ -13,13 +13,13 @@ from pveforensics.sources.documents.page import LOG_LINE, DocumentPage
 from pveforensics.sources.readings import ScannedLog, TimeHint
 
 _SHOWN = (
-    (re.compile(r"(?a)(?:cat|less|more) (/[\w./@:+-]+)$"), "{}"),
-    (re.compile(r"(?a)qm config (\d{3,9})\b"), "/etc/pve/qemu-server/{}.conf"),
-    (re.compile(r"(?a)pct config (\d{3,9})\b"), "/etc/pve/lxc/{}.conf"),
-    (re.compile(r"ha-manager (?:config)$"), "/etc/pve/ha/resources.cfg"),
-    (re.compile(r"ha-manager groupconfig$"), "/etc/pve/ha/groups.cfg"),
-    (re.compile(r"ha-manager rules config$"), "/etc/pve/ha/rules.cfg"),
-    (re.compile(r"hostname(?: -s)?$"), "/etc/hostname"),
+    (LazyPattern(r"(?a)(?:cat|less|more) (/[\w./@:+-]+)$"), "{}"),
+    (LazyPattern(r"(?a)qm config (\d{3,9})\b"), "/etc/pve/qemu-server/{}.conf"),
+    (LazyPattern(r"(?a)pct config (\d{3,9})\b"), "/etc/pve/lxc/{}.conf"),
+    (LazyPattern(r"ha-manager (?:config)$"), "/etc/pve/ha/resources.cfg"),
+    (LazyPattern(r"ha-manager groupconfig$"), "/etc/pve/ha/groups.cfg"),
+    (LazyPattern(r"ha-manager rules config$"), "/etc/pve/ha/rules.cfg"),
+    (LazyPattern(r"hostname(?: -s)?$"), "/etc/hostname"),
 )
 """Commands that print a file unchanged, each with the path of that file."""
 
@@ -98,7 +98,7 @@ def _introduced_command(line: str) -> tuple[str, str] | None:
 
 _MOST_LINES = 100
 _ODD_DAY = LazyPattern(r"(?<!\d)(20\d\d)[./](\d\d)[./](\d\d)(?=[ T]\d\d:)")
-_CLOCK_TIME = re.compile(r"\d:\d\d")
+_CLOCK_TIME = LazyPattern(r"\d:\d\d")
 """Every date that counts has a time of day. This quick search spares most lines the slower ones."""
 _NO_SECONDS = LazyPattern(r"(?<![\d:])(\d\d:\d\d)(?![\d:])")
 _UNRELATED_DATE = LazyPattern(

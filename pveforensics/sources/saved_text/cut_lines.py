@@ -1,20 +1,19 @@
 """Detects lines that a pager or a narrow terminal truncated. They cannot be restored, so the user is warned."""
 
 import itertools
-import re
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_order import stamp_of
 from pveforensics.sources.saved_text.whole_lines import STAMP, TERMINALS
 
 _MARKS = (
-    (re.compile(r"^(?!.*</?[\w:.-]+[^<>]*>$).*>$"), "they end with the pager's `>` mark", "--no-pager"),
-    (re.compile("[┬┼╪┴].*[─═]$"), "the right edge of the table is missing", "--output-format json"),
-    (re.compile(r"\S…\S.*\S$"), "they are shortened with `…`", "--no-pager --full"),
+    (LazyPattern(r"^(?!.*</?[\w:.-]+[^<>]*>$).*>$"), "they end with the pager's `>` mark", "--no-pager"),
+    (LazyPattern("[┬┼╪┴].*[─═]$"), "the right edge of the table is missing", "--output-format json"),
+    (LazyPattern(r"\S…\S.*\S$"), "they are shortened with `…`", "--no-pager --full"),
 )
 _NARROWEST = 40
 _MIN_LINES = 3
-_WITHIN_WORDS = re.compile(r"(?:[\w:=/,-]|\.\.\.)$")
+_WITHIN_WORDS = LazyPattern(r"(?:[\w:=/,-]|\.\.\.)$")
 _LAST_HEADING = LazyPattern(r"^\s*[A-Z].* (?:USED|AVAIL|REFER|WRITTEN|GUID|CREATION|VOLSIZE|RATIO|[PV]Free|%)$")
 """This matches a heading that ends with the full name of a right-aligned column, so that all rows have its width."""
 _RECORD = LazyPattern(r"\s*[A-Z_]+=|(?:info|noti|warn|erro|emai) +\d+ ")

@@ -8,7 +8,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.encodings import encode_text
 from pveforensics.sources.saved_text.line_changes import LineChange
 
-_FRAME = re.compile(r"(\d{1,6})\s(?=<\d{1,3}>)")
+_FRAME = LazyPattern(r"(\d{1,6})\s(?=<\d{1,3}>)")
 _BEGIN = LazyPattern(r"\d{1,6}\s(?=<\d{1,3}>(?:1 \d{4}-|[A-Z][a-z]{2} [ \d]\d ))")
 _LONGEST = 1 << 20
 _FARTHEST = 512

@@ -17,10 +17,10 @@ LONGEST_ENTRY = 4 << 20
 """Text beyond this many characters is not considered part of the same entry."""
 
 _HEAD = r"\w{2,4} \d{4}-\d\d-\d\d \d\d:\d\d:\d\d\S* \S+ \[s="
-_JSON = re.compile(r"\s*+(?:(?:data:|\x1e|[\[,])\s*+)?\{")
+_JSON = LazyPattern(r"\s*+(?:(?:data:|\x1e|[\[,])\s*+)?\{")
 _CURSOR = "__CURSOR="
-_EXPORT = re.compile(_CURSOR)
-_BEGINS = (_JSON, re.compile(_HEAD), _EXPORT, re.compile("__REALTIME_TIMESTAMP="))
+_EXPORT = LazyPattern(_CURSOR)
+_BEGINS = (_JSON, LazyPattern(_HEAD), _EXPORT, LazyPattern("__REALTIME_TIMESTAMP="))
 """These match the beginning of an entry in each format. The last one applies if the cursors were removed."""
 _OF_JOURNAL = LazyPattern(rf'"?__(?:REALTIME_TIMESTAMP"? ?[:=] ?"?\d{{5}}|CURSOR"? ?[:=])|{_HEAD}')
 _FIELD = LazyPattern(

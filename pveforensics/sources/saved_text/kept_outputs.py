@@ -14,10 +14,10 @@ from pveforensics.sources.saved_text.table_exports import read_rows
 
 _Split = Callable[[str], tuple[str, ...]]
 _DOCUMENT = LazyPattern(r"""^(?:[\w. -]{1,40}:(?: ['"]|$)|\s*\[?\{\s*(?:["']|$)|\s*\[\s*["'])""", re.MULTILINE)
-_OF_PYTHON = re.compile(r"\s*[\[{]\s*'")
+_OF_PYTHON = LazyPattern(r"\s*[\[{]\s*'")
 _ENDS = ("", '"', "'")
 """The first lines of a document may end within a string, so parsing is tried with each of these appended."""
-_LINE_NUMBER = re.compile(r"\d{1,7}")
+_LINE_NUMBER = LazyPattern(r"\d{1,7}")
 _LEAST = 3
 _MOST_COLUMNS = 3
 _SAMPLE = 100

@@ -13,16 +13,16 @@ from pveforensics.sources.saved_text.line_changes import LineChange, change_each
 from pveforensics.sources.saved_text.log_records import RecordReader
 
 _LABEL = r'(\w+)="((?:[^"\\]|\\.)*)"'
-_LINE = re.compile(
+_LINE = LazyPattern(
     rf"(?P<time>\d{{4}}-\d\d-\d\d\S*(?: \d\d:\d\d:\d\d\S*)?)\s+\{{(?P<labels>(?:{_LABEL}[, ]*)*)\}}\s+(?P<line>.*)",
     re.DOTALL,
 )
-_LABELS = re.compile(_LABEL)
+_LABELS = LazyPattern(_LABEL)
 _NAMED = LazyPattern(r'(?:^|(?<=\s))([\w.@-]+)=("(?:[^"\\]|\\.)*"|\S*)')
 # The group is atomic to prevent catastrophic backtracking on long lines.
-_ALL_NAMED = re.compile(r'(?>[\w.@-]+=(?:"(?:[^"\\]|\\.)*"|\S*)(?:\s+|$)){3,}$')
+_ALL_NAMED = LazyPattern(r'(?>[\w.@-]+=(?:"(?:[^"\\]|\\.)*"|\S*)(?:\s+|$)){3,}$')
 _WITH_COLON = LazyPattern(r"(?:^|(?<=[\s\[]))(@?[A-Za-z_][\w.@-]{0,60}):")
-_VIEWER_ROW = re.compile(
+_VIEWER_ROW = LazyPattern(
     r"(?P<day>\d{4}-\d\d-\d\d[ T])?(?P<hour>\d{1,2})(?P<rest>:\d\d:\d\d)(?:\.\d+)?(?: (?P<half>[AP])M)?\s+\[(?P<host>[\w.-]+) (?P<unit>[\w.@-]+)\]\s+(?P<line>.*)",
     re.DOTALL,
 )

@@ -1,9 +1,9 @@
 """Defines line changes, which transform the lines of a file, and the functions that detect the need for one."""
 
 import functools
-import re
 from collections.abc import Callable, Iterable, Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import LIMIT
 from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE
 
@@ -67,7 +67,7 @@ def change_each(change: Callable[[str], str]) -> LineChange:
     return functools.partial(map, change)
 
 
-def share_of_lines(lines: list[str], *patterns: re.Pattern[str]) -> float:
+def share_of_lines(lines: list[str], *patterns: LazyPattern) -> float:
     """Return the share of non-empty lines among the first 100 that match one of the patterns at their start."""
     filled = [line for line in lines[:100] if line.strip()]
     return sum(any(pattern.match(line) for pattern in patterns) for line in filled) / max(len(filled), 1)

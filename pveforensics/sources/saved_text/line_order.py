@@ -1,7 +1,6 @@
 """Reverses logs that a pager, a log server or `journalctl -r` saved with the newest line first."""
 
 import itertools
-import re
 import tempfile
 from collections.abc import Iterable, Iterator
 
@@ -19,8 +18,8 @@ _IN_MEMORY = 32 << 20
 _ISO = LazyPattern(r"(?:[A-Z][a-z]{2} )?(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d+)?)")
 _DAY = LazyPattern(r"([^\W\d_]{2,10})\.? +(\d{1,2})\.? (\d\d:\d\d:\d\d(?:[.,]\d+)?)")
 _TIME_OF_DAY = LazyPattern(r"\d\d:\d\d:\d\d(?:[.,]\d+)?(?= )")
-_UPTIME = re.compile(r"\[ *(\d{1,9})\.(\d{6})\]")
-_NOT_A_RECORD = re.compile(r"-- |$")
+_UPTIME = LazyPattern(r"\[ *(\d{1,9})\.(\d{6})\]")
+_NOT_A_RECORD = LazyPattern(r"-- |$")
 """This matches lines that belong to no record: empty lines and journalctl's boot separators."""
 _BOOT = LazyPattern(r"-- Boot [0-9a-f]{32} --(?: (?=\S)|$)")
 

@@ -14,12 +14,12 @@ _AROUND_NAME = LazyPattern(
 )
 """This matches the prefixes, suffixes and separators that log servers add to the name of a field."""
 
-_KNOWN_PROGRAM = re.compile(
+_KNOWN_PROGRAM = LazyPattern(
     r"(?:kernel|systemd|corosync|pmxcfs|pve(?:statd|daemon|proxy|scheduler|sr|fw-|up|-(?:ha|fire|guest|clu))|watchdog-mux|rsyslogd|cron|sshd|smartd"
     r"|zed|ceph|qmeventd|chronyd|postfix)[\w./@-]*(?:\[\d+\])?:?",
     re.IGNORECASE,
 )
-_HOST_NAME = re.compile(r"(?=[^A-Za-z]*[A-Za-z])[\w.-]{1,63}")
+_HOST_NAME = LazyPattern(r"(?=[^A-Za-z]*[A-Za-z])[\w.-]{1,63}")
 _LEVEL_OR_FACILITY = LazyPattern(
     r"(?:emerg|panic|alert|crit|err|warn|notice|info|debug|kern|user|mail|daemon|auth|syslog|lpr|news|uucp|cron|ftp|local\d|none|main)\w*",
     re.IGNORECASE,
@@ -28,12 +28,12 @@ _MOST_HOSTS = 64
 _NO_PROGRAM = " - - - - "
 """This takes the place of the program tag in a line whose program is unknown."""
 
-_WHOLE = re.compile(rf"(?:<\d{{1,3}}>)?(?:1 )?{WHOLE_LINE}", re.DOTALL)
+_WHOLE = LazyPattern(rf"(?:<\d{{1,3}}>)?(?:1 )?{WHOLE_LINE}", re.DOTALL)
 _OF_UNIT = LazyPattern(r"[\w.@\\:-]+\.(?:service|scope|socket|mount|timer|slice|target): ")
 """This matches the beginning of a systemd message about a unit."""
-_TAGGED = re.compile(r"(?:<\d{1,3}>)?(?P<rest>[A-Za-z][\w./()@-]{0,63}(?:\[\d{1,10}\]:|:(?= )) ?.*)", re.DOTALL)
-_DAY = re.compile(r"\s*\d{4}[-/]\d\d[-/]\d\d\s*")
-_TIME_OF_DAY = re.compile(r"\s*(?:[^\W\d]+,? )?(\d\d:\d\d(?::\d\d(?:[.,]\d+)?)?)\s*")
+_TAGGED = LazyPattern(r"(?:<\d{1,3}>)?(?P<rest>[A-Za-z][\w./()@-]{0,63}(?:\[\d{1,10}\]:|:(?= )) ?.*)", re.DOTALL)
+_DAY = LazyPattern(r"\s*\d{4}[-/]\d\d[-/]\d\d\s*")
+_TIME_OF_DAY = LazyPattern(r"\s*(?:[^\W\d]+,? )?(\d\d:\d\d(?::\d\d(?:[.,]\d+)?)?)\s*")
 """This matches a time of day, optionally after a word such as `Today`."""
 _WRAPPED = LazyPattern(rf"\r?\n *(?!{STAMP} )")
 _SUBSYSTEM = LazyPattern(r"(?:\w+ +)?\[(?:MAIN|TOTEM|QUORUM|KNET|CFG|CPG|VOTEQ|SERV|WD) *\]")
@@ -219,7 +219,7 @@ def _find_field(names: Sequence[str], wanted: Sequence[str], sample: Sequence[Ma
 
 
 def _find_filled(
-    names: Sequence[str], pattern: re.Pattern[str], sample: Sequence[Mapping[str, str]], share: float = 0.9
+    names: Sequence[str], pattern: LazyPattern, sample: Sequence[Mapping[str, str]], share: float = 0.9
 ) -> str:
     """Return the first field that matches the pattern in at least `share` of the records, or "" if there is none."""
     for name in names:

@@ -11,27 +11,27 @@ from pveforensics.sources.saved_text.line_changes import LineChange, change_each
 from pveforensics.sources.saved_text.line_order import stamp_of
 from pveforensics.sources.saved_text.wrapped_lines import has_no_room, join_parts
 
-_QUOTE = re.compile(r"^(?:> ?)+")
+_QUOTE = LazyPattern(r"^(?:> ?)+")
 _NUMBERED = r"^\s*(\d{1,8})(?: *│(?!.*│\s*$)|[:.)|\t]|(?= )|$)"
-_NUMBER = re.compile(_NUMBERED + "( *)")
+_NUMBER = LazyPattern(_NUMBERED + "( *)")
 _FENCE = LazyPattern(
     r"^\s*(?:```|~~~)[\w.-]{0,20}\s*$|^\[(?:code|pre)\b[^\]]{0,40}\]|\[/(?:code|pre)\]\s*$", re.IGNORECASE
 )
 _CELL = LazyPattern(r'^"((?:[^"]|"")*)"\s*$')
-_TABBED = re.compile(r"^([^\t]{0,48}\d\d:\d\d:\d\d[^\t ]{0,24}) *\t+ *([^\s]{1,80})(?:\t+| +)(?=\S)")
-_TABBED_DATE = re.compile(r"^(?=[^:]{0,12}\t)[^\s\d]{3,4}\.?[\t ]+\d{1,2}[\t ]+\d\d:\d\d:\d\d")
+_TABBED = LazyPattern(r"^([^\t]{0,48}\d\d:\d\d:\d\d[^\t ]{0,24}) *\t+ *([^\s]{1,80})(?:\t+| +)(?=\S)")
+_TABBED_DATE = LazyPattern(r"^(?=[^:]{0,12}\t)[^\s\d]{3,4}\.?[\t ]+\d{1,2}[\t ]+\d\d:\d\d:\d\d")
 _TABBED_TAG = LazyPattern(r"\[[A-Z]{2,6} *\t\s*\]|:\t+ *\[[A-Z]{2,6} *\]")
 _BMC_ROW = LazyPattern(r"\s*\d{1,6} *\| *(?:\d\d/\d\d/\d{2,4}|[A-Z][a-z]{2}-\d\d-\d{4}|Pre-Init\b)")
 """This matches a row of a BMC event log, whose number is part of the record."""
 _LINE_PREFIXES = (
-    re.compile(r"([-*+•·])(?: |$)"),
-    re.compile(r"(\|) (?!.*\|\s*$)"),
-    re.compile(r"((?:[\w.@~-]*/[\w.@~/-]+|[\w.@~-]+\.(?:log|txt|out|\d)):)(?:\d+:)?"),
-    re.compile(r"\[\d{1,2}[./]\d{1,2}[./]\d{2,4}, \d{1,2}:\d\d(?::\d\d)?(?: [AP]M)?\] ([^:]{1,40}): "),
+    LazyPattern(r"([-*+•·])(?: |$)"),
+    LazyPattern(r"(\|) (?!.*\|\s*$)"),
+    LazyPattern(r"((?:[\w.@~-]*/[\w.@~/-]+|[\w.@~-]+\.(?:log|txt|out|\d)):)(?:\d+:)?"),
+    LazyPattern(r"\[\d{1,2}[./]\d{1,2}[./]\d{2,4}, \d{1,2}:\d\d(?::\d\d)?(?: [AP]M)?\] ([^:]{1,40}): "),
 )
 """These match a bullet, a bar that does not belong to a table, grep's file name, and the sender in a chat."""
 _CODE = LazyPattern(r"^`(.*)`\s*$")
-_INDENT = re.compile(r"\t| {4}")
+_INDENT = LazyPattern(r"\t| {4}")
 _MIN_LINES = 3
 _INDENTS = ("\t", " " * 8, " " * 4)
 """These are the indents of a code block. Shorter ones are kept, because some commands indent all their output."""
@@ -132,14 +132,14 @@ def _find_wrapped(filled: list[str]) -> LineChange | None:
     return None
 
 
-def _possible_prefixes(filled: list[str]) -> tuple[re.Pattern[str], ...]:
+def _possible_prefixes(filled: list[str]) -> tuple[LazyPattern, ...]:
     """Return the prefixes to look for. A BMC record has none, and its hexadecimal ID only sometimes looks like one."""
     if len(filled) <= _MIN_LINES or _BMC_ROW.match(filled[0]):
         return ()
     return (_QUOTE, _NUMBER, _INDENT, *_LINE_PREFIXES)
 
 
-def _lacks_mark(mark: re.Pattern[str], _: list[str], line: str) -> bool:
+def _lacks_mark(mark: LazyPattern, _: list[str], line: str) -> bool:
     return bool(line) and not mark.match(line)
 
 

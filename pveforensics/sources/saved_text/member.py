@@ -1,11 +1,11 @@
 """Restores the plain lines of a file in a bundle, whatever format it was saved in."""
 
 import itertools
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.bundle.member import HEAD
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import decode_pieces
 from pveforensics.sources.logs.formats.recognize import is_binary_journal
 from pveforensics.sources.members import TextInPieces, TextMember
@@ -120,7 +120,7 @@ _CONVERTERS = frozenset(
 )
 """These modules build new lines from records, so line numbers and quoted lines differ from those in the file."""
 
-_PLAIN = re.compile(WHOLE_LINE)
+_PLAIN = LazyPattern(WHOLE_LINE)
 
 
 class RestoredMember(TextInPieces):

@@ -16,7 +16,7 @@ _DATE = LazyPattern(
     r"(?P<hour>\d{1,2}):(?P<minute>\d\d)(?::(?P<rest>\d\d(?:[.,]\d{1,9})?))?(?: ?(?P<half>[AaPp])\.?[Mm]\b\.?)?"
 )
 """This matches only at the start of a line or field, because a BMC writes month-first dates after a label."""
-_STAMP = re.compile(r"\W{0,2}(?:<\d{1,3}>)?(?:1 )?(?:\d{4}-\d\d-\d\d|[A-Z][a-z]{2} [ \d]\d )")
+_STAMP = LazyPattern(r"\W{0,2}(?:<\d{1,3}>)?(?:1 )?(?:\d{4}-\d\d-\d\d|[A-Z][a-z]{2} [ \d]\d )")
 _USUAL_AGE_DAYS = 3
 """A log is usually saved within this many days of its last line."""
 

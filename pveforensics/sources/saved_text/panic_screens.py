@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange, take_document
 
-_TITLE = re.compile(r"\W*KERNEL PANIC ?!\W*$", re.IGNORECASE)
+_TITLE = LazyPattern(r"\W*KERNEL PANIC ?!\W*$", re.IGNORECASE)
 _REQUEST = LazyPattern(r"\W*Please reboot your computer", re.IGNORECASE)
 _ADDRESS = LazyPattern(r"[?&]v=[^\s&]+&z=(?P<digits>\d{17,8000})")
 _PANIC = "Kernel panic - not syncing: "

@@ -7,7 +7,7 @@ from pveforensics.sources.saved_text.line_changes import LineChange, change_each
 from pveforensics.sources.saved_text.whole_lines import STAMP
 
 _TAG = LazyPattern(rf"(?P<head>{STAMP} \S+ [\w./@-]+) ?\[ ?(?P<pid>\d+) ?\] ?[:;] *")
-_WHOLE_TAG = re.compile(rf"{STAMP} \S+ [\w./@-]+\[\d+\]:(?:\s|$)")
+_WHOLE_TAG = LazyPattern(rf"{STAMP} \S+ [\w./@-]+\[\d+\]:(?:\s|$)")
 _SUBSYSTEM = LazyPattern(r"\[ ?(MAIN|TOTEM|QUORUM|KNET|CFG|CPG|VOTEQ|SERV|WD|CMAP) ?\]")
 
 _MAX_INTACT_SHARE = 0.8

@@ -3,13 +3,14 @@
 import functools
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats.pasted_marks import end_before_closing_marks
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each, share_of_lines
 from pveforensics.sources.saved_text.whole_lines import DATED_STAMP, WHOLE_LINE, are_of_one_moment
 
-_RELAYED = re.compile(rf"(?P<before>.{{1,200}}?)(?<!\w){WHOLE_LINE}", re.DOTALL)
-_WHOLE = re.compile(WHOLE_LINE)
-_SERVER_TIME = re.compile(DATED_STAMP)
+_RELAYED = LazyPattern(rf"(?P<before>.{{1,200}}?)(?<!\w){WHOLE_LINE}", re.DOTALL)
+_WHOLE = LazyPattern(WHOLE_LINE)
+_SERVER_TIME = LazyPattern(DATED_STAMP)
 _MIN_LINES = 3
 
 

@@ -1,16 +1,16 @@
 """Separates the panes of tmux, screen or a split editor that were copied together with their borders."""
 
 import functools
-import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_changes import LineChange
 from pveforensics.sources.saved_text.line_order import stamp_of
 
 _BORDERS = "│|"
-_EDGE = re.compile(r"[┌└╭╰][─┐┘╮╯]*$")
-_OF_TABLE = re.compile("[┬┼╪├╞]")
+_EDGE = LazyPattern(r"[┌└╭╰][─┐┘╮╯]*$")
+_OF_TABLE = LazyPattern("[┬┼╪├╞]")
 _NARROWEST = 30
 _MIN_LINES = 2
 

@@ -12,21 +12,21 @@ from pveforensics.sources.saved_text.whole_lines import TAG, TIME
 from pveforensics.timebase import SECOND, Instant, parse_local
 
 _ZONE = r"(?: ?(?:Z|UTC|GMT|[+-]\d\d:?\d\d)\b)?"
-_OTHER = re.compile(
+_OTHER = LazyPattern(
     rf"\[?(?P<stamp>(?:(?:[A-Z][a-z]{{2}},? )?(?:[A-Z][a-z]{{2}} +\d{{1,2}},? \d{{4}}|\d{{1,2}} [^\W\d_]{{3,10}}\.? \d{{4}}),? {TIME}{_ZONE}"
     rf"|[A-Z][a-z]{{2}} [A-Z][a-z]{{2}} [ \d]\d {TIME} \d{{4}}|(?<=\[)\d{{4}}-\d\d-\d\d[T ]{TIME}{_ZONE}|\d{{10}}))\]?:? +(?:[a-z]+\d?\.[a-z]+ +)?(?P<rest>[^\s:\[\]]+ {TAG}.*)",
     re.DOTALL,
 )
-_HALF_DAY = re.compile(
+_HALF_DAY = LazyPattern(
     r"^(?P<day>\w{3} +\d{1,2} |\d{4}-\d\d-\d\d )(?P<hour>\d{1,2})(?P<rest>:\d\d:\d\d(?:\.\d+)?) (?P<half>[AP])M(?= )"
 )
 _ABOVE = LazyPattern(rf"(?P<stamp>\d{{4}}-\d\d-\d\d[T ]{TIME}{_ZONE})\s+(?P<host>[\w.-]+)\s*")
-_MESSAGE = re.compile(TAG)
-_DECODED = re.compile(
+_MESSAGE = LazyPattern(TAG)
+_DECODED = LazyPattern(
     r"^(?:kern|user|mail|daemon|auth|syslog|lpr|news|uucp|cron|authpriv|ftp|local\d) *:(?:emerg|alert|crit|err|warn|notice|info|debug) *: ?"
 )
-_MINUTE = re.compile(r"\[(?P<month>[A-Z][a-z]{2})\s*(?P<day>\d{1,2}) (?P<time>\d\d:\d\d)\] ?")
-_LATER = re.compile(r"\[\s*\+(?P<seconds>\d{1,6})\.(?P<micros>\d{6})\] ?")
+_MINUTE = LazyPattern(r"\[(?P<month>[A-Z][a-z]{2})\s*(?P<day>\d{1,2}) (?P<time>\d\d:\d\d)\] ?")
+_LATER = LazyPattern(r"\[\s*\+(?P<seconds>\d{1,6})\.(?P<micros>\d{6})\] ?")
 
 
 def find_change(lines: list[str]) -> LineChange | None:

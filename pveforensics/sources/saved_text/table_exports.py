@@ -8,6 +8,7 @@ import itertools
 import re
 from collections.abc import Iterable, Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.json_exports import read_object
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each, share_of_lines
 from pveforensics.sources.saved_text.log_records import RecordReader
@@ -15,17 +16,17 @@ from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
 
 _DELIMITERS = (",", ";", "\t", "|")
 _BLANKS = "  "
-_WHOLE = re.compile(WHOLE_LINE)
-_NAME = re.compile(r"[\w@. #&/()\[\]-]{0,60}")
-_SQL = re.compile(
+_WHOLE = LazyPattern(WHOLE_LINE)
+_NAME = LazyPattern(r"[\w@. #&/()\[\]-]{0,60}")
+_SQL = LazyPattern(
     r"\s*(?:INSERT INTO [^()]{1,200}(?:\((?P<names>[^()]*)\))? *VALUES *)?(?:\((?P<cells>.*)\)[,;])?\s*$",
     re.IGNORECASE | re.DOTALL,
 )
 """This matches a row of an SQL dump, with or without its own INSERT statement."""
 _ILO_COLUMNS = {"severity", "class", "description"}
 """These columns identify iLO's Integrated Management Log, which has its own reader."""
-_UNDERLINED = re.compile(r"\s*-+(?: +-+){2,}")
-_ANYTHING = re.compile(r"\w")
+_UNDERLINED = LazyPattern(r"\s*-+(?: +-+){2,}")
+_ANYTHING = LazyPattern(r"\w")
 """This matches in every row except the rule below the header."""
 _SAMPLE = 50
 _MAX_TITLE_LINES = 6

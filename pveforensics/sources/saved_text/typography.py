@@ -24,8 +24,8 @@ _CURLED = {
     ord("\u21d2"): "=>",
     ord("\u2192"): "->",
 }
-_ODD = re.compile("[" + re.escape("".join(map(chr, PLAIN_SPACING))) + "]")
-_TYPESET = re.compile("[\u2018\u2019\u201a\u201c\u201d\u201e\u2010-\u2014\u2212\u21d2]")
+_ODD = LazyPattern("[" + re.escape("".join(map(chr, PLAIN_SPACING))) + "]")
+_TYPESET = LazyPattern("[\u2018\u2019\u201a\u201c\u201d\u201e\u2010-\u2014\u2212\u21d2]")
 
 
 def find_change(lines: list[str]) -> LineChange | None:

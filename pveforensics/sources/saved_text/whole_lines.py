@@ -2,6 +2,8 @@
 
 import re
 
+from pveforensics.common.lazy_pattern import LazyPattern
+
 TIME = r"\d\d:\d\d:\d\d(?:[.,]\d{1,9})?"
 DATED_STAMP = rf"\d{{4}}-\d\d-\d\d[T ]{TIME}(?: ?(?:Z|[+-]\d\d:?\d\d))?"
 STAMP = rf"(?:[A-Z][a-z]{{2}} [ \d]?\d {TIME}|{DATED_STAMP})"
@@ -11,7 +13,7 @@ WHOLE_LINE = rf"(?P<stamp>{STAMP}) (?P<host>[^\s:\[\]]+) (?P<rest>{TAG}.*)"
 TERMINALS = (80, 100, 120, 132)
 """Consoles commonly wrap or truncate lines at these widths."""
 
-_CLOCK = re.compile(r"\d\d:(\d\d):(\d\d)")
+_CLOCK = LazyPattern(r"\d\d:(\d\d):(\d\d)")
 _ZONE_STEP_S = 1800
 """Time zones differ by multiples of half an hour."""
 _MAX_DELAY_S = 120

@@ -47,7 +47,7 @@ _Record = tuple[int, str, str]
 """The line number, the timestamp and the text of an entry."""
 POWER = "chassis_status"
 
-_POWER_STATE = re.compile(
+_POWER_STATE = LazyPattern(
     r"^\s*(?:System Power\s*:|Chassis Power is|Server power status:) *(?P<power>on|off)\s*$", re.IGNORECASE
 )
 

@@ -3,7 +3,9 @@
 import re
 from collections.abc import Mapping, Sequence
 
-_INDEX = re.compile(r"[-+]?\d{1,9}", re.ASCII)
+from pveforensics.common.lazy_pattern import LazyPattern
+
+_INDEX = LazyPattern(r"[-+]?\d{1,9}", re.ASCII)
 
 
 def start_of_journal(rows: Sequence[Mapping[str, str]]) -> str:

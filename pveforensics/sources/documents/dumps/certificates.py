@@ -115,4 +115,4 @@ def _common_name(names: bytes) -> str:
     return found[2][: found[1][0]].decode("utf-8", "replace") if found else ""
 
 
-READERS = (DocumentReader(KIND, score_by_lines(re.compile(rf"^\s*(?:{_BEGIN}|not(?:Before|After)=)")), read),)
+READERS = (DocumentReader(KIND, score_by_lines(LazyPattern(rf"^\s*(?:{_BEGIN}|not(?:Before|After)=)")), read),)

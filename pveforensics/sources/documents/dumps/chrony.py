@@ -9,9 +9,9 @@ from pveforensics.sources.readings import DocumentReading
 
 TRACKING, SOURCES = "chrony_tracking", "chrony_sources"
 
-_OFFSET = re.compile(r"^\s*System time\s*: (?P<seconds>\d{1,12}\.\d+) seconds (?P<side>fast|slow) of NTP", re.ASCII)
-_LEAP = re.compile(r"^\s*Leap status\s*: (?P<status>Normal|Insert second|Delete second|Not synchroni[sz]ed)")
-_HEADER = re.compile(r"^\s*MS Name/IP address\s+Stratum\s+Poll\s+Reach\b")
+_OFFSET = LazyPattern(r"^\s*System time\s*: (?P<seconds>\d{1,12}\.\d+) seconds (?P<side>fast|slow) of NTP", re.ASCII)
+_LEAP = LazyPattern(r"^\s*Leap status\s*: (?P<status>Normal|Insert second|Delete second|Not synchroni[sz]ed)")
+_HEADER = LazyPattern(r"^\s*MS Name/IP address\s+Stratum\s+Poll\s+Reach\b")
 _SOURCE = LazyPattern(
     r"^\s*[\^=#][*+?x~-]\s+(?P<source>\S+)\s+\d+\s+-?\d+\s+(?P<reach>[0-7]{1,3})\s+(?P<last_reply>\S*)", re.ASCII
 )

@@ -26,11 +26,11 @@ FAILED_COMMAND, OTHER_COMMAND = "failed_command", "command_output"
 The first is for a command that failed or was stopped. The second is for output that is meant only for people.
 """
 
-STORED = re.compile(r"collect/manifest\.tsv$")
+STORED = LazyPattern(r"collect/manifest\.tsv$")
 """The path at which the script stores its manifest."""
 
 _TITLE = LazyPattern(r"# pveforensics collect (?P<version>\S+)(?: on (?P<node>\S+))?")
-_MOMENT = re.compile(r"# (began|ended) ")
+_MOMENT = LazyPattern(r"# (began|ended) ")
 _ETC_PVE_TIMEOUT = LazyPattern(r"/etc/pve (?:does not respond|could not be read \(find exit status 1(?:24|37)\))")
 _CURRENT_LOG = LazyPattern(r"var/log/syslog|(?:var|run)/log/journal/\w+/system\.journal(?:\.txt)?")
 _SSH_PROBLEMS = {

@@ -258,7 +258,7 @@ def cite_line(number: int, text: str) -> dict[str, str]:
 
 
 def score_by_lines(
-    *patterns: re.Pattern[str], sure: float = 0.9, least: int | None = None
+    *patterns: LazyPattern, sure: float = 0.9, least: int | None = None
 ) -> Callable[[DocumentPage], float]:
     """Return a scoring function that gives `sure` if every pattern, or `least` of them, matches a line."""
 
@@ -271,7 +271,7 @@ def score_by_lines(
     return score
 
 
-def score_by_most_lines(pattern: re.Pattern[str], share: float = 0.8) -> Callable[[DocumentPage], float]:
+def score_by_most_lines(pattern: LazyPattern, share: float = 0.8) -> Callable[[DocumentPage], float]:
     """Return a scoring function for pages in which at least the given share of lines matches the pattern."""
 
     def score(page: DocumentPage) -> float:

@@ -28,7 +28,7 @@ class CommandTable(Struct, frozen=True):
 
     kind: str
     row: LazyPattern
-    heading: re.Pattern[str] | None
+    heading: LazyPattern | None
     columns: Callable[[re.Match[str]], dict[str, str]]
     may_be_empty: bool = False
     sure: float = 0.9
@@ -143,8 +143,8 @@ def _node_metrics(found: re.Match[str]) -> dict[str, str]:
 
 
 _RAID_STATES = (
-    ("offline", re.compile(r"OfLn|Failed")),
-    ("degraded", re.compile(r"P?[Dd]gr?d|Interim Recovery|Ready for Rebuild|Recovering")),
+    ("offline", LazyPattern(r"OfLn|Failed")),
+    ("degraded", LazyPattern(r"P?[Dd]gr?d|Interim Recovery|Ready for Rebuild|Recovering")),
 )
 
 
@@ -185,7 +185,7 @@ TABLES = tuple(
     CommandTable(
         kind,
         LazyPattern(table.pop("row")),
-        re.compile(table.pop("heading")) if "heading" in table else None,
+        LazyPattern(table.pop("heading")) if "heading" in table else None,
         COLUMNS.get(kind, lambda found: found.groupdict(default="")),
         **table,
     )

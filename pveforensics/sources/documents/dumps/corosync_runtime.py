@@ -1,7 +1,6 @@
 """Readers of what the running daemons report: `corosync-cmapctl`, its link statistics, and `corosync-qdevice-tool`."""
 
-import re
-
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import (
     CommandOutput,
     DumpDraft,
@@ -14,17 +13,17 @@ from pveforensics.sources.readings import DocumentReading
 
 SETTINGS, LINKS, QDEVICE = "corosync_runtime", "link_statistics", "qdevice_status"
 
-_SETTING = re.compile(
+_SETTING = LazyPattern(
     r"(?a)^(?:runtime\.config\.totem\.|totem\.(?=config_version))(?P<setting>token|consensus|config_version)"
     r" \(u\d+\) = (?P<value>\d{1,20})$"
 )
-_STATISTIC = re.compile(
+_STATISTIC = LazyPattern(
     r"(?a)^stats\.knet\.node(?P<nodeid>\d+)\.link(?P<link>\d)\.(?P<measure>connected|latency_ave|mtu)"
     r" \(u\d+\) = (?P<value>\d{1,10})$"
 )
 _LOOPBACK_MTU = 65535
-_QNETD_HOST = re.compile(r"^QNetd host:\s+(?P<server>\S+):\d+$")
-_QDEVICE_STATE = re.compile(r"^State:\s+(?P<state>Connected|Connecting|Connect failed)$")
+_QNETD_HOST = LazyPattern(r"^QNetd host:\s+(?P<server>\S+):\d+$")
+_QDEVICE_STATE = LazyPattern(r"^State:\s+(?P<state>Connected|Connecting|Connect failed)$")
 
 
 def read_settings(page: DocumentPage) -> DocumentReading:

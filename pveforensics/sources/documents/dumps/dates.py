@@ -24,10 +24,10 @@ _MONTHS = {name: number for number, names in enumerate(_MONTH_NAMES, 1) for name
 _DAY = r"\b(?:[^\W\d]{2,4}[.,]* +)?"
 _TIME = r"(?P<hour>\d{1,2}):(?P<minute>\d\d):(?P<second>\d\d)(?:[.,]\d+)?(?: (?P<half>[AP]M))?"
 _ZONE = r"(?P<zone>[A-Z]{2,5}|[+-]\d\d(?::?\d\d)?)"
-_MONTH_FIRST = re.compile(
+_MONTH_FIRST = LazyPattern(
     rf"{_DAY}(?P<month>[^\W\d]{{3,4}})\.? +(?P<day>\d{{1,2}}) +{_TIME}(?: +{_ZONE})? +(?P<year>\d{{4}})\b"
 )
-_DAY_FIRST = re.compile(
+_DAY_FIRST = LazyPattern(
     rf"{_DAY}(?P<day>\d{{1,2}})\.? +(?P<month>[^\W\d]{{3,4}})\.? +(?:(?P<year>\d{{4}}) +)?{_TIME}(?: +{_ZONE})?(?: +(?P<year_last>\d{{4}})\b)?"
 )
 _ISO = LazyPattern(r"\b(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,]\d+)? ?(Z\b|[+-]\d\d:?\d\d|[A-Z]{2,5}\b)?", re.ASCII)

@@ -1,7 +1,5 @@
 """Reader of the memory error counters in /sys/devices/system/edac, as `grep` lists them."""
 
-import re
-
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, score_by_lines
@@ -11,7 +9,7 @@ from pveforensics.sources.readings import DocumentReading
 KIND = "edac_counters"
 
 _PART = r"(?a)^/?sys/devices/system/edac/mc/(?P<part>mc\d+(?:/(?:dimm|rank)\d+)?)/"
-_COUNT = re.compile(rf"{_PART}(?:dimm_)?(?P<counter>ce|ue)_count:(?P<count>\d{{1,10}})$")
+_COUNT = LazyPattern(rf"{_PART}(?:dimm_)?(?P<counter>ce|ue)_count:(?P<count>\d{{1,10}})$")
 _LABEL = LazyPattern(rf"{_PART}dimm_label:(?P<label>.{{1,80}})$")
 
 

@@ -3,8 +3,6 @@
 A lost neighbor disappears from its list, so only the two lists together show the loss.
 """
 
-import re
-
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
@@ -13,8 +11,8 @@ from pveforensics.sources.readings import DocumentReading
 
 KIND = "fabric_neighbors"
 
-_INTERFACES = re.compile(r"^\s*Interface\s+CircId\s+State\s+Type\s+Level")
-_NEIGHBORS = re.compile(r"^\s*System Id\s+Interface\s+L\s+State\s+Holdtime")
+_INTERFACES = LazyPattern(r"^\s*Interface\s+CircId\s+State\s+Type\s+Level")
+_NEIGHBORS = LazyPattern(r"^\s*System Id\s+Interface\s+L\s+State\s+Holdtime")
 # FRR pads its columns without separating them, so a long name touches the next column.
 _INTERFACE = LazyPattern(r"^\s*(?P<iface>\S{1,15}?)\s*0x[0-9a-f]+\s+(?:Up|Down|Init|Config)\s+(?P<type>\w+)\s+L\d")
 _NEIGHBOR_UP = LazyPattern(r"^\s*(?P<names>\S.{0,280}?)[123]\s+Up\s")

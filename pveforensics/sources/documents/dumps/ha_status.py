@@ -1,7 +1,5 @@
 """Reader of `ha-manager status`, with `-v` too (pve-ha-manager:src/PVE/API2/HA/Status.pm)."""
 
-import re
-
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -12,7 +10,7 @@ from pveforensics.sources.readings import DocumentReading, TimeHint
 
 KIND = "ha_status"
 
-_LINE = re.compile(
+_LINE = LazyPattern(
     r"^\W{0,4}(?P<type>quorum|master|fencing|lrm|service)\s+(?P<rest>(?:OK|No quorum\b|armed|standby|disarm|[\w.-]+ \(|(?:vm|ct):\d+ \().*)$"
 )
 _NAMED = LazyPattern(r"^(?P<name>\S+) \((?P<inside>.*)\)\s*(?P<tail>\S.*)?$")

@@ -11,19 +11,19 @@ KIND = "interface_counters"
 
 _NAME = r"[A-Za-z][\w.-]{0,14}"
 _IP_HEAD = LazyPattern(rf"^\s*\d+: (?P<iface>{_NAME})(?:@\S+)?: <[A-Z_,\d-]*>", re.ASCII)
-_IP_MASTER = re.compile(r" master (\S+)")
-_IP_RECEIVED = re.compile(r"^\s*RX:\s+bytes\s+packets\s+errors\b")
-_IP_NUMBERS = re.compile(r"^\s*\d+\s+(?P<packets>\d{1,18})\s+(?P<errors>\d{1,18})\s", re.ASCII)
+_IP_MASTER = LazyPattern(r" master (\S+)")
+_IP_RECEIVED = LazyPattern(r"^\s*RX:\s+bytes\s+packets\s+errors\b")
+_IP_NUMBERS = LazyPattern(r"^\s*\d+\s+(?P<packets>\d{1,18})\s+(?P<errors>\d{1,18})\s", re.ASCII)
 _IFCONFIG_HEAD = LazyPattern(rf"^(?P<iface>{_NAME}): flags=\d+<", re.ASCII)
-_IFCONFIG_PACKETS = re.compile(r"^\s+RX packets (?P<packets>\d{1,18})\b", re.ASCII)
-_IFCONFIG_ERRORS = re.compile(r"^\s+RX errors (?P<errors>\d{1,18})\b", re.ASCII)
-_DRIVER_HEAD = re.compile(r"^\s*NIC statistics:\s*$")
+_IFCONFIG_PACKETS = LazyPattern(r"^\s+RX packets (?P<packets>\d{1,18})\b", re.ASCII)
+_IFCONFIG_ERRORS = LazyPattern(r"^\s+RX errors (?P<errors>\d{1,18})\b", re.ASCII)
+_DRIVER_HEAD = LazyPattern(r"^\s*NIC statistics:\s*$")
 _DRIVER_COMMAND = LazyPattern(rf"\bethtool (?:-S|--statistics) (?P<iface>{_NAME})", re.ASCII)
 _DRIVER_FILE = LazyPattern(
     rf"ethtool[-_. ](?:-?S|statistics)[-_. ](?!(?:txt|log|out)$)(?P<iface>{_NAME}?)(?:\.(?:txt|log|out))?$", re.ASCII
 )
-_DRIVER_PACKETS = re.compile(r"^\s+rx_packets: (?P<packets>\d{1,18})\s*$", re.ASCII)
-_DRIVER_ERRORS = re.compile(
+_DRIVER_PACKETS = LazyPattern(r"^\s+rx_packets: (?P<packets>\d{1,18})\s*$", re.ASCII)
+_DRIVER_ERRORS = LazyPattern(
     r"^\s+(?:rx_errors|rx_crc_errors|rx_crc_errors_phy|rx_fcs_errors|port\.rx_crc_errors): (?P<errors>\d{1,18})\s*$",
     re.ASCII,
 )
@@ -63,8 +63,8 @@ def read(page: DocumentPage) -> DocumentReading:
 
 _BOND = LazyPattern(r"bonding/(?P<name>[\w.-]+?)(?:\.txt)?(?:\s|$)|(?P<alone>bond\d+)", re.ASCII)
 _MODE = LazyPattern(r"^\s*Bonding Mode: (?P<mode>.+)")
-_PORT = re.compile(r"^\s*Slave Interface: (?P<port>[\w.-]+)", re.ASCII)
-_VALUE = re.compile(r"^\s*(?P<key>MII Status|Aggregator ID|Partner Mac Address): (?P<value>\S+)")
+_PORT = LazyPattern(r"^\s*Slave Interface: (?P<port>[\w.-]+)", re.ASCII)
+_VALUE = LazyPattern(r"^\s*(?P<key>MII Status|Aggregator ID|Partner Mac Address): (?P<value>\S+)")
 
 
 def _counters_in(text: str, *, is_below_heading: bool) -> dict[str, str]:

@@ -11,21 +11,21 @@ from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
 _IP = r"(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{0,4}:[0-9a-f:]{1,38})"
-_HEAD = re.compile(r"(?a)^\s*\d+: (?P<iface>[\w.-]{1,15})(?:@(?P<parent>\S+))?: <(?P<flags>[A-Z_,\d-]*)>")
-_LOOPBACK_LINK = re.compile(r"^\s*1: lo: <.* mode DEFAULT ")
-_ADDRESS = re.compile(rf"(?a)^\s*inet6? (?P<address>{_IP}(?:/\d{{1,3}})?)\s")
-_ROUTE = re.compile(
+_HEAD = LazyPattern(r"(?a)^\s*\d+: (?P<iface>[\w.-]{1,15})(?:@(?P<parent>\S+))?: <(?P<flags>[A-Z_,\d-]*)>")
+_LOOPBACK_LINK = LazyPattern(r"^\s*1: lo: <.* mode DEFAULT ")
+_ADDRESS = LazyPattern(rf"(?a)^\s*inet6? (?P<address>{_IP}(?:/\d{{1,3}})?)\s")
+_ROUTE = LazyPattern(
     rf"(?a)^\s*(?:unicast )?(?P<destination>default|{_IP}(?:/\d{{1,3}})?) (?:via|dev|nhid|proto) (?!.* uid )"
 )
 """A line with a user ID is the answer of `ip route get`, which lists no routes."""
-_NEIGHBOR = re.compile(
+_NEIGHBOR = LazyPattern(
     rf"(?a)^\s*(?P<address>{_IP}) dev \S+ .*?\b(?P<state>REACHABLE|STALE|DELAY|PROBE|FAILED|INCOMPLETE|PERMANENT|NOARP)\b"
 )
-_BRIEF = re.compile(
+_BRIEF = LazyPattern(
     rf"(?a)^\s*(?P<iface>[\w.-]{{1,15}})(?:@\S+)? +(?P<state>UP|DOWN|UNKNOWN|LOWERLAYERDOWN) +(?P<addresses>{_IP}/\d.*)"
 )
 """An interface with an address in `ip -br address`, which shows neither its flags nor its bridge."""
-_BRIEF_BRIDGE = re.compile(r"^\s*vmbr\S+ +[A-Z]+ ")
+_BRIEF_BRIDGE = LazyPattern(r"^\s*vmbr\S+ +[A-Z]+ ")
 _OTHER_NAMESPACE = LazyPattern(r"if\d+|NONE")
 _TYPES = frozenset({"bridge", "bond", "vlan", "veth", "tun", "vxlan", "openvswitch", "dummy", "wireguard", "vrf"})
 _DETAILS = ("mac", "type", "vlan_id", "vlan_filtering", "address_line", "address_text")

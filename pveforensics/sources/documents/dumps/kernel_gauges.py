@@ -11,11 +11,11 @@ from pveforensics.sources.readings import DocumentReading
 
 MEMORY, MEMORY_TOTAL, PRESSURE = "meminfo", "memory_total", "pressure"
 
-_TOTAL = re.compile(r"^\s*MemTotal:\s+(?P<kib>[1-9]\d{0,14}) kB", re.ASCII)
-_AVAILABLE = re.compile(r"^\s*MemAvailable:\s+(?P<kib>\d{1,15}) kB", re.ASCII)
+_TOTAL = LazyPattern(r"^\s*MemTotal:\s+(?P<kib>[1-9]\d{0,14}) kB", re.ASCII)
+_AVAILABLE = LazyPattern(r"^\s*MemAvailable:\s+(?P<kib>\d{1,15}) kB", re.ASCII)
 _SWAP_TOTAL = LazyPattern(r"^\s*SwapTotal:\s+(?P<kib>\d{1,15}) kB", re.ASCII)
 _RESOURCE = LazyPattern(r"\bpressure[/_-](?P<resource>cpu|io|memory|irq)\b")
-_AVERAGES = re.compile(r"(?:^|:)\s*(?P<scope>some|full) avg10=[\d.]+ avg60=[\d.]+ avg300=(?P<percent>\d+\.\d+) total=")
+_AVERAGES = LazyPattern(r"(?:^|:)\s*(?P<scope>some|full) avg10=[\d.]+ avg60=[\d.]+ avg300=(?P<percent>\d+\.\d+) total=")
 _FREE_ROW = LazyPattern(r"(?a)\s*Mem:\s+(?P<size>\d{1,15}(?:[.,]\d)?)(?:(?P<unit>[KMGT])i)?(?:\s+\d\S*){4,6}\s*$")
 _TOP_ROW = LazyPattern(r"(?a)\s*(?P<unit>[KMGT])iB Mem ?:\s*(?P<size>\d{1,15}(?:[.,]\d{1,3})?) total\b")
 _SIZE = r"\d{1,15}(?:[.,]\d{1,3})?(?:B|[KMGT]i)?"

@@ -32,7 +32,7 @@ _ROW = LazyPattern(
     rf"^\s*(?P<user>[\w.$+-]{{1,32}})\s+(?P<where>system (?:boot|down)|\(to lvl \d\)|\S+)\s+(?P<host>\S.*?)?\s*(?P<start>{_DATED}|{_SHORT})"
     rf"\s*(?P<rest>(?:-\s*(?P<end>{_DATED}|{_SHORT}|\d\d:\d\d|crash|down|gone)|(?:-\s*)?still|gone|\(|-|$).*)$"
 )
-_TRAILER = re.compile(r"^\s*(?P<file>\S*(?:wtmp|utmp|btmp)\S*) begins (?P<date>.*)$")
+_TRAILER = LazyPattern(r"^\s*(?P<file>\S*(?:wtmp|utmp|btmp)\S*) begins (?P<date>.*)$")
 _DAYS = ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun")
 _SYSTEM_USERS = {
     "reboot": "reboot",
@@ -115,7 +115,7 @@ def _local_time(text: str, year: int | None) -> str:
     return stated.with_zone if stated else ""
 
 
-_OF_SYSTEM = re.compile(rf"^\s*(?:{'|'.join(_SYSTEM_USERS)})\s.*(?:{_DATED}|{_SHORT})")
+_OF_SYSTEM = LazyPattern(rf"^\s*(?:{'|'.join(_SYSTEM_USERS)})\s.*(?:{_DATED}|{_SHORT})")
 
 
 def _text_of_json(page: DocumentPage) -> list[tuple[int, str]]:
@@ -331,7 +331,7 @@ def read_text(page: DocumentPage) -> DocumentReading:
     return limit_rows(_reading(output.rows, f"wtmp with {len(output.rows)} records"), MOST_ROWS, keeps_last=True)
 
 
-_DUMPED = re.compile(
+_DUMPED = LazyPattern(
     r"\s*\[(?P<type>\d)\] \[\d+\] \[[^\]]*\] \[(?P<user>\S*)\s*\] \[(?P<tty>[^\]]*)\] \[(?P<host>[^\]]*)\] \[[^\]]*\] \[(?P<at>[^\]]+)\]\s*$"
 )
 

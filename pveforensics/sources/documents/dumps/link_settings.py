@@ -9,10 +9,10 @@ from pveforensics.sources.readings import DocumentReading
 
 KIND = "link_settings"
 
-_HEADING = re.compile(r"^\s*Settings for (?P<iface>[\w.-]{1,15}):\s*$", re.ASCII)
+_HEADING = LazyPattern(r"^\s*Settings for (?P<iface>[\w.-]{1,15}):\s*$", re.ASCII)
 _PAIR = LazyPattern(r"^\s*(?P<key>[A-Z][A-Za-z -]{2,50}):\s*(?P<value>.*)$")
 _MODE = LazyPattern(r"\b(?P<speed>\d{2,7})base\S+/(?P<duplex>Half|Full)\b", re.ASCII)
-_SPEED = re.compile(r"(?P<speed>\d{2,7})Mb/s", re.ASCII)
+_SPEED = LazyPattern(r"(?P<speed>\d{2,7})Mb/s", re.ASCII)
 _FAST_ETHERNET = 100
 _SUPPORTED = "Supported link modes"
 

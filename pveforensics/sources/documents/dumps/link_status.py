@@ -11,16 +11,16 @@ from pveforensics.sources.readings import DocumentReading
 
 KIND = "link_status"
 
-_LOCAL = re.compile(r"^\s*Local node ID (?P<id>0x[0-9a-fA-F]{1,8}|\d{1,10})(?:, transport (?P<transport>\w+))?")
-_LINK = re.compile(r"^\s*(?:LINK|RING) ID (?P<link>\d{1,2})(?:\s+(?P<proto>\w+))?\s*$")
+_LOCAL = LazyPattern(r"^\s*Local node ID (?P<id>0x[0-9a-fA-F]{1,8}|\d{1,10})(?:, transport (?P<transport>\w+))?")
+_LINK = LazyPattern(r"^\s*(?:LINK|RING) ID (?P<link>\d{1,2})(?:\s+(?P<proto>\w+))?\s*$")
 _ADDRESS = LazyPattern(r"^\s*(?:addr|id)\s*=\s*(?P<address>\S+)")
 _STATUS = LazyPattern(r"^\s*status\s*=\s*(?P<status>\S.*)$")
-_ROW = re.compile(
+_ROW = LazyPattern(
     r"^\s*(?P<word>nodeid|node)\s*:?\s*(?P<id>\d{1,10}):\s*(?:link enabled:(?P<enabled>\d)\s+link connected:(?P<connected>\d)"
     r"|(?P<state>connected|disconnected|localhost)(?P<off>\s*\(not enabled\))?)"
 )
-_PEER = re.compile(r"^\s*nodeid:\s*(?P<id>\d{1,10})\s+(?P<what>reachable.*)$")
-_PEER_LINK = re.compile(
+_PEER = LazyPattern(r"^\s*nodeid:\s*(?P<id>\d{1,10})\s+(?P<what>reachable.*)$")
+_PEER_LINK = LazyPattern(
     r"^\s*LINK:\s*(?P<link>\d{1,2})\s+(?P<proto>\w+)\s+\((?P<own>[^()\s]*?)->(?P<peer>[^()\s]*)\)\s*(?P<words>[^:]*?)(?:\s*mtu:\s*(?P<mtu>\d+))?\s*$"
 )
 _YES = {True: "yes", False: "no"}

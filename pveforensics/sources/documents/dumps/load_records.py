@@ -74,8 +74,8 @@ def _api_samples(page: DocumentPage) -> Iterator[Sample]:
             yield from _sample_of_metrics(int(values["time"]), values)
 
 
-_METRICS = re.compile(r"^(?=.*\bloadavg\b)(?=.*\bmemtotal\b)[\w\s]+$")
-_FETCHED = re.compile(r"(?P<at>\d{9,11}):(?P<values>(?:\s+\S+)+)\s*$")
+_METRICS = LazyPattern(r"^(?=.*\bloadavg\b)(?=.*\bmemtotal\b)[\w\s]+$")
+_FETCHED = LazyPattern(r"(?P<at>\d{9,11}):(?P<values>(?:\s+\S+)+)\s*$")
 
 
 def _fetched_samples(page: DocumentPage) -> Iterator[Sample]:
@@ -99,9 +99,9 @@ def _numbers(values: Mapping[str, object]) -> dict[str, float]:
     }
 
 
-_SAR_HEAD = re.compile(r"Linux \S+ \([\w.-]+\)\s+(?P<date>\S+)\s+\S+\s+\((?P<cpus>\d+) CPU\)", re.ASCII)
+_SAR_HEAD = LazyPattern(r"Linux \S+ \([\w.-]+\)\s+(?P<date>\S+)\s+\S+\s+\((?P<cpus>\d+) CPU\)", re.ASCII)
 _SAR_TIME = LazyPattern(r"(?P<time>\d\d:\d\d:\d\d)(?: (?P<half>[AP]M))?\s+(?P<rest>\S.*)", re.ASCII)
-_SAR_COLUMNS = re.compile(r"\s(?:%memused|%swpused|ldavg-1|%iowait|%util|%smem|%sio)(?!\S)")
+_SAR_COLUMNS = LazyPattern(r"\s(?:%memused|%swpused|ldavg-1|%iowait|%util|%smem|%sio)(?!\S)")
 _SAR_FIELDS = {
     "%memused": "memory",
     "%swpused": "swap",
@@ -154,7 +154,7 @@ def _sar_samples(page: DocumentPage) -> Iterator[Sample]:
     return ((at, line, values) for at, (line, values) in samples.items())
 
 
-_IOSTAT_COLUMNS = re.compile(r"^Device:?\s.*await\b.*%util")
+_IOSTAT_COLUMNS = LazyPattern(r"^Device:?\s.*await\b.*%util")
 _IOSTAT_TIME = LazyPattern(
     r"(?P<date>\d[\d./-]{7,9})[ T](?P<time>\d\d:\d\d:\d\d)(?: (?P<half>[AP]M))?\S*\s*$", re.ASCII
 )
@@ -177,7 +177,7 @@ def _iostat_samples(page: DocumentPage) -> Iterator[Sample]:
     return iter(samples[1:])
 
 
-_ATOP_HEAD = re.compile(r"ATOP - [\w.-]+\s+(?P<date>\d{4}/\d\d/\d\d)\s+(?P<time>\d\d:\d\d:\d\d)", re.ASCII)
+_ATOP_HEAD = LazyPattern(r"ATOP - [\w.-]+\s+(?P<date>\d{4}/\d\d/\d\d)\s+(?P<time>\d\d:\d\d:\d\d)", re.ASCII)
 _ATOP_PART = LazyPattern(r"\|\s*(?P<name>[a-z]+\d*)\s+(?P<value>\d+(?:\.\d+)?)(?P<unit>[KMGTP%]?)", re.ASCII)
 _ATOP_DISK = LazyPattern(
     r"DSK \|\s*(?P<name>\S+) \| busy\s+(?P<busy>\d+)%.*\bavio\s+(?P<latency>\d+(?:\.\d+)?) ?(?P<unit>\S?s)\b"

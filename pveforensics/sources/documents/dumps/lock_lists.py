@@ -12,12 +12,12 @@ from pveforensics.sources.readings import DocumentReading
 
 CLUSTER, FILES = "cluster_lock", "lock_file"
 
-_DIRECTORY = re.compile(
+_DIRECTORY = LazyPattern(
     r"^d[rwx-]{9} +\d+ root +www-data +0 \d{4}-\d\d-\d\d [\d:.]+ [+-]\d{4} (?:/etc/pve/priv/lock/)?"
     r"(?P<name>ha_manager_lock|ha_agent_\S+_lock|(?:storage|file|domain|firewall|acme)-\S+|authkey)$",
     re.ASCII,
 )
-_FILE = re.compile(r"^(?P<device>\d{1,20}) (?P<inode>\d{1,20}) run/lock/(?P<name>\S+)$", re.ASCII)
+_FILE = LazyPattern(r"^(?P<device>\d{1,20}) (?P<inode>\d{1,20}) run/lock/(?P<name>\S+)$", re.ASCII)
 _HOLDER = LazyPattern(
     r"^\d+: FLOCK +ADVISORY +(?:READ|WRITE) +(?P<pid>[1-9]\d*)"
     r" (?P<major>[0-9a-f]{2,3}):(?P<minor>[0-9a-f]{2,5}):(?P<inode>\d+) ",

@@ -12,15 +12,15 @@ BIOS_VERSION = "bios_version"
 NIC_DRIVER = "nic_driver"
 
 _MACHINE_ID_NAME = LazyPattern(r"(?:etc[-_])?machine[-_]id(?:\.txt)?")
-_MACHINE_ID = re.compile(r"[0-9a-f]{32}")
+_MACHINE_ID = LazyPattern(r"[0-9a-f]{32}")
 _NOT_YET_SET = ("", "uninitialized")
 
-_BIOS_HEADING = re.compile(r"^\s*(?:BIOS|Platform Firmware) Information\s*$")
-_BIOS_VERSION = re.compile(r"^\s*Version:\s+(?P<version>\S.*)$")
+_BIOS_HEADING = LazyPattern(r"^\s*(?:BIOS|Platform Firmware) Information\s*$")
+_BIOS_VERSION = LazyPattern(r"^\s*Version:\s+(?P<version>\S.*)$")
 _NO_BIOS_VERSION = ("not specified", "default string", "to be filled by o.e.m.")
 
-_DRIVER = re.compile(r"^\s*driver: (?P<driver>[\w-]+)\s*$", re.ASCII)
-_FIRMWARE = re.compile(r"^\s*firmware-version:\s*(?P<version>.*)$")
+_DRIVER = LazyPattern(r"^\s*driver: (?P<driver>[\w-]+)\s*$", re.ASCII)
+_FIRMWARE = LazyPattern(r"^\s*firmware-version:\s*(?P<version>.*)$")
 _BUS = LazyPattern(r"^\s*bus-info:\s*(?P<address>\S*)\s*$")
 
 _LONGEST_VERSION = 100

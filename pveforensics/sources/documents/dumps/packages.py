@@ -20,9 +20,9 @@ _VERSION = LazyPattern(
     r"^\s*(?P<package>[a-z][a-z0-9.+-]+): (?P<version>\d[\w.:~+-]*|not correctly installed|residual config)(?: \((?P<note>[^)]*)\))?\s*$",
     re.ASCII,
 )
-_SHORT = re.compile(r"^\s*pve-manager/(?P<version>\d[\w.~+-]*)/\w+(?: \((?P<note>[^)]*)\))?\s*$", re.ASCII)
+_SHORT = LazyPattern(r"^\s*pve-manager/(?P<version>\d[\w.~+-]*)/\w+(?: \((?P<note>[^)]*)\))?\s*$", re.ASCII)
 _PROXMOX_PACKAGES = [
-    re.compile(rf"^\s*{name}\S*: \d")
+    LazyPattern(rf"^\s*{name}\S*: \d")
     for name in (
         "proxmox-ve",
         "pve-manager",
@@ -37,7 +37,7 @@ _PROXMOX_PACKAGES = [
 ]
 """Lines of Proxmox VE packages. Three of them identify the output of `pveversion -v`."""
 _RUNNING = LazyPattern(r"running kernel: (\S+)")
-_START_DATE = re.compile(r"^Start-Date: \d{4}-\d\d-\d\d +\d\d:\d\d:\d\d\s*$", re.ASCII)
+_START_DATE = LazyPattern(r"^Start-Date: \d{4}-\d\d-\d\d +\d\d:\d\d:\d\d\s*$", re.ASCII)
 _KEY = LazyPattern(r"^(?P<key>[A-Z][A-Za-z-]+): (?P<value>.*)$")
 _ACTIONS = frozenset({"Install", "Upgrade", "Remove", "Purge", "Downgrade", "Reinstall"})
 _FIELD_OF_APT_KEY = {"Commandline": "command", "Requested-By": "by", "Error": "error", "End-Date": "end"}
@@ -45,7 +45,7 @@ _FIELD_OF_APT_KEY = {"Commandline": "command", "Requested-By": "by", "Error": "e
 _PACKAGE = LazyPattern(
     r"(?<![a-z0-9.+-])(?P<package>[a-z0-9][a-z0-9.+-]*+)(?::[a-z0-9-]++)? \((?P<versions>[^()]*+)\)", re.ASCII
 )
-_DPKG = re.compile(
+_DPKG = LazyPattern(
     r"^(?P<at>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) (?P<action>install|upgrade|remove|purge|configure|trigproc|startup|status|conffile) (?P<rest>\S.*)$",
     re.ASCII,
 )
@@ -175,5 +175,5 @@ READERS = (
     DocumentReader("pveversion", score_versions, read_versions, pasted=True),
     DocumentReader("apt_history", score_by_lines(_START_DATE), read_apt, keep_newest=last_lines),
     DocumentReader(DPKG, score_by_most_lines(_DPKG), read_dpkg, keep_newest=last_lines),
-    DocumentReader("apt_term", score_by_lines(re.compile("^Log started: ")), read_terminal, keep_newest=last_lines),
+    DocumentReader("apt_term", score_by_lines(LazyPattern("^Log started: ")), read_terminal, keep_newest=last_lines),
 )

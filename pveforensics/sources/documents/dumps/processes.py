@@ -13,7 +13,7 @@ KIND = "processes"
 WAITS = "process_waits"
 VMS = "vm_processes"
 
-_HEADING = re.compile(r"^(?=.*\bPID\b)(?=.*\b(?:STAT|S)\b)(?=.*\bELAPSED\b)(?=.*\b(?:COMMAND|CMD)\b)[A-Z%\s]+$")
+_HEADING = LazyPattern(r"^(?=.*\bPID\b)(?=.*\b(?:STAT|S)\b)(?=.*\bELAPSED\b)(?=.*\b(?:COMMAND|CMD)\b)[A-Z%\s]+$")
 _AGE = LazyPattern(r"(?:(?:(?P<days>\d+)-)?(?:(?P<hours>\d+):)?(?P<minutes>\d+):)?(?P<seconds>\d+)", re.ASCII)
 _SECONDS = {"days": 86_400, "hours": 3600, "minutes": 60, "seconds": 1}
 _KTHREADD = "2"
@@ -24,11 +24,11 @@ _QUICK_COMMANDS = frozenset({"df", "ls", "stat", "mount", "umount", "pvesm", "lv
 """Commands that normally finish within seconds. `mount.nfs` and its relatives count as `mount`."""
 
 _WAIT_CHANNELS = {
-    "fuse": re.compile(r"request_wait_a|_*fuse_(?!dev_)"),
-    "nfs": re.compile(r"_*(?:rpc_wait|rpc_exec|nfs4?_)"),
-    "cifs": re.compile(r"wait_for_response|wait_for_free_credits|cifs_|smb2_|SMB2_"),
-    "cephfs": re.compile(r"_*ceph_"),
-    "zfs": re.compile(r"txg_wait|zio_wait|zil_commit|dmu_tx_wait|zfs_|zvol_"),
+    "fuse": LazyPattern(r"request_wait_a|_*fuse_(?!dev_)"),
+    "nfs": LazyPattern(r"_*(?:rpc_wait|rpc_exec|nfs4?_)"),
+    "cifs": LazyPattern(r"wait_for_response|wait_for_free_credits|cifs_|smb2_|SMB2_"),
+    "cephfs": LazyPattern(r"_*ceph_"),
+    "zfs": LazyPattern(r"txg_wait|zio_wait|zil_commit|dmu_tx_wait|zfs_|zvol_"),
 }
 """The kernel functions in which a process waits for each kind of file system. A FUSE server idles in `fuse_dev_*`."""
 

@@ -1,9 +1,9 @@
 """Reads the rows of `NAME=VALUE` pairs that the queries of `pveforensics collect` print."""
 
 import functools
-import re
 from collections.abc import Sequence
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.resources import read_table
 from pveforensics.sources.documents.cut_lists import limit_rows, mark_cut
 from pveforensics.sources.documents.dumps.collect_manifest import Heading
@@ -15,7 +15,7 @@ MOST_ROWS = 100_000
 _TABLE = read_table(__file__, "queries.toml")
 QUERY_COLUMNS: dict[str, list[str]] = {kind: columns.split() for kind, columns in _TABLE["columns"].items()}
 _NUMBER_COLUMNS = frozenset(_TABLE["types"]["numbers"].split())
-_NUMBER = re.compile(r"[0-9]{1,18}")
+_NUMBER = LazyPattern(r"[0-9]{1,18}")
 
 
 def find_reader(heading: Heading) -> DocumentReader | None:

@@ -237,11 +237,11 @@ def _snapshot(dump: _QuorumDump, epoch_us: int | None) -> UndatedSnapshot:
 
 
 _TYPICAL_LINE_STARTS = (*_SECTIONS, r"nodeid\s+votes", *_QUORUM_TOOL_KEYS.pattern.split("|"))
-_ASKED = re.compile(r"\b(?:pvecm status|corosync-quorumtool)\b")
+_ASKED = LazyPattern(r"\b(?:pvecm status|corosync-quorumtool)\b")
 _SCORE = score_by_lines(
-    _ASKED, *(re.compile(rf"^\W*{name}\b", re.IGNORECASE) for name in _TYPICAL_LINE_STARTS), least=2
+    _ASKED, *(LazyPattern(rf"^\W*{name}\b", re.IGNORECASE) for name in _TYPICAL_LINE_STARTS), least=2
 )
-_SCORE_OF_JOINED = score_by_lines(re.compile(_JOINED.pattern))
+_SCORE_OF_JOINED = score_by_lines(LazyPattern(_JOINED.pattern))
 
 
 def _score(page: DocumentPage) -> float:

@@ -94,7 +94,7 @@ def read_date(page: DocumentPage) -> DocumentReading:
     return DocumentReading()
 
 
-_SCORE = score_by_lines(*(re.compile(rf"^\s*{key}\s*[:=]", re.IGNORECASE) for key in _KEYS), least=2)
+_SCORE = score_by_lines(*(LazyPattern(rf"^\s*{key}\s*[:=]", re.IGNORECASE) for key in _KEYS), least=2)
 READERS = (
     DocumentReader("timedatectl", _SCORE, read_timedatectl, pasted=True),
     DocumentReader("date", score_date, read_date),

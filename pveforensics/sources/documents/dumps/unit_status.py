@@ -17,36 +17,36 @@ STANDALONE = "standalone"
 """The result of corosync on a node that has no cluster configuration."""
 
 _SUFFIX = r"service|socket|mount|target|timer|path|swap"
-_UNIT_LIST_ROW = re.compile(
+_UNIT_LIST_ROW = LazyPattern(
     rf"^\s*[●*x×]?\s*(?P<unit>[\w@:.\\-]+\.(?:{_SUFFIX}))\s+(?P<load>loaded|not-found|masked|bad-setting|error)\s+(?P<active>active|inactive|failed|activating|"
     r"deactivating)\s+(?P<sub>[a-z-]+)(?:\s+(?P<desc>\S.*))?$"
 )
-_STATUS_TITLE = re.compile(rf"^\s*[●○×*x↻]\s+(?P<unit>[\w@:.\\-]+\.(?:{_SUFFIX}))(?: - (?P<desc>.*))?\s*$")
+_STATUS_TITLE = LazyPattern(rf"^\s*[●○×*x↻]\s+(?P<unit>[\w@:.\\-]+\.(?:{_SUFFIX}))(?: - (?P<desc>.*))?\s*$")
 _LOADED = LazyPattern(r"^\s*Loaded: (?P<load>[a-z-]+) \((?:[^;)]*; (?P<startup>[a-z-]+))?")
-_ACTIVE = re.compile(
+_ACTIVE = LazyPattern(
     r"^\s*Active: (?P<active>[a-z]+)(?: \((?:Result: (?P<result>[^)]*)|[^)]*)\))?(?: \(Result: (?P<late>[a-z-]+)\))?(?: since (?P<since>[^;]+)(?:; *(?P<age>.*))?)?\s*$"
 )
 _JOB = LazyPattern(r"^\s+Job: (?P<job>\d+)\s*$")
 _PROPERTY = LazyPattern(r"^(?P<name>Id|ActiveState|UnitFileState|Result)=(?P<value>\S*)\s*$")
 """A line of `systemctl show`."""
-_SHOW_ACTIVE_STATE = re.compile(r"^ActiveState=\w+\s*$")
-_UNIT_FILE_ROW = re.compile(
+_SHOW_ACTIVE_STATE = LazyPattern(r"^ActiveState=\w+\s*$")
+_UNIT_FILE_ROW = LazyPattern(
     rf"^\s*(?P<unit>[\w@:.\\-]+\.(?:{_SUFFIX}))\s+(?P<startup>enabled|disabled|masked|static)(?:\s+(?:enabled|disabled|ignored|-))?\s*$"
 )
 """A row of `systemctl list-unit-files`."""
-_STATE_QUERY = re.compile(r"\bsystemctl is-(?P<what>active|enabled)(?P<units>(?: +[\w@.-]+)+)\s*$")
-_ANSWER = re.compile(r"^(?:in)?active$|^failed$|^(?:enabled|disabled|masked|static)$")
-_HEADING = re.compile(r"^\s*(?:UNIT\s+LOAD\s+ACTIVE\s+SUB\b|0 loaded units listed\.)")
+_STATE_QUERY = LazyPattern(r"\bsystemctl is-(?P<what>active|enabled)(?P<units>(?: +[\w@.-]+)+)\s*$")
+_ANSWER = LazyPattern(r"^(?:in)?active$|^failed$|^(?:enabled|disabled|masked|static)$")
+_HEADING = LazyPattern(r"^\s*(?:UNIT\s+LOAD\s+ACTIVE\s+SUB\b|0 loaded units listed\.)")
 _DAEMON_DOWN_ERRORS = {
-    "corosync.service": re.compile(
+    "corosync.service": LazyPattern(
         r"^\s*(?:Cannot initialize (?:CMAP|QUORUM|CFG) service|Could not initialize corosync configuration API error\b.*)\s*$"
     ),
-    "pve-cluster.service": re.compile(
+    "pve-cluster.service": LazyPattern(
         r"^\s*(?:ipcc_send_rec(?:\[\d\])? failed: Connection refused|Unable to load access control list: Connection refused)\s*$"
     ),
 }
 """The errors that clients print when a service is not running (corosync:tools, pve-cluster:src/PVE/IPCC.xs)."""
-_NO_CLUSTER = re.compile(
+_NO_CLUSTER = LazyPattern(
     r"^.{0,100}(?:is this node part of a cluster\?|ConditionPathExists=/etc/corosync/corosync\.conf was not met"
     r"|cat: /etc/pve/corosync\.conf: No such file or directory)"
 )

@@ -1,7 +1,5 @@
 """Reader of the checklist that is run before an upgrade: `pve8to9` and its predecessors (pve-manager:PVE/CLI)."""
 
-import re
-
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import count_words
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
@@ -10,15 +8,15 @@ from pveforensics.sources.readings import DocumentReading
 
 KIND = "upgrade_check"
 
-_TOOL = re.compile(r"\bpve\dto\d{1,2}\b")
-_HEADING = re.compile(r"^\s*= (?:CHECKING [A-Z /-]+|MISCELLANEOUS CHECKS|SUMMARY) =$")
-_PASSED = re.compile(r"^\s*(?:PASS|SKIP): \S")
-_FAILED = re.compile(r"^\s*FAIL: (?P<text>\S.*)")
+_TOOL = LazyPattern(r"\bpve\dto\d{1,2}\b")
+_HEADING = LazyPattern(r"^\s*= (?:CHECKING [A-Z /-]+|MISCELLANEOUS CHECKS|SUMMARY) =$")
+_PASSED = LazyPattern(r"^\s*(?:PASS|SKIP): \S")
+_FAILED = LazyPattern(r"^\s*FAIL: (?P<text>\S.*)")
 _BROKEN = LazyPattern(
     r"(?i)is in state|not (?:configured or )?active|quor|offline|unhealthy|health|unable to|cannot|failed to"
 )
 """These failures describe a fault of the running node. The others only prevent the upgrade."""
-_TOTAL = re.compile(r"^\s*FAILURES: +(?P<count>\d{1,4})$")
+_TOTAL = LazyPattern(r"^\s*FAILURES: +(?P<count>\d{1,4})$")
 
 
 def score(page: DocumentPage) -> float:

@@ -1,7 +1,6 @@
 """Readers of /sys/class/watchdog: its `identity`, and the `bootstatus` that `collect` lists with the time of the boot."""
 
-import re
-
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
@@ -10,8 +9,8 @@ from pveforensics.timebase import SECOND
 IDENTITY = "watchdog_identity"
 BOOT_STATUS = "watchdog_bootstatus"
 
-_STATUS = re.compile(r"(?a)^sys/class/watchdog/watchdog\d+/bootstatus:(?P<flags>\d{1,10})$")
-_BOOT_TIME = re.compile(r"(?a)^proc/stat:btime (?P<seconds>\d{1,10})$")
+_STATUS = LazyPattern(r"(?a)^sys/class/watchdog/watchdog\d+/bootstatus:(?P<flags>\d{1,10})$")
+_BOOT_TIME = LazyPattern(r"(?a)^proc/stat:btime (?P<seconds>\d{1,10})$")
 _WDIOF_CARDRESET = 0x20
 
 

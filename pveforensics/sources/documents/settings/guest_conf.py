@@ -8,7 +8,7 @@ from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 KIND = "guest_config"
 
-STORED = re.compile(r"/nodes/[^/]+/(?:qemu-server|lxc)/[1-9]\d{2,8}\.conf$", re.ASCII)
+STORED = LazyPattern(r"/nodes/[^/]+/(?:qemu-server|lxc)/[1-9]\d{2,8}\.conf$", re.ASCII)
 """The path of a guest configuration in its original location."""
 
 _PATH = LazyPattern(

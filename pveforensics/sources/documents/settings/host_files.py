@@ -191,12 +191,12 @@ def _networks(row: dict[str, str]) -> list[str]:
 
 
 _ASSIGNMENT = LazyPattern(r"^\s*(?P<key>[A-Za-z_][\w ]{0,60}?)\s*=\s*(?P<value>.*?)\s*$", re.ASCII)
-_ASSIGNMENT_FILES: tuple[tuple[str, re.Pattern[str]], ...] = (
-    ("ha_defaults", re.compile(r"(?:^|/)(?:etc/)?default/pve-ha-manager$")),
-    ("pveproxy_defaults", re.compile(r"(?:^|/)default/pveproxy$")),
-    ("grub_defaults", re.compile(r"(?:^|/)default/grub$")),
-    ("ceph_conf", re.compile(r"(?:^|/)ceph\.conf$")),
-    ("journald_conf", re.compile(r"(?:^|[/_-])journald\.conf(?:\.txt)?$|(?:^|/)journald\.conf\.d/[^/]+\.conf$")),
+_ASSIGNMENT_FILES: tuple[tuple[str, LazyPattern], ...] = (
+    ("ha_defaults", LazyPattern(r"(?:^|/)(?:etc/)?default/pve-ha-manager$")),
+    ("pveproxy_defaults", LazyPattern(r"(?:^|/)default/pveproxy$")),
+    ("grub_defaults", LazyPattern(r"(?:^|/)default/grub$")),
+    ("ceph_conf", LazyPattern(r"(?:^|/)ceph\.conf$")),
+    ("journald_conf", LazyPattern(r"(?:^|[/_-])journald\.conf(?:\.txt)?$|(?:^|/)journald\.conf\.d/[^/]+\.conf$")),
 )
 """The kind and the path of each file. A file with only comments shows that the defaults apply."""
 

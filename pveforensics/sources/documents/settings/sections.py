@@ -13,10 +13,10 @@ from pveforensics.sources.readings import DocumentReading, Setting, UndatedSnaps
 
 _HEAD = LazyPattern(r"^(?P<type>[a-z][\w-]*(?=:\s)|vm|ct):\s*(?P<id>\S+)\s*$")  # `ha-manager config` prints `vm:101`
 _INDENTED_KEY = LazyPattern(r"^\s+(?P<key>[A-Za-z][\w-]*)(?:\s+(?P<value>.*?))?\s*$")
-_UNINDENTED = re.compile(r"[a-z][\w-]*(?:\s|$)")
-_UNINDENTED_MAPPING = re.compile(r"[a-z][\w-]*\s+\S")
-_MAPPING_HEAD = re.compile(r"^(?P<id>[A-Za-z][\w.-]*)\s*$", re.ASCII)
-_MAP = re.compile(r"^\s+map\s.*\bnode=")
+_UNINDENTED = LazyPattern(r"[a-z][\w-]*(?:\s|$)")
+_UNINDENTED_MAPPING = LazyPattern(r"[a-z][\w-]*\s+\S")
+_MAPPING_HEAD = LazyPattern(r"^(?P<id>[A-Za-z][\w.-]*)\s*$", re.ASCII)
+_MAP = LazyPattern(r"^\s+map\s.*\bnode=")
 _FLAT = LazyPattern(r"^(?P<key>[a-z][\w-]*):\s+(?P<value>\S.*?)\s*$")
 
 _TABLE = read_table(__file__, "sections.toml")

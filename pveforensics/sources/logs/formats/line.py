@@ -24,8 +24,8 @@ class ParsedLine(Struct, frozen=True, gc=False):
 
 _UNITS = read_table(__file__, "units.toml")
 """The program of each systemd unit whose name differs from it."""
-_UNIT = re.compile(r"^(.+?)(?:@[^.]*)?\.(?:service|scope|socket)$")
-_KERNEL_UPTIME = re.compile(r"\[ *(\d{1,9})\.(\d{6})\] ?")
+_UNIT = LazyPattern(r"^(.+?)(?:@[^.]*)?\.(?:service|scope|socket)$")
+_KERNEL_UPTIME = LazyPattern(r"\[ *(\d{1,9})\.(\d{6})\] ?")
 _KERNEL_WORDS = re.compile(
     r"(?:[Ss]oft[Dd]og|megaraid\w*|mpt\dsas_cm\d+|aacraid|hpsa|scsi\d+|sd|ata\d+(?:\.\d+)?|nvme\d*|md\d*|nfs|libceph|printk|watchdog|BUG|EXT4-fs|XFS|BTRFS"
     r"|blk_update_request|print_req_error|device-mapper|mce|EDAC|pcieport|e1000e|igb|ixgbe|i40e|ice|tg3|r8169|bnx2x?|bnxt_en|mlx\d_\w+|INFO(?=: (?:task|rcu) ))(?=[: ])"

@@ -5,6 +5,7 @@ import re
 from collections import Counter
 from typing import NamedTuple
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import is_binary
 from pveforensics.sources.logs.formats.line_reader import LineReader
 
@@ -15,7 +16,7 @@ _LINES = 400
 _JOURNAL_MAGIC = b"LPKSHHRH"
 _BY_NAME = ("kern.log", "auth.log", "daemon.log", "messages", "user.log", "cron.log", "mail.log", "debug")
 _MARKS = re.compile(r"^-- (?:Boot [0-9a-f]{32}|Reboot|(?:Logs|Journal) begins? at )", re.MULTILINE)
-_STATUS = re.compile(r"^\s*(?:Active: \w+ .*|Loaded: \w+ \(.*)$", re.MULTILINE)
+_STATUS = LazyPattern(r"^\s*(?:Active: \w+ .*|Loaded: \w+ \(.*)$", re.MULTILINE)
 
 
 class FileKind(NamedTuple):

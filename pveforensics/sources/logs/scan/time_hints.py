@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.coverage import comparable_time
 from pveforensics.sources.logs.formats.months import month_number
 from pveforensics.sources.readings import TimeHint, WrittenStamp
@@ -34,18 +35,18 @@ THIN_US = HOUR
 
 _UPID = re.compile(r"UPID:[\w.-]+:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:(?P<epoch>[0-9A-Fa-f]{8}):")
 _EPOCHS = (
-    ("replicate", "__replicate_", re.compile(r"__replicate_\d+-\d+_(\d{9,10})__"), SECOND, False),
-    ("mce", " TIME ", re.compile(r"PROCESSOR \S+ TIME (\d{9,10}) "), SECOND, False),
-    ("corosync", "(@", re.compile(r"\(@(\d{12,13})\)"), 1_000, True),
-    ("audit", "audit(1", re.compile(r"\baudit\((1\d{9})\.\d{3}:\d+\)"), SECOND, True),
+    ("replicate", "__replicate_", LazyPattern(r"__replicate_\d+-\d+_(\d{9,10})__"), SECOND, False),
+    ("mce", " TIME ", LazyPattern(r"PROCESSOR \S+ TIME (\d{9,10}) "), SECOND, False),
+    ("corosync", "(@", LazyPattern(r"\(@(\d{12,13})\)"), 1_000, True),
+    ("audit", "audit(1", LazyPattern(r"\baudit\((1\d{9})\.\d{3}:\d+\)"), SECOND, True),
 )
 _LOCAL = r"(?:\w+\.? )?(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) ?([A-Z]{2,5}|[+-]\d\d(?::?\d\d)?)?"
 _DATES = (
-    ("active", re.compile(rf"Active: .*\bsince {_LOCAL}(?=[;\s]|$)")),
-    ("journal-begin", re.compile(rf"-- (?:Logs|Journal) begins? at {_LOCAL}")),
-    ("journal-end", re.compile(rf"-- (?:Logs|Journal) begins? at .*, ends? at {_LOCAL}")),
+    ("active", LazyPattern(rf"Active: .*\bsince {_LOCAL}(?=[;\s]|$)")),
+    ("journal-begin", LazyPattern(rf"-- (?:Logs|Journal) begins? at {_LOCAL}")),
+    ("journal-end", LazyPattern(rf"-- (?:Logs|Journal) begins? at .*, ends? at {_LOCAL}")),
 )
-_WORDY_DATE = re.compile(r"Date: +\w{3} ([A-Z][a-z]{2}) +(\d{1,2}) (\d\d:\d\d:\d\d) (?:([A-Z]{2,5}) )?(\d{4})\b")
+_WORDY_DATE = LazyPattern(r"Date: +\w{3} ([A-Z][a-z]{2}) +(\d{1,2}) (\d\d:\d\d:\d\d) (?:([A-Z]{2,5}) )?(\d{4})\b")
 _BUILD = re.compile(r"Linux version .*\((\d{4}-\d\d-\d\d)T(\d\d:\d\d)Z\)")
 
 

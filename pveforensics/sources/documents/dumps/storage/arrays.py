@@ -3,7 +3,6 @@
 They cover `multipath -ll`, `/proc/mdstat`, `mdadm --detail`, `lvscan`, `lvdisplay`, `btrfs` and LVM warnings.
 """
 
-import re
 from collections.abc import Callable
 
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -13,23 +12,23 @@ from pveforensics.sources.readings import DocumentReading
 
 LVM = "lvm_complaints"
 
-_MAP = re.compile(
+_MAP = LazyPattern(
     r"^(?P<map>[\w.-]+)(?: \((?P<wwid>[0-9a-zA-Z._:-]+)\))? (?P<device>dm-\d+) (?P<model>\S.*)$|^(?P<wwid2>[0-9a-f]{17,})\s+(?P<device2>dm-\d+) (?P<model2>\S.*)$"
 )
-_PATH = re.compile(
+_PATH = LazyPattern(
     r"^[\s|`\\_+-]*(?P<address>[\d#]+:[\d#]+:[\d#]+:[\d#]+) (?P<path>\S+)\s+(?P<number>[\d#]+:[\d#]+)\s+(?P<state>active|failed|undef)\s*(?P<checker>\w+)?"
 )
-_LVM_WARNING = re.compile(r"VG name (?P<twice>[\w.+-]+) is used by VGs? |VG (?P<part>[\w.+-]+) is missing PV ")
-_MDSTAT_ARRAY = re.compile(r"^(?P<array>md\w+) : (?P<state>active|inactive)\b(?P<members>.*)$")
-_MEMBERS = re.compile(r"\[(?P<of>\d+)/(?P<left>\d+)\]\s+\[(?P<map>[U_]+)\]")
+_LVM_WARNING = LazyPattern(r"VG name (?P<twice>[\w.+-]+) is used by VGs? |VG (?P<part>[\w.+-]+) is missing PV ")
+_MDSTAT_ARRAY = LazyPattern(r"^(?P<array>md\w+) : (?P<state>active|inactive)\b(?P<members>.*)$")
+_MEMBERS = LazyPattern(r"\[(?P<of>\d+)/(?P<left>\d+)\]\s+\[(?P<map>[U_]+)\]")
 _FAILED = LazyPattern(r"(?P<disk>\w+)\[\d+\]\(F\)")
-_MDADM_HEADING = re.compile(r"^/dev/(?P<array>md[\w/]+):\s*$")
-_DEVICES = re.compile(r"^\s+(?P<which>Raid|Active) Devices : (?P<count>\d+)\s*$")
+_MDADM_HEADING = LazyPattern(r"^/dev/(?P<array>md[\w/]+):\s*$")
+_DEVICES = LazyPattern(r"^\s+(?P<which>Raid|Active) Devices : (?P<count>\d+)\s*$")
 _FAULTY = LazyPattern(r"^\s+\d+\s+\d+\s+\d+\s+\S+\s+faulty\s.*/dev/(?P<disk>\S+)")
-_LVSCAN_LINE = re.compile(
+_LVSCAN_LINE = LazyPattern(
     r"^\s*(?P<status>ACTIVE|inactive)\s+(?:Original\s+|Snapshot\s+)?'/dev/(?P<vg>[^/']+)/(?P<lv>[^']+)'\s+\["
 )
-_BTRFS = re.compile(
+_BTRFS = LazyPattern(
     r"^(?:Label: (?:'(?P<label>[^']+)'|none)\s+uuid: (?P<uuid>[0-9a-f]{8})|\[(?P<device>/dev/[^\]]+)\]\.(?P<what>\w+)_errs\s+(?P<count>\d+)\s*$)"
 )
 _MISSING = LazyPattern(r"\*\*\* Some devices missing|^\s*devid\s.*\bMISSING\b")
@@ -126,7 +125,7 @@ def _reader(
 
 READERS = (
     _reader("btrfs", _take_btrfs, score_by_lines(_BTRFS)),
-    _reader("lv_states", _take_volume, score_by_lines(_LVSCAN_LINE, re.compile(r"^\s*LV Status\s"), least=1)),
+    _reader("lv_states", _take_volume, score_by_lines(_LVSCAN_LINE, LazyPattern(r"^\s*LV Status\s"), least=1)),
     _reader("multipath", _take_map, score_by_lines(_MAP, _PATH)),
     _reader("mdstat", _take_array, score_by_lines(_MDSTAT_ARRAY, _MEMBERS, _MDADM_HEADING, _DEVICES, least=2)),
     # These warnings accompany the tables of `vgs` and `lvs`, so the score is low.

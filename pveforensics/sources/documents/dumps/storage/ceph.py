@@ -12,9 +12,9 @@ from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 KIND = "ceph_status"
 
-_HEALTH = re.compile(r"^\s*(?:health:? )?(?P<health>HEALTH_(?:OK|WARN|ERR))\b[;\s]*(?P<rest>.*)$")
+_HEALTH = LazyPattern(r"^\s*(?:health:? )?(?P<health>HEALTH_(?:OK|WARN|ERR))\b[;\s]*(?P<rest>.*)$")
 _SECTION = LazyPattern(r"^\s*(?:(?:services|data|io|progress|id|mon|osd|mgr):|(?:mon|mgr|mds|fs|osd|pg)map\b)")
-_OSD_TREE_ROW = re.compile(
+_OSD_TREE_ROW = LazyPattern(
     r"^\s*-?\d+\s+(?:[a-z]\w*\s+)?[\d.]+\s+(?:host (?P<host>[\w.-]+)\s*$|(?P<osd>osd\.\d+)\s+(?P<state>up|down)\s)"
 )
 _OSD_TOTALS = LazyPattern(r"\b(?P<osds>\d{1,6}) (?:osds?:|total,) (?P<up>\d{1,6}) up\b")
@@ -22,7 +22,7 @@ _USAGE = LazyPattern(
     r"^\s*usage:\s+(?P<used>\d{1,6}(?:\.\d{1,6})?) (?P<used_unit>[KMGTP])iB used, [^/]{1,20}/ "
     r"(?P<size>[1-9]\d{0,5}(?:\.\d{1,6})?) (?P<size_unit>[KMGTP])iB avail"
 )
-_MONITORS_UNREACHABLE = re.compile(
+_MONITORS_UNREACHABLE = LazyPattern(
     r"RADOS timed out|monclient\(hunting\): authenticate timed out|error connecting to the cluster"
 )
 _score_by_content = score_by_lines(_HEALTH, _MONITORS_UNREACHABLE, _OSD_TREE_ROW, least=1)

@@ -21,7 +21,7 @@ _RAID_DISK = LazyPattern(r"\bsmartctl\b.*\s(?:-d\s*|--device=)(?:sat\+)?(?P<type
 """Disks behind a RAID controller share one device, so their type names them: `megaraid,3`."""
 _FILE_DISK = LazyPattern(r"(?:^|[^a-z0-9])(?P<dev>nvme\d+(?:n\d+)?|sd[a-z]{1,2})(?![a-z0-9])")
 
-_FIELDS = {name: re.compile(text) for name, text in read_table(__file__, "disk_health.toml").items()}
+_FIELDS = {name: LazyPattern(text) for name, text in read_table(__file__, "disk_health.toml").items()}
 _VERDICT = _FIELDS["health"]
 _TYPICAL_FIELDS = [pattern for name, pattern in _FIELDS.items() if name != "firmware"]  # Any device has firmware.
 

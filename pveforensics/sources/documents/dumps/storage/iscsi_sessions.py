@@ -1,7 +1,5 @@
 """Reader of `iscsiadm -m session -P 1`. Without `-P`, a failed session is listed exactly like a working one."""
 
-import re
-
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
@@ -10,9 +8,9 @@ from pveforensics.sources.readings import DocumentReading
 
 KIND = "iscsi_sessions"
 
-_TARGET = re.compile(r"^\s*Target: (?P<target>(?:iqn|eui|naa)\.\S+)")
+_TARGET = LazyPattern(r"^\s*Target: (?P<target>(?:iqn|eui|naa)\.\S+)")
 _PORTAL = LazyPattern(r"^\s*Current Portal: (?P<portal>[^\s,]+)")
-_STATE = re.compile(r"^\s*iSCSI Session State: (?P<state>\w+)")
+_STATE = LazyPattern(r"^\s*iSCSI Session State: (?P<state>\w+)")
 _DOWN = frozenset({"FAILED", "FREE"})
 """The kernel's states other than LOGGED_IN. iscsiadm prints `Unknown` if it cannot read the state."""
 

@@ -15,14 +15,14 @@ from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 KIND = "pvesr_status"
 
-_HEAD = re.compile(r"^\s*JobID\s+(?:Enabled\s+)?Target\s+LastSync\b")
-_ROW = re.compile(
+_HEAD = LazyPattern(r"^\s*JobID\s+(?:Enabled\s+)?Target\s+LastSync\b")
+_ROW = LazyPattern(
     r"^\s*(?P<job>\d{3,9}-\d{1,9})\s+(?:(?P<enabled>Yes|No)\s+)?(?:local/)?(?P<target>[A-Za-z][\w.-]*)\s+(?P<last_sync>-|\d{4}-\d\d-\d\d[_T ]\d\d:\d\d:\d\d)"
     r"(?:\s+(?P<next_sync>-|[a-z]+|\d+[:-]\S*))?\s+(?P<duration>-|[\d.]+(?: ?s)?)\s+(?P<fail_count>\d{1,6})\s+(?P<state>\S.*?)\s*$",
     re.ASCII,
 )
 _ERROR_LINES = 5
-_MAIL = re.compile(
+_MAIL = LazyPattern(
     r"^\s*Replication job '?(?P<job>\d{3,9}-\d{1,9})'? with target '(?P<target>[\w.-]+)' and schedule .* failed"
 )
 _MAIL_FIELD = LazyPattern(

@@ -77,12 +77,12 @@ _SIZE = LazyPattern(r"(?:\d+(?:[.,]\d+)?[KMGTPEB]?B?|-)", re.ASCII)
 _WORDY_DATE = LazyPattern(r"[A-Z][a-z]{2} +[A-Z][a-z]{2} +\d{1,2} +\d{1,2}:\d\d(?::\d\d)? +\d{4}")
 _SECONDLESS = LazyPattern(r"(\d{1,2}:\d\d) (\d{4})$")
 _BARE_ROWS = (
-    (("name", "guid", "creation"), re.compile(r"[^\t]*[/@][^\t]*\t\d{15,20}\t[12]\d{9}", re.ASCII)),
-    (("name", "guid"), re.compile(r"[^\t]*[/@][^\t]*\t\d{15,20}", re.ASCII)),
-    (("name", "creation"), re.compile(r"[^\t]*@[^\t]*\t[12]\d{9}", re.ASCII)),
+    (("name", "guid", "creation"), LazyPattern(r"[^\t]*[/@][^\t]*\t\d{15,20}\t[12]\d{9}", re.ASCII)),
+    (("name", "guid"), LazyPattern(r"[^\t]*[/@][^\t]*\t\d{15,20}", re.ASCII)),
+    (("name", "creation"), LazyPattern(r"[^\t]*@[^\t]*\t[12]\d{9}", re.ASCII)),
     (
         ("name", "used", "avail", "refer", "mountpoint"),
-        re.compile(rf"[^\t]+(?:\t{_SIZE.pattern}){{3}}\t(?:/.*|-|none|legacy)"),
+        LazyPattern(rf"[^\t]+(?:\t{_SIZE.pattern}){{3}}\t(?:/.*|-|none|legacy)"),
     ),
 )
 """The columns of rows without a heading, by their pattern. They apply if the command is unknown."""

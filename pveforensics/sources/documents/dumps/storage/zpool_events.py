@@ -1,8 +1,7 @@
 """Reader of `zpool events -v`. The kernel keeps these reports after `zpool clear`, and even if ZED is not running."""
 
-import re
-
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, score_by_lines
 from pveforensics.sources.documents.long_histories import last_lines
@@ -11,8 +10,8 @@ from pveforensics.sources.readings import DocumentReading
 
 KIND = "zpool_events"
 
-_EVENT = re.compile(r"^[A-Z][a-z]{2} [ \d]\d \d{4} \d\d:\d\d:\d\d\.\d{9}\s+(?P<class>\w+\.fs\.zfs\.\S+)$")
-_DETAIL = re.compile(r'^\s+(?P<key>pool|vdev_path) = "(?P<value>[^"]{1,255})"$')
+_EVENT = LazyPattern(r"^[A-Z][a-z]{2} [ \d]\d \d{4} \d\d:\d\d:\d\d\.\d{9}\s+(?P<class>\w+\.fs\.zfs\.\S+)$")
+_DETAIL = LazyPattern(r'^\s+(?P<key>pool|vdev_path) = "(?P<value>[^"]{1,255})"$')
 _PROBLEMS = {
     "checksum": "errors",
     "io": "errors",

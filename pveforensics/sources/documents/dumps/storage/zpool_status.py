@@ -12,21 +12,21 @@ from pveforensics.sources.readings import DocumentReading
 KIND = "zpool_status"
 
 _STATES = r"ONLINE|DEGRADED|FAULTED|OFFLINE|UNAVAIL|REMOVED|SUSPENDED|AVAIL|INUSE"
-_POOL = re.compile(r"^\s*pool:\s+(?P<pool>[A-Za-z][\w.:-]*)\s*$")
+_POOL = LazyPattern(r"^\s*pool:\s+(?P<pool>[A-Za-z][\w.:-]*)\s*$")
 _KEY = LazyPattern(r"^\s*(?P<key>state|status|action|see|scan|scrub|config|errors):(?:\s+(?P<value>.*))?$")
-_ROW = re.compile(
+_ROW = LazyPattern(
     rf"^\s*(?P<name>[^\s:]\S*)\s+(?P<state>{_STATES})(?:\s+(?P<read>[\d.]+[KMGTP]?)\s+(?P<write>[\d.]+[KMGTP]?)\s+(?P<cksum>[\d.]+[KMGTP]?))?(?:\s+(?P<note>\S.*))?$"
 )
-_TABLE = re.compile(r"^\s*NAME\s+STATE\s+READ\s+WRITE\s+CKSUM\b")
+_TABLE = LazyPattern(r"^\s*NAME\s+STATE\s+READ\s+WRITE\s+CKSUM\b")
 _HEADING = LazyPattern(r"^\s*(?:NAME\s+STATE\b|logs\b|cache\b|spares\b|special\b|dedup\b)")
 _GROUP = LazyPattern(r"^(?:mirror|raidz[123]?|draid\S*|replacing|spare|indirect)-\d+$")
 _DEEPEST = 8
-_LIST_HEADING = re.compile(r"^\s*NAME\s+SIZE\s+ALLOC\s+FREE\b.*\bHEALTH\b")
+_LIST_HEADING = LazyPattern(r"^\s*NAME\s+SIZE\s+ALLOC\s+FREE\b.*\bHEALTH\b")
 _POOL_STATES = frozenset({"ONLINE", "DEGRADED", "FAULTED", "OFFLINE", "UNAVAIL", "REMOVED", "SUSPENDED"})
 
 
-_LOST_FILES = re.compile(r"^\s*errors:\s+(?P<value>Permanent errors have been detected in .*)$")
-_DATASET = re.compile(r"^\s*(?P<pool>[A-Za-z][\w.-]*)(?:/[\w./+-]*)?(?:@[^:\s]*)?:(?:<0x|/)")
+_LOST_FILES = LazyPattern(r"^\s*errors:\s+(?P<value>Permanent errors have been detected in .*)$")
+_DATASET = LazyPattern(r"^\s*(?P<pool>[A-Za-z][\w.-]*)(?:/[\w./+-]*)?(?:@[^:\s]*)?:(?:<0x|/)")
 """A damaged file in an unmounted dataset. Other damaged files are listed by path, which does not name the pool."""
 
 

@@ -1,6 +1,5 @@
 """Reads the backup logs in the mail of a job and next to an archive, whose lines begin with a VMID or a time."""
 
-import re
 from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
@@ -12,7 +11,7 @@ from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 _PREFIX = LazyPattern(r"^\s*(?:\d{3,9}: )?(?P<time>\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) (?=(?:INFO|WARN|ERROR): )")
-_FAILED = re.compile(rf"{_PREFIX.pattern}ERROR: Backup of VM (?P<vmid>\d+) failed")
+_FAILED = LazyPattern(rf"{_PREFIX.pattern}ERROR: Backup of VM (?P<vmid>\d+) failed")
 _STARTED = LazyPattern(rf"{_PREFIX.pattern}INFO: Starting Backup of VM ")
 
 

@@ -50,17 +50,17 @@ _FIELDS = (
 )
 _UPID = LazyPattern(_FIELDS.format(":", r"[^:\s]"))
 _IN_NAME = (
-    re.compile(_FIELDS.format(":", r"[^:\s/]") + "$"),
-    re.compile(_FIELDS.format("_", r"[^_\s/]") + r"(?:\.log|\.txt)?$"),
+    LazyPattern(_FIELDS.format(":", r"[^:\s/]") + "$"),
+    LazyPattern(_FIELDS.format("_", r"[^_\s/]") + r"(?:\.log|\.txt)?$"),
 )
-_ENTRY = re.compile(
+_ENTRY = LazyPattern(
     _UPID.pattern
     + r" (?:[01](?: (?P<end>[0-9A-Fa-f]{8})(?: (?P<status>.+))?)?|(?P<ended>[0-9A-Fa-f]{8}) (?P<result>.+))$"
 )
-STORED_LOG = re.compile(r"/tasks/[0-9A-F]/UPID:[^/]+:$")
-STORED_LIST = re.compile(r"/pve/tasks/(?:active|index|index\.1)$")
+STORED_LOG = LazyPattern(r"/tasks/[0-9A-F]/UPID:[^/]+:$")
+STORED_LIST = LazyPattern(r"/pve/tasks/(?:active|index|index\.1)$")
 """The paths of task logs and task lists in their original location."""
-_GREPPED = re.compile(r"^\s*(?:\S*/)?(?P<name>UPID:\S+:)[:-](?:\d+[:-])?(?P<line>TASK ERROR: (?P<error>.+))")
+_GREPPED = LazyPattern(r"^\s*(?:\S*/)?(?P<name>UPID:\S+:)[:-](?:\d+[:-])?(?P<line>TASK ERROR: (?P<error>.+))")
 _LIKE_AN_END = LazyPattern(r"(?i)success|finished|complete|\b(?:done|ok|end)\b|abort|fail|error")
 """Words that suggest the end of a task. A command that is run in a terminal ends without a `TASK` line."""
 _RESULT = LazyPattern(r"^TASK (?:(?P<ok>OK)\s*$|ERROR: (?P<error>.+)|WARNINGS: (?P<warnings>\d+))")
@@ -69,7 +69,7 @@ _CLUSTER_ROW = LazyPattern(
 )
 _CLUSTER_END = LazyPattern(r"^end task (?P<upid>UPID:\S+) (?P<status>.+)$")
 _COLONS = ("%3A", "%3a", "\uf03a", "\\357\\200\\272")
-_GUEST_COMMAND = re.compile(
+_GUEST_COMMAND = LazyPattern(
     r"^\s*(?:(?:\[?[\w.-]+@(?P<host>[A-Za-z0-9][\w.-]*)[ :][^#$]{0,200})?[#$]\s*)?(?:sudo )?(?:/usr/s?bin/)?"
     r"(?:(?P<tool>qm|pct) (?!(?:config|status|list|pending|showcmd|listsnapshot|guest|monitor|agent|terminal|enter|exec|cpusets|df|console) )(?P<verb>(?:disk )?[a-z][a-z_-]*)"
     r"|(?P<alone>vzdump|qmrestore +\S+)) +(?P<vmid>\d{3,9})\b"

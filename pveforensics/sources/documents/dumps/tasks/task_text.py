@@ -16,11 +16,11 @@ from pveforensics.timebase import parse_local
 
 _DATE = r"\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d"
 _DATED = LazyPattern(rf"^(?:INFO: (?:Backup started|Failed|Backup finished) at )?({_DATE})\b")
-_OWN_TIME = re.compile(rf"({_DATE}(?:Z|[+-]\d\d:\d\d)?)[: ]")
-_TIME_OF_FAILURE = re.compile(rf"INFO: Failed at ({_DATE})")
+_OWN_TIME = LazyPattern(rf"({_DATE}(?:Z|[+-]\d\d:\d\d)?)[: ]")
+_TIME_OF_FAILURE = LazyPattern(rf"INFO: Failed at ({_DATE})")
 
 _TABLE = read_table(__file__, "task_text.toml")
-_BEGINNINGS = {kind: re.compile(text) for kind, text in _TABLE["begins"].items()}
+_BEGINNINGS = {kind: LazyPattern(text) for kind, text in _TABLE["begins"].items()}
 """The lines with which a task announces itself, by task type."""
 _BACKUP = _BEGINNINGS["vzdump"]
 _ENDINGS: dict[str, str] = {begin: kind for kind, begins in _TABLE["fails"].items() for begin in begins}
@@ -52,7 +52,7 @@ _GUEST_FILES = LazyPattern(_ERRORS["guest"])
 _CONTAINER = LazyPattern(
     r"(?:\bCT |pve-container@|lxc/|container '?)(\d+)\b|(?:subvol|vzdump-lxc)-(\d+)-|VM (\d+) \(lxc\)|\bct/(\d+)/"
 )
-_LIKE_A_VMID = re.compile(r"\d{3}(?!\.\d [KMGT]iB/s)")
+_LIKE_A_VMID = LazyPattern(r"\d{3}(?!\.\d [KMGT]iB/s)")
 """Every mention of a guest has these digits. This quick search spares progress reports the slow one for guests."""
 _FAILED_START = LazyPattern(
     r"command '(?P<tool>qm|pct|lxc-start|systemctl)\b\D*(?P<vmid>\d{3,9})\b[^']*' failed: exit code"
