@@ -10,7 +10,7 @@ from pveforensics.clocks.eras import ClockStep, eras_of, steps_of
 from pveforensics.clocks.offsets import NO_ERROR, NOTICED_S, ClockError, CommonClock, find_common_clock, offset_at_line
 from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import PveForensicsWarning
-from pveforensics.model import ClockOffset, ClosedBy, Coverage, Event, Interval, NodeClock, Options, Timeline
+from pveforensics.model import ClockOffset, ClosedBy, Coverage, Event, Interval, NodeClock, Options, Snapshot, Timeline
 from pveforensics.model.wording import full_time_words
 from pveforensics.timebase import (
     HOUR,
@@ -107,8 +107,13 @@ def _timeline_on_common_clock(timeline: Timeline, shifts: Shifts) -> Timeline:
     events.sort(key=lambda event: (event.at is None, event.at.us if event.at else 0, event.seq))
     coverage = [_coverage_on_common_clock(span, shifts) for span in timeline.coverage]
     coverage.sort(key=lambda span: (span.start, span.node, span.path))
-    snapshots = [replace(dump, at=on_common_clock(dump.at, dump.node, shifts)) for dump in timeline.snapshots]
+    snapshots = [_snapshot_on_common_clock(dump, shifts) for dump in timeline.snapshots]
     return replace(timeline, events=tuple(events), coverage=tuple(coverage), snapshots=tuple(snapshots))
+
+
+def _snapshot_on_common_clock(dump: Snapshot, shifts: Shifts) -> Snapshot:
+    """Return the snapshot with its time moved. Most need no copy, which matters because each task log is one."""
+    return replace(dump, at=on_common_clock(dump.at, dump.node, shifts)) if dump.node in shifts else dump
 
 
 def _node_clock(timeline: Timeline, node: str, errors: tuple[ClockError, ...]) -> NodeClock:

@@ -7,6 +7,7 @@ import functools
 import importlib
 import itertools
 import re
+import sys
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any, NamedTuple
@@ -613,7 +614,7 @@ def _reading_of(stored: TextMember, scan: ScannedLog | None, document: Document 
     metadata: dict[str, Any] = {
         "node_hint": stored.node_hint,
         "size": stored.size,
-        "sha256": stored.sha256,
+        "sha256": sys.intern(stored.sha256),  # Thousands of task logs have the same content.
         "mtime": stored.mtime,
     }
     return MemberReading(
