@@ -14,7 +14,7 @@ from pveforensics.findings.context import describe_missing_input
 from pveforensics.findings.index import CannotTell, FactIndex
 from pveforensics.findings.rule_run import RuleRun
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import POSSIBLE, Check, Facts, Finding, Outcome, Snapshot, Verdicts, join_names
+from pveforensics.model import POSSIBLE, Check, Facts, Finding, Outcome, Verdicts, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.resources import read_table
 from pveforensics.rulepack import RulePack, clauses
@@ -408,7 +408,7 @@ class _BundleSigns:
     """The names in a bundle that `components.toml` can ask for."""
 
     def __init__(self, facts: Facts) -> None:
-        self._snapshots = facts.snapshots
+        self._snapshots = group_by_key((dump.kind, dump) for dump in facts.snapshots)
         self._by_prefix = {
             "events": {event.kind for event in facts.events},
             "programs": {program for span in facts.coverage for program in span.programs},
@@ -431,7 +431,13 @@ class _BundleSigns:
                 return True
         if any(not names.isdisjoint(signs.get(key, ())) for key, names in self._by_name.items()):
             return True
-        return any(_has_sign(dump, sign) for sign in signs.get("snapshots", ()) for dump in self._snapshots)
+        return any(map(self._has_output, signs.get("snapshots", ())))
+
+    def _has_output(self, sign: str) -> bool:
+        """Return whether a dump is of the kind in a sign. For `kind.column`, some row must also have a value there."""
+        kind, _, column = sign.partition(".")
+        dumps = self._snapshots[kind]
+        return any(row.get(column) for dump in dumps for row in dump.rows) if column else bool(dumps)
 
 
 def _storage_types(facts: Facts) -> Iterator[str]:
@@ -441,12 +447,6 @@ def _storage_types(facts: Facts) -> Iterator[str]:
     for interval in facts.history.intervals:
         if interval.is_about("storage"):
             yield interval.fields.get("kind", "")
-
-
-def _has_sign(dump: Snapshot, sign: str) -> bool:
-    """Return whether a dump is of the kind in a sign. For `kind.column`, some row must also have a value there."""
-    kind, _, column = sign.partition(".")
-    return dump.kind == kind and (not column or any(row.get(column) for row in dump.rows))
 
 
 def report_unknown_names(verdicts: Verdicts, pack: RulePack) -> Verdicts:
