@@ -129,8 +129,9 @@ class _FindingGroup(Struct):
         self.thing = self.thing or exclusive_thing(finding)
         self.end = max(self.end, finding.end) if self.end and finding.end else None
         self.guest_lists.add(finding.guests)
-        if finding.jobs and finding.end and any("failed_again" in match.fields for match in draft.bound.values()):
-            self.interrupted_at[finding.jobs] = min(self.interrupted_at.get(finding.jobs, finding.end), finding.end)
+        ends = [match.end for match in draft.bound.values() if match.end and "failed_again" in match.fields]
+        if finding.jobs and ends:
+            self.interrupted_at[finding.jobs] = min(self.interrupted_at.get(finding.jobs, ends[0]), *ends)
 
 
 class _OpenGroups(Struct):

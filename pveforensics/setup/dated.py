@@ -24,7 +24,7 @@ from pveforensics.setup.earlier.guests import (
     possible_users,
 )
 from pveforensics.setup.earlier.ha import constraints_at, later_addition, resource_at
-from pveforensics.setup.earlier.replication import ReplicaSearch, is_unsynced_since, jobs_at
+from pveforensics.setup.earlier.replication import ReplicaSearch, is_unsynced_since, jobs_at, successful_runs
 from pveforensics.setup.earlier.requirements import network_written_at, requirements_at
 from pveforensics.setup.earlier.storages import changes_of_storages, storages_at
 from pveforensics.setup.earlier.votes import collected_since, earlier_members, votes_at
@@ -119,6 +119,10 @@ class Setup:
     def replica(self, guest: str, nodes: tuple[str, str], lost: Instant | None, at: Instant) -> Dated[Replica] | None:
         """Return the local disks that a guest found on the second node after the first was `lost`, if it had any."""
         return ReplicaSearch(self._view, guest, nodes, lost, at).find()
+
+    def successful_runs(self, job: str) -> Sequence[Instant]:
+        """Return the starts of the known successful runs of a replication job, on whichever node it ran."""
+        return successful_runs(self._view, job)
 
     def is_unsynced_since(self, guest: str, at: Instant) -> bool:
         """Return whether a guest is shown not to have been replicated after a time."""

@@ -13,11 +13,11 @@ from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.nodes.states import is_off_on_purpose
 from pveforensics.index.by_node import boot_end_after, for_every_node
-from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.meanings import replication_cause
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.rulepack.reasons import FailureReason, find_reason, is_relayed, is_specific, is_vague, ssh_target
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import HOUR, SECOND, Instant
 
 FAILED = "replication.job_failed"
@@ -119,9 +119,9 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
 
 
 def _successes(view: TimelineIndex, node: str, jobid: str) -> list[Instant]:
-    """Return the sorted times of the runs of a job that the node's logs show to have succeeded."""
+    """Return the sorted successful runs of a job. The journal has none, but the job's state has the last."""
     ended = (at for at, _ in view.events_with(node, "jobid", jobid, "replication.run_ok"))
-    return sorted({*logged_runs(view, node, jobid), *ended})
+    return sorted({*setup_of(view).successful_runs(jobid), *ended})
 
 
 def _success_between(successes: Sequence[Instant], failed: Instant | None, again: Instant | None) -> Instant | None:
