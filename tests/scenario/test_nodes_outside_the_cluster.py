@@ -1,7 +1,7 @@
 """A node that stays outside the cluster gets its cause in the headline, and a repair of that cause."""
 
 import pytest
-from edited_cluster import END, FAULT, EditedCluster
+from edited_cluster import END, FAULT, PEERS, EditedCluster
 from invariants import find_contradictions
 
 from pveforensics.case.document import make_document
@@ -214,3 +214,16 @@ def test_a_rule_of_the_peers_for_another_address_is_not_blamed():
     rule_on_peers(cluster, source="192.0.2.99/32")
 
     assert "corosync-traffic-blocked" not in {finding.rule for finding in cluster.analyze().findings}
+
+
+def test_a_crash_of_corosync_is_not_put_down_to_earlier_link_faults():
+    cluster = EditedCluster()
+    cluster.lose((PEERS, ("gamma",)), FAULT - 30, quorate=PEERS)
+    joined = {"gamma": PEERS, **dict.fromkeys(PEERS, ("gamma",))}
+    cluster.join(cluster.names, FAULT - 8, joined=joined, gained=("gamma",))
+    cluster.say("gamma", FAULT, "systemd", "corosync.service: Main process exited, code=killed, status=11/SEGV")
+    cluster.say("gamma", FAULT, "systemd", "corosync.service: Failed with result 'signal'.")
+    cluster.list_unit("gamma", "failed (Result: signal)", FAULT)
+    del cluster.files["gamma/commands/pvecm-status.txt"]
+    losses = [finding for finding in cluster.analyze().findings if finding.rule == "lost-quorum"]
+    assert [loss.causes[0].cause for loss in losses] == ["network", "daemon_crash"]

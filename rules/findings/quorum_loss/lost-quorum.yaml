@@ -96,6 +96,8 @@ causes:
     decided_by: "the task log and the shell history of the nodes (`pvecm delnode`)"
   - name: network
     cause: network
+    # A node that had quorum until its corosync exited did not lose it to earlier link errors.
+    where: {opened_by: {not: corosync_down}}
     prior: -0.5
     for:
       - {weight: 3.5, because: "the node had corosync or NIC errors just before", state: node.network_trouble, where: {explained_by: "", peer_may_be_down: {not: "yes"}}, on: same, between: [loss.start - 60s, loss.start + 2s]}
