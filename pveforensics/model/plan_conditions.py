@@ -13,6 +13,7 @@ class ConditionKind(enum.StrEnum):
     ONLINE = "online"
     QUORUM = "quorum"
     SCHEDULER = "scheduler"
+    SAFE_TO_REJOIN = "safe_to_rejoin"
     # The subject is a replication job.
     JOB_ENABLED = "job_enabled"
     # The subject is a VMID. That of `failback` can also be an HA group.

@@ -5,11 +5,12 @@ steps:
   - role: check
     when: may_be_overwritten
     unless: is_quorum_missing
-    text: Before the node[[ {returning_node}]] rejoins, check that no replication job can overwrite newer data on it.
+    text: Check that no replication job can overwrite newer data[[ on {every_returning_node}]] after the rejoin.
     on: "{any_node}"
     command: pvesr list
-    expect: "no guest that is recovered or moved from that node has an enabled job, unless you have renamed its disks there."
-    otherwise: Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved the disks on that node. Then wait until `pvesr status` on their nodes shows none as `SYNCING`.
+    expect: "no guest that is recovered or moved from there has an enabled job, unless you have renamed its disks there."
+    otherwise: Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved those disks. Then wait until `pvesr status` on their nodes shows none as `SYNCING`.
+    changes: ["safe_to_rejoin {returning_node}"]
   - role: check
     when: [may_be_overwritten, is_quorum_missing]
     text: Before the nodes reconnect, check that no replication job can overwrite newer data on one of them.

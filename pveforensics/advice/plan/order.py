@@ -62,6 +62,7 @@ def _restored_by(draft: RepairDraft) -> Iterator[str]:
     if draft.stage.can_wait:
         return
     yield from (name for need in draft.needs for name in draft.restored_by(need))
+    yield from (change.subject for change in draft.provides if change.kind is ConditionKind.ONLINE)
     if draft.is_shared:
         yield from (incident.id for incident in draft.incidents)
 

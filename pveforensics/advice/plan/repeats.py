@@ -7,10 +7,12 @@ from msgspec.structs import replace
 from pveforensics.advice.plan.drafts import RepairDraft
 from pveforensics.advice.plan.effects import PlannedStep
 from pveforensics.model import StepRole
-from pveforensics.model.plan_conditions import ConditionKind
+from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 
 _ONLY_ATTEMPTED = (ConditionKind.ONLINE, ConditionKind.QUORUM)
 """A step that aims at one of these, such as a reload of the network, can be needed again after another edit."""
+
+_Action = tuple[str, str, str, tuple[PlanCondition, ...]]
 
 
 def remove_repeated_steps(drafts: Sequence[RepairDraft]) -> None:
@@ -26,24 +28,28 @@ class _TakenSteps:
     """The steps so far, each with the last repair that took it."""
 
     def __init__(self) -> None:
-        self._taken_by: dict[tuple[str, str, str], RepairDraft] = {}
-        self._since_last_change: set[tuple[str, str, str]] = set()
+        self._taken_by: dict[_Action, RepairDraft] = {}
+        self._since_last_change: set[_Action] = set()
         self._conditions: dict[tuple[ConditionKind, str], bool] = {}
 
     def take_new(self, draft: RepairDraft) -> Iterator[PlannedStep]:
-        """Yield the steps of a repair that add something. A check is new again after any change."""
+        """Yield the steps of a repair that add something. A check is new again after any change.
+
+        The exception is a check that establishes a condition, such as that a node is safe to rejoin.
+        """
         has_changed = False
         has_omitted_change = False
         previous_text = ""
         for planned in draft.steps:
             step = planned.step
-            action = (step.node, step.command or step.text, step.expect)
+            action = (step.node, step.command or step.text, step.expect, planned.changes)
             earlier = self._taken_by.get(action)
             was_taken = earlier is draft or earlier in draft.requires
-            if step.role in (StepRole.PROTECT, StepRole.CHANGE):
-                if was_taken and self._is_in_effect(planned):
-                    has_omitted_change = True
-                    continue
+            is_change = step.role in (StepRole.PROTECT, StepRole.CHANGE)
+            if was_taken and self._is_in_effect(planned):
+                has_omitted_change |= is_change
+                continue
+            if is_change:
                 has_changed = True
                 self._since_last_change.clear()
             else:

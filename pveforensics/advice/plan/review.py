@@ -19,6 +19,7 @@ _WORDS = {
     ConditionKind.ONLINE: ("{}", "online"),
     ConditionKind.QUORUM: ("/etc/pve on {}", "writable"),
     ConditionKind.SCHEDULER: ("pvescheduler on {}", "running"),
+    ConditionKind.SAFE_TO_REJOIN: ("{}", "safe from replication jobs"),
     ConditionKind.JOB_ENABLED: ("replication job {}", "enabled"),
     ConditionKind.HA_READY: ("guest {}", "out of the HA error state"),
     ConditionKind.HA_ACTIVE: ("HA for guest {}", "enabled"),
