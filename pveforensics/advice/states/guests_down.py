@@ -8,6 +8,7 @@ from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
+from pveforensics.setup.dependencies.listings import sections_of
 from pveforensics.setup.dependencies.mounts import find_boot_mount
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.parts import is_set
@@ -16,7 +17,8 @@ from pveforensics.setup.service_table import AUTOSTART
 GUEST_DOWN = "guest-down"
 GUEST_IN_DOUBT = "guest-state-unknown"
 GUEST_STOPPED = "guest-left-stopped"
-GUEST_PROCEDURES = (GUEST_DOWN, GUEST_IN_DOUBT, GUEST_STOPPED)
+_GUEST_DELETED = "guest-without-configuration"
+GUEST_PROCEDURES = (GUEST_DOWN, GUEST_IN_DOUBT, GUEST_STOPPED, _GUEST_DELETED)
 
 _BLOCKING_CLASSES = frozenset({"storage_failure", "ha_failure", "ha_replication_mismatch", "hardware_error"})
 
@@ -36,7 +38,20 @@ def find_guests_down(context: StateContext) -> Iterator[Need]:
     for guest, (procedure, findings) in found.items():
         is_removed = any(outage.removed for outage in context.index.outages_of(guest)[-1:])
         if findings and not is_removed:
-            yield Need(procedure, guest, _facts(context, guest), findings, guests=(guest,))
+            yield _need_of(context, guest, procedure, findings)
+
+
+def _need_of(context: StateContext, guest: str, procedure: str, findings: Sequence[Finding]) -> Need:
+    if _lacks_configuration(context, guest):
+        procedure = _GUEST_DELETED
+    return Need(procedure, guest, _facts(context, guest), findings, guests=(guest,))
+
+
+def _lacks_configuration(context: StateContext, guest: str) -> bool:
+    """Return whether the guest list of pmxcfs confirms that a guest's file is gone. `rm` leaves no task."""
+    if guest in context.configuration.guests:
+        return False
+    return sections_of(context.view, "vmlist", "vmid").absence_of(guest.partition(":")[2]) is not None
 
 
 def find_start_obstacles(context: StateContext, guest: str) -> list[Finding]:
