@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
 from pveforensics.authoring.repair_trials import trial_problems
+from pveforensics.authoring.risky_steps import find_unchecked_steps
 from pveforensics.authoring.template_lint import procedure_problems, step_fact_problems, story_problems
 from pveforensics.authoring.verdict_lint import find_errors_without_rule, look_problems, verdict_problems
 from pveforensics.errors import RulePackError
@@ -122,6 +123,7 @@ def lint_pack(only: Sequence[str] = (), more: Sequence[str] = ()) -> list[LintPr
     found = [*_run_checks(pack, problems), *_check_templates(pack, (*procedures, *stories))]
     for repair in procedures:
         found += [LintProblem(repair.path, repair.line, problem) for problem in trial_problems(repair, procedures)]
+        found += [LintProblem(repair.path, *problem) for problem in find_unchecked_steps(repair, procedures)]
     unused = find_unused_files([folder for folder in own if folder.resolve() != every[0].resolve()])
     message = "not used, because an additional pack cannot add repairs or stories"
     found += [LintProblem(str(path), 1, message, advice=True) for path in unused]

@@ -10,6 +10,30 @@ steps:
     text: Confirm that the block[[ of {block.fields.expected}]] is not intended.
     expect: these connections are meant to work.
     otherwise: Stop, and leave the block in place.
+  - role: check
+    when: [block.fields.problem=policy|rule, block.fields.expected]
+    text: Check that the rule has not been added already.
+    on: "{node}"
+    command: pvesh get /nodes/{node}/firewall/rules
+    expect: the first rule does not accept {block.fields.expected}.
+    otherwise: Skip the step that adds it.
+  - role: check
+    when: block.fields.problem=filter|replies|loopback
+    unless: [block.fields.program=nft, block.fields.owner=ufw]
+    text: Check that the rules have not been added already.
+    on: "{node}"
+    command: "{block.fields.program} -S {block.fields.base_chain}"
+    expect: the chain does not begin with the `ACCEPT` rules of the next steps.
+    otherwise: Skip each step whose rule is already there.
+  - role: check
+    when: [block.fields.problem=filter|replies|loopback, block.fields.program=nft]
+    unless: block.fields.owner=ufw
+    text: Check that the rules have not been added already.
+    on: "{node}"
+    command: nft list chain {block.words.table} {block.fields.base_chain}
+    expect: the chain does not begin with the `accept` rules of the next steps.
+    otherwise: Skip each step whose rule is already there.
+    allow: {program: the collected rules show that it is installed}
   - role: change
     when: [block.fields.problem=policy|rule, block.fields.expected]
     text: Admit the web interface[[ and {block.fields.also}]] from {block.fields.expected}. If that is not your own network, use the address of your workstation instead.

@@ -78,6 +78,11 @@ steps:
     command: pct exec {vmid} -- ip address
     expect: The interface has no `inet` line.
     otherwise: Skip the next step for that container.
+  - role: check
+    text: Confirm that {every_guest} may be rebooted now.
+    when: cut.fields.how=no_lease|no_address|invalid
+    expect: No job is running inside that a reboot would interrupt.
+    otherwise: Take the remaining steps later.
   - role: change
     text: Reboot {every_guest}, which sets up the network again.
     when: cut.fields.how=no_lease|no_address|invalid

@@ -6,12 +6,6 @@ tested:
   version: Proxmox VE 9.1.7
   stopped_when: a node was unreachable
 steps:
-  - role: check
-    text: Check the cluster network, because armed HA resets a node that loses quorum.
-    on: "{any_node}"
-    command: corosync-cfgtool -n
-    expect: every other node is listed, and each link shows `connected`.
-    otherwise: Leave HA disarmed until the network is stable.
   - include: arm-ha
   - role: verify
     text: Verify the HA status.

@@ -32,6 +32,7 @@ steps:
     text: Start {every_unit}.
     on: "{node}"
     command: systemctl start {unit}
+    allow: {check: each unit with a risk has its own check above or a guard}
   - role: verify
     text: Verify the start.
     on: "{node}"

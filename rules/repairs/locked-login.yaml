@@ -19,6 +19,11 @@ steps:
     command: journalctl -u pvedaemon -g 'authentication failure' -n 5 --no-pager
     expect: "`Authentication failure`, which means a wrong password."
     otherwise: Stop, and fix what the message names.
+  - role: check
+    when: lock.fields.problem=pam_edit
+    text: Check that a second root shell is open on {node}, because a mistake in a PAM file can block every login.
+    expect: the shell stays open until a new login has succeeded.
+    otherwise: Be ready to boot into rescue mode on the console.
   - role: change
     when: lock.fields.problem=pam_edit
     text: Undo the last edit of {lock.fields.file}. For a `common-` file, `pam-auth-update --force` restores the default.
@@ -53,9 +58,16 @@ steps:
     text: Unlock the second factor. If somebody else entered the codes, they have the password, so change that first.
     on: "{node}"
     command: pveum user tfa unlock {lock.fields.account}
+  - role: check
+    when: lock.fields.problem=clock
+    text: Check that {node} runs no HA guests, because a step of the clock can then reset it.
+    on: "{node}"
+    command: ha-manager status
+    expect: no service is listed on {node}.
+    otherwise: Migrate those guests to another node first.
   - role: change
     when: lock.fields.problem=clock
-    text: Correct the clock with `chronyc makestep`. Migrate any HA guests off the node first, because a step can reset it.
+    text: Correct the clock with `chronyc makestep`.
     on: "{node}"
   - role: change
     when: lock.fields.problem=pam_module

@@ -31,6 +31,7 @@ steps:
       Once {target} is online and the guest is running on another node, collect again from both for the steps that
       rename the disks on {target}. Only after that, run `pvesr enable` and undo any changes to HA.
     hands_over: true
+    allow: {check: the next report has the checks that precede the quoted command}
 examples:
   - name: the pool of the storage is unknown
     base: recovered-onto-replica

@@ -30,7 +30,7 @@ steps:
     text: Check whether {node} is online again, because the logs do not show it.
     expect: the node does not respond.
     otherwise: Skip the step that brings it back.
-  - {include: before-power-on, unless: [is_brought_back, is_standalone]}
+  - {include: before-power-on, unless: is_brought_back}
   - role: change
     when: power=shut_down
     unless: is_brought_back

@@ -48,6 +48,7 @@ steps:
       Add a line with the node's management IP address, followed by its name[[ {host_name}]], to /etc/hosts.
       If the host name was changed by mistake, restore it with `hostnamectl set-hostname` instead.
     on: "{node}"
+    allow: {check: the collected output or the check above shows that the name does not resolve}
 
   - role: change
     when: obstacle=files

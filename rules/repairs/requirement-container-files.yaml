@@ -58,6 +58,7 @@ steps:
   - role: change
     text: Copy {need.fields.expected} again if its transfer was interrupted. If the image was shrunk, extend a copy to the former size, and run `e2fsck -f` on that. Otherwise, restore the last backup under a new ID.
     when: need.fields.problem=truncated
+    allow: {check: e2fsck runs only on a copy}
   - role: change
     text: Check that the disk or dataset of {need.fields.expected} is mounted, and that `rootfs` names the right volume. If the files were deleted, restore the last backup under a new ID.
     when: need.fields.problem=no_system

@@ -43,7 +43,7 @@ steps:
     command: pvesm path {need.fields.resource} | xargs -I% cmp % %.damaged && pvesm path {need.fields.resource} | xargs qemu-img check -f qcow2 -r all
   - role: change
     text: Copy the volume to another storage, because a repair can discard data. Then repair it with `qemu-img check -r all`.
-    when: need.fields.problem=damaged_volume
+    when: [need.fields.defect=damaged, need.fields.problem=damaged_volume]
   - role: check
     text: Check the real format and the backing file of the image.
     when: need.fields.problem=wrong_format|no_backing_file

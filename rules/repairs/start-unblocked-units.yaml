@@ -6,6 +6,7 @@ steps:
     text: Start the services that could not run.
     on: "{node}"
     command: systemctl reset-failed {part.words.units}; systemctl start {part.words.startable}
+    allow: {check: the planner adds the guard of each unit that needs one}
   - role: verify
     when: part.fields.startable
     text: Verify the services.

@@ -52,6 +52,11 @@ def guards_of(step: RepairStep) -> list[str]:
     return [guard for effect, _ in _match_effects(step) for guard in effect.guards]
 
 
+def all_guards() -> set[str]:
+    """Return the IDs of the fragments that any command calls for."""
+    return {guard for effect in _load_effects() for guard in effect.guards}
+
+
 def _match_effects(step: RepairStep) -> Iterator[tuple[_CommandEffect, re.Match[str]]]:
     """Yield the entries for the commands of a step, or for those that a manual change quotes."""
     quoted = step.text.split("`")[1::2] if step.role is StepRole.CHANGE else []
