@@ -1,4 +1,4 @@
-"""The repairs as they are displayed. An output shows all steps of a repair, or only its goal and its cautions."""
+"""The repairs as they are displayed. An output shows a repair in its order from the first step, or only its goal."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from itertools import accumulate, takewhile
@@ -110,6 +110,17 @@ class RepairSelection(NamedTuple):
     def without_alternatives(self) -> "RepairSelection":
         """Return the selection with only the goals of the alternatives."""
         return RepairSelection([repair for _, repair in self.plan], [*self.alternatives, *self.by_goal])
+
+    def beginning(self, count: int) -> "RepairSelection":
+        """Return the first steps of the list. Each step is safe after those before it, so the list can end anywhere."""
+        begun = [(number, repair) for number, repair in self.plan if number <= count]
+        whole = [repair for _, repair in begun]
+        first_number, last = begun[-1]
+        steps = last.steps[: count - first_number + 1]
+        if omitted := len(last.steps) - len(steps):
+            rest = f"Continue in the full report, which has {count_words(omitted, 'more step')} of this repair."
+            whole[-1] = last._replace(steps=steps, afterward=rest)
+        return RepairSelection(whole, [*self.whole[len(whole) :], *self.by_goal])
 
     def briefly(self) -> "RepairSelection":
         """Return all steps, but not what to do after a failed verification or after the repair."""

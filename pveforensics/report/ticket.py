@@ -22,6 +22,7 @@ LIMIT = 4_000
 _LONGEST_SENTENCE = 600
 _ROOM_FOR_NOTES = 800
 _MOST_NAMED_GUESTS = 15
+_MOST_STEPS = 20
 
 
 class _Extent(NamedTuple):
@@ -53,7 +54,8 @@ _EXTENTS = (
 def write_ticket(report: ReportContent, markup: TextMarkup, footer: str = "") -> str:
     """Return the summary in at most 4,000 characters.
 
-    Lists get shorter until it fits, and then repairs are reduced to their goals.
+    Lists get shorter until it fits, and then repairs are reduced to their goals. Those that protect data keep as
+    many of their first steps as possible.
     After that, whole blocks are left out at the end rather than cut in the middle.
     A `footer` is always kept as the last paragraph.
     """
@@ -78,11 +80,16 @@ def _layouts(report: ReportContent) -> Iterator[tuple[RepairSelection, _Extent]]
     without_other_steps = _EXTENTS[-1]._replace(has_other_steps=False)
     without_story = without_other_steps._replace(has_story=False)
     yield repairs, without_other_steps
-    protective = select_repairs(report.repairs, lambda repair: repair.protects_data)
-    if protective.whole:
-        yield from ((protective, extent) for extent in (without_other_steps, without_story))
+    protective = select_repairs(report.repairs, lambda repair: repair.protects_data).without_alternatives()
     goals = RepairSelection((), report.repairs)
-    yield from ((goals, extent) for extent in (*_EXTENTS, without_other_steps, without_story))
+    if not protective.whole:
+        yield from ((goals, extent) for extent in (*_EXTENTS, without_other_steps, without_story))
+        return
+    # Any other step may be safe only once the data is saved, so none appears without all steps that save it.
+    yield from ((protective, extent) for extent in (without_other_steps, without_story))
+    for count in reversed(range(1, min(protective.next_number - 1, _MOST_STEPS))):
+        yield protective.beginning(count), without_story
+    yield from ((goals, extent) for extent in (without_other_steps, without_story))
 
 
 def _fits(blocks: Sequence[str]) -> bool:

@@ -1,4 +1,4 @@
-"""Every output shows all steps of a repair, or its goal and its cautions."""
+"""Every output shows all steps of a repair, or its goal and its cautions. A ticket may begin one that saves data."""
 
 import html
 import re
@@ -116,17 +116,31 @@ def test_a_document_has_each_step_once() -> None:
 
 
 @pytest.mark.parametrize("write", [markdown_summary, jira_summary])
-def test_a_ticket_never_has_a_part_of_a_repair(write: Output) -> None:
+def test_a_ticket_never_has_a_part_of_an_ordinary_repair(write: Output) -> None:
     outcomes = set()
     for count in range(40, 80, 3):
-        long = replace(repair("mail", count, immediate=True), stage="data")
+        long = repair("mail", count, immediate=True)
         text = write(report(long))
         (shown,) = counts(text, long)
         assert len(text) <= LIMIT
         assert "Keep mail." in text
-        assert shown or "Data is at risk" in text
+        assert shown or "Follow the steps in the full report" in text
         outcomes.add(shown)
     assert outcomes == {0, 1}
+
+
+@pytest.mark.parametrize("write", [markdown_summary, jira_summary])
+@pytest.mark.parametrize(("length", "begins"), [(300, True), (LIMIT, False)])
+def test_no_step_of_a_ticket_overtakes_one_that_saves_data(write: Output, length: int, *, begins: bool) -> None:
+    steps = [replace(step, command=f"{step.command} {'x' * length}") for step in FIRST.steps]
+    document = report(replace(FIRST, steps=steps, stage="data"), replace(SECOND, immediate=True))
+    other = schema.AdvisedStep(haste="off", remedy=schema.Remedy(text="Run the job"), immediate=True)
+    text = write(replace(document, steps=[*document.steps, other]))
+    shown = [str(step.command) in text for step in steps]
+    assert (shown[0], shown[-1], shown) == (begins, False, sorted(shown, reverse=True))
+    assert (len(text) <= LIMIT, counts(text, SECOND), "Run the job" in text) == (True, {0}, False)
+    assert "Keep mail." in text
+    assert (f"which has {shown.count(False)} more steps" if begins else "Data is at risk") in text
 
 
 def test_a_long_command_stays_on_one_line() -> None:
