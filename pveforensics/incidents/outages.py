@@ -80,6 +80,14 @@ def time_of_restoration(outages: Sequence[Outage], main: Sequence[Finding]) -> I
     return max(filter(None, ends), default=None) if all(ends) else None
 
 
+def return_of_service(outages: Sequence[Outage], main: Sequence[Finding]) -> Instant | None:
+    """Return when a service started again, if it was down throughout the repeated errors of the main failure."""
+    broken = {seen.capability for failure in main for seen in failure.observations}
+    own = [outage for outage in outages if outage.capability in broken]
+    is_one_service = len(own) == 1 and own[0].capability.aspect is Aspect.SERVICE
+    return _dated_end(own[0]) if is_one_service and any(failure.intermittent for failure in main) else None
+
+
 def _dated_end(outage: Outage) -> Instant | None:
     proof = outage.worked_again
     if proof is None or proof.source is SeenIn.OUTPUT or proof.at.meaning is Meaning.OUTPUT:

@@ -56,7 +56,7 @@ from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.key_facts import describe_needed_collection, describe_scope
 from pveforensics.summary.long_standing import NOTHING_NEW, defer_steps, write_own_headline
-from pveforensics.summary.other_problems import describe_selection, list_other_problems
+from pveforensics.summary.other_problems import describe_selection, find_listed_aftermath, list_other_problems
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
 from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes, mark_relevant_changes
 from pveforensics.summary.requested_time import describe_requested_time
@@ -174,7 +174,8 @@ def _stated_above_status(
 ) -> StatedFacts:
     """Return what the headline and the list of other problems say about the end of the logs."""
     listed = {problem.incident for problem in summary.other_problems}
-    groups = (incident.view.group for incident in incidents if incident.id in listed or incident.long_standing)
+    groups = [incident.view.group for incident in incidents if incident.id in listed or incident.long_standing]
+    groups += [find_listed_aftermath(incident) for incident in incidents if incident.id in listed]
     stated = StatedFacts(frozenset(failure.id for group in groups for failure in group))
     if opening.incident is None:
         return stated
@@ -256,7 +257,7 @@ def _summarize(
         is_node_count_exact=index.size.is_exact,
         facts=tuple(filter(None, (describe_requested_time(index, lead), *scope, *_key_facts(index, lead, incidents)))),
         incidents=described,
-        other_problems=list_other_problems(incidents, lead, by_id),
+        other_problems=list_other_problems(index, incidents, lead, by_id),
         selection=describe_selection(index.case.options.at, lead),
     )
     if lead is None:

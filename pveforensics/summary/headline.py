@@ -21,6 +21,7 @@ from pveforensics.incidents.impact.impact_level import find_threats_to_data
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.incidents.linking.grouping import daemon_family
 from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.outages import return_of_service
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, Finding, ImpactRow, Phrase, join_names
@@ -339,6 +340,8 @@ def _state_main_failure(logs: LogContext, incident: AssessedIncident, times: Tim
         is_of_one_guest = len(view.guests) == len({start.guests for start in view.group}) == 1
         if view.head.rule == "guest-start-failed" and is_of_one_guest:
             return first_sign
+        if returned := return_of_service(incident.outages, view.group):
+            return (first_sign[0], *times.between(incident.at, returned))
     return state_failure(logs, view.group, times)
 
 

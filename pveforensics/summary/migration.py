@@ -341,7 +341,7 @@ def extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
     # The headline of a report with several incidents may count them, so it is not that of its leader alone.
     if lead is not None and len(entries) == 1:
         entries[lead.id] = replace(entries[lead.id], headline=case.summary.headline)
-    others = list_other_problems(incidents, lead, entries)
+    others = list_other_problems(index, incidents, lead, entries)
     summary = replace(case.summary, incidents=tuple(entries.values()), other_problems=others)
     if has_impact_levels:
         return replace(case, summary=summary)

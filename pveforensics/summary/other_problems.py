@@ -4,17 +4,23 @@ from collections.abc import Mapping, Sequence
 from operator import attrgetter
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.incident_view import is_same_failure, weigh_finding
+from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import distance_us
-from pveforensics.model import FindingKind, IncidentSummary, OtherProblem, Status
+from pveforensics.model import Finding, FindingKind, IncidentSummary, OtherProblem, Status
 from pveforensics.model.wording import count_words
+from pveforensics.summary.clauses import as_sentence, write_clause
 from pveforensics.timebase import SECOND, duration_words, parse_moment
 
 _MOST_OF_ONE_KIND = 2
 
 
 def list_other_problems(
-    incidents: Sequence[AssessedIncident], lead: AssessedIncident | None, described: Mapping[str, IncidentSummary]
+    logs: LogContext,
+    incidents: Sequence[AssessedIncident],
+    lead: AssessedIncident | None,
+    described: Mapping[str, IncidentSummary],
 ) -> tuple[OtherProblem, ...]:
     """Return the headlines of the other ongoing incidents and stopped guests by rank. Many of one kind are counted."""
     current = filter(_is_current, incidents)
@@ -29,9 +35,26 @@ def list_other_problems(
             findings = tuple(finding.id for finding in incident.ongoing or incident.view.group)
             is_in_doubt = not incident.ongoing and _is_undated_failure(incident)
             doubt = " It is unknown whether this persists." if is_in_doubt else ""
-            text = described[incident.id].headline + doubt + remark
+            text = (_state_aftermath(logs, incident) or described[incident.id].headline) + doubt + remark
             problems.append(OtherProblem(text, incident.id, findings, bool(incident.long_standing)))
     return tuple(problems)
+
+
+def find_listed_aftermath(incident: AssessedIncident) -> list[Finding]:
+    """Return the worst failure that persists, if the incident's headline would name only what is over."""
+    reason = incident.cause.reason
+    in_headline = (reason.finding if reason else None, incident.later_fault)
+    is_headline_current = any(failure in in_headline for failure in incident.aftermath)
+    if is_headline_current or not incident.aftermath or any(row.ongoing for row in incident.impact):
+        return []
+    worst = max(incident.aftermath, key=weigh_finding)
+    return [failure for failure in incident.aftermath if is_same_failure(worst, failure)]
+
+
+def _state_aftermath(logs: LogContext, incident: AssessedIncident) -> str:
+    group = find_listed_aftermath(incident)
+    clause = write_clause(group, "present", logs) if group else ""
+    return as_sentence(clause) if clause else ""
 
 
 def _is_current(incident: AssessedIncident) -> bool:

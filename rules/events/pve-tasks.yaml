@@ -1185,6 +1185,20 @@
         duration: '00:02:31'
   not:
     - 'pvedaemon: migration aborted (duration 00:00:03): can''t migrate VM which uses local devices: hostpci0'
+- id: migration-replica-updated
+  kind: migration.replica_updated
+  says: A migration updated the replica on its target, and deleted the snapshot of the previous replication run there.
+  match: '^\(remote_finalize_local_job\) delete stale replication snapshot ''__replicate_(?P<job>\d+-\d+)_(?P<previous_run>\d+)__'''
+  versions: all
+  source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
+  severity: info
+  samples:
+    - line: 'pvedaemon: (remote_finalize_local_job) delete stale replication snapshot ''__replicate_101-0_1709514000__'' on local-zfs:vm-101-disk-0'
+      fields:
+        job: '101-0'
+        previous_run: '1709514000'
+  not:
+    - 'pvesr: 101-0: (remote_finalize_local_job) delete stale replication snapshot ''__replicate_101-0_1709514000__'' on local-zfs:vm-101-disk-0'
 - id: vzdump-online-again
   kind: backup.guest_paused
   timeline: true

@@ -55,6 +55,7 @@
     - replication.sync_incremental
     - replication.sync_full
     - replication.snapshot_cleanup
+    - migration.replica_updated
     - replication.remote_output
     - replication.fs_freeze
     - replication.transport

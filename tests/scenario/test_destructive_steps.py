@@ -1,7 +1,9 @@
 """A step that can destroy data is recommended only with evidence that it is safe, however little the bundle has."""
 
 import itertools
+import json
 import random
+import re
 import tarfile
 from pathlib import Path
 
@@ -9,9 +11,15 @@ import pytest
 from cluster_simulation import write_tree
 from less_evidence import guarded_commands
 
+from pveforensics.advice.repair_steps import StepWriter
+from pveforensics.advice.states.context import Need
 from pveforensics.authoring.run_examples import case_of_example
+from pveforensics.case.document import make_document
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
+from pveforensics.report.jira import jira_summary
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.ticket import LIMIT
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.clauses import Example
 
@@ -33,6 +41,12 @@ LOCKED_START = {
     )
 }
 GUEST = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
+RECOVERY = (
+    ("01:10:00", "node 'alpha': state changed from 'online' => 'unknown'"),
+    ("01:10:50", "service 'vm:{}': state changed from 'started' to 'fence'"),
+    ("01:12:00", "recover service 'vm:{}' from fenced node 'alpha' to node 'beta'"),
+    ("01:12:00", "service 'vm:{}': state changed from 'recovery' to 'started'  (node = beta)"),
+)
 
 
 def analyzed(files, base=""):
@@ -176,3 +190,75 @@ def test_no_part_of_the_evidence_leads_to_the_run_that_destroys_the_newest_data(
     write_tree({path: data for path, data in files.items() if not any(kind in path for kind in removed)}, tmp_path)
     case = analyze([str(tmp_path)], PACK, Options(logs=False))
     assert not {RUN_JOB, "pvesr enable 100-0"} & (guarded_commands(case) | commands_before_the_rename(case)), removed
+
+
+def failed_run(time, error):
+    return f"2026-03-14T{time}+00:00 alpha pvescheduler[4100]: 100-0: got unexpected replication job error - {error}\n"
+
+
+@pytest.mark.parametrize(
+    ("last_sync", "ending", "procedure"),
+    [(1_773_454_200, "recovery", "failing-replication-undecided"), (1_773_452_700, "open", "diverged-replica")],
+    ids=["synced at 02:10", "synced at 01:45"],
+)
+def test_a_replica_that_has_synced_since_its_divergence_is_not_replaced(last_sync, ending, procedure):
+    diverged = "No common base snapshot on volume(s) local-zfs:vm-100-disk-0"
+    other = "command '/usr/bin/ssh root@192.0.2.12 pvecm mtunnel -get_migration_ip' failed: exit code 255"
+    state = {"fail_count": 1, "last_sync": last_sync, "last_try": 1_773_454_800, "error": other}
+    log = failed_run("02:00:05", diverged) + failed_run("02:05:05", diverged) + failed_run("02:20:05", other)
+    files = {
+        "alpha/var/log/syslog": log,
+        "alpha/var/lib/pve-manager/pve-replication-state.json": json.dumps({"100": {"local/beta": state}}),
+    }
+    case = analyzed(files, "replicated-ha-guest")
+    assert [finding.ending for finding in case.findings if finding.rule == "no-common-snapshot"] == [ending]
+    assert procedures(case) == [procedure]
+
+
+@pytest.mark.parametrize("write", [markdown_summary, jira_summary])
+@pytest.mark.parametrize(("guests", "disks"), [(1, 3), (3, 1), (3, 3)])
+def test_the_ticket_keeps_the_steps_that_save_several_disks(write, guests, disks):
+    vmids = range(100, 100 + guests)
+    lines = (f"Mar 14 {time} beta pve-ha-crm[2061]: {text.format(vmid)}\n" for time, text in RECOVERY for vmid in vmids)
+    files = {
+        "beta/var/log/syslog": "".join(dict.fromkeys(lines)),
+        "alpha/etc/pve/ha/resources.cfg": "".join(f"vm: {vmid}\n\tstate started\n\n" for vmid in vmids),
+        "alpha/etc/pve/replication.cfg": "".join(f"local: {vmid}-0\n\ttarget beta\n\n" for vmid in vmids),
+    }
+    for vmid in vmids:
+        options = (f"scsi{disk}: local-zfs:vm-{vmid}-disk-{disk}\n" for disk in range(disks))
+        files[f"alpha/etc/pve/nodes/beta/qemu-server/{vmid}.conf"] = "memory: 16\n" + "".join(options)
+    ticket = write(make_document(analyzed(files, "recovered-onto-replica")))
+    before_next_run = re.split(r"pvesr enable \d", ticket)[0]
+    assert len(ticket) <= LIMIT
+    assert all(f"pvesr disable {vmid}-0" in before_next_run for vmid in vmids)
+    assert before_next_run == ticket or before_next_run.count("zfs rename") == guests * disks
+    assert "Copy the data that you need" in ticket or "Continue in the full report" in ticket
+
+
+def test_one_check_names_all_nodes_that_rejoin():
+    procedures = {procedure.id: procedure for procedure in PACK.procedures}
+    facts = {"may_be_overwritten": True, "any_node": "alpha"}
+    writer = StepWriter(procedures)
+    writer.write([Need("before-power-on", node, {**facts, "returning_node": node}) for node in ("beta", "gamma")])
+    (check,) = writer.steps
+    assert "newer data on beta and gamma" in check.step.text
+
+
+@pytest.mark.parametrize(("previous_run", "is_first"), [(1_773_450_000, True), (1_773_452_700, False)])
+def test_a_migration_is_blamed_only_if_it_made_the_first_run_back(previous_run, is_first):
+    task = (
+        "2026-03-14 02:00:01 starting migration of VM 100 to node 'alpha' (192.0.2.11)\n"
+        "2026-03-14 02:00:09 (remote_finalize_local_job) delete stale replication snapshot "
+        f"'__replicate_100-0_{previous_run}__' on local-zfs:vm-100-disk-0\n"
+        "TASK ERROR: migration problems\n"
+    )
+    files = {
+        "beta/var/log/pve/tasks/0/UPID:beta:00002261:0001B4B2:69B4C120:qmigrate:100:root@pam:": task,
+        "beta/var/lib/pve-manager/pve-replication-state.json": '{"100":{"local/alpha":{"last_sync":1773453602}}}',
+        "alpha/zfs-list.txt": listing("0"),
+    }
+    case = analyzed(files, "recovered-onto-replica")
+    story = " ".join(sentence.text for incident in case.summary.incidents for sentence in incident.narrative)
+    assert "Replication has since overwritten the newer data of VM 100 on alpha." in story
+    assert ("A migration of VM 100 back to the old node triggered" in story) == is_first

@@ -29,3 +29,21 @@ def test_the_first_screen_explains_the_drill(name):
         assert phrase in remainder
         remainder = remainder.partition(phrase)[2]
     assert find_contradictions(case) == []
+
+
+def test_only_what_persists_of_an_earlier_incident_is_also_wrong_now():
+    problems = shared_case(archive_of("collected-before-fence")).summary.other_problems
+    assert [problem.text for problem in problems] == ["pvestatd on pve3 reports status update errors."]
+
+
+def test_a_node_is_guarded_once_by_a_repair_that_the_others_require():
+    save, *others = shared_case(archive_of("collected-before-fence")).repairs
+    guards = [repair.id for repair in (save, *others) for step in repair.steps if step.command == "pvesr list"]
+    assert guards == [save.id]
+    assert [save.id in repair.requires for repair in others] == [True, True]
+
+
+def test_the_chain_is_checked_before_a_firewall_rule_is_added():
+    (repair,) = shared_case(archive_of("nftables-without-web-port")).repairs
+    commands = [(step.role, step.command.split()[:3]) for step in repair.steps if step.command]
+    assert commands == [("check", ["nft", "list", "chain"]), ("change", ["nft", "insert", "rule"])]

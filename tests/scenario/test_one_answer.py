@@ -182,6 +182,10 @@ def test_a_recorded_outage_is_one_incident_that_ends_with_its_repair(name, end, 
     assert compared(recorded_case(name, "during"), case) == {"repaired"}
 
 
+def test_a_service_is_out_until_it_starts_and_not_until_its_last_error():
+    assert "between 00:54 and 01:02" in recorded_case("config-db-duplicate").summary.headline
+
+
 def test_each_outage_of_a_recorded_cluster_lies_between_two_signs_of_working():
     outages = recorded_case("network-edit").history.outages.by_capability
     [*_, restart] = outages[Capability.parse("running:ct:300")]

@@ -9,6 +9,7 @@ from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.jobs.replication import FAILED, QUIET_US, REFUSED
 from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.replication_states import runs_copied_to
 from pveforensics.setup.parts import Disk, NodeDatasets, copied_runs
@@ -43,7 +44,21 @@ def was_replicated_back(view: TimelineIndex, configuration: Configuration, found
     has_run = any(run.us > since.us for run in _runs_from_new_node(view, configuration, found))
     # A migration to the old node runs the job.
     migrations = moves_of(view, found.sid).between(MoveKind.MIGRATION, found.left_by.us + 1)
-    return has_run or any(move.target == found.before for move in migrations)
+    has_returned = any(move.target == found.before for move in migrations)
+    return has_run or has_returned or find_overwriting_migration(view, found) is not None
+
+
+def find_overwriting_migration(view: TimelineIndex, found: RecoveredGuest) -> tuple[Instant, Event] | None:
+    """Return the line of a migration that made the first run back, whether or not the migration then succeeded.
+
+    Only the first run back replaces a snapshot from before the failure on the old node.
+    """
+    if found.lost is None:
+        return None
+    for at, event in view.events_with(found.after, "job", found.job.id, "migration.replica_updated"):
+        if int(event.fields["previous_run"]) * SECOND <= found.lost.us < at.us:
+            return at, event
+    return None
 
 
 def _runs_from_new_node(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> Iterator[Instant]:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.diagnosis.replicas.data_on_old_node import (
+    find_overwriting_migration,
     find_saved_volumes,
     has_no_job_left,
     may_have_run_unseen,
@@ -53,7 +54,12 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             fields["closed_by"] = ClosedBy.QUIET
         synced = (sync.evidence for sync in configuration.syncs_of(found.job.vmid) if sync.last is not None)
         of_job = distinct_lines(next(synced, None), found.job.evidence or next(iter(found.evidence), None))
-        yield Interval(subject, "restored", down.end, end, fields, (*of_job, *down.evidence))
+        lines = (*of_job, *down.evidence)
+        if migration := find_overwriting_migration(view, found):
+            migrated_at, event = migration
+            fields["migrated_at"] = migrated_at.utc_words()
+            lines += event.evidence[:1]
+        yield Interval(subject, "restored", down.end, end, fields, lines)
 
 
 def _is_back_on_own_disks(configuration: Configuration, found: RecoveredGuest) -> bool:
@@ -113,6 +119,7 @@ def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found
     return {
         "returned": "no" if found.returned is None else "yes",
         "overwritten": overwritten,
+        "migrated_at": "",
         "saved": volumes.saved,
         "saved_in": join_names(list(volumes.names), None),
         "volumes_listed": "yes" if old_volumes.datasets or old_volumes.snapshots else "no",

@@ -69,6 +69,8 @@ def tell_overwritten_data(incident: AssessedIncident) -> Iterator[Statement]:
         guests = list_guests(recovery["guest"] for recovery in recoveries)
         nodes = list_nodes(recovery["node_before"] for recovery in recoveries)
         text = f"Replication has since overwritten the newer data of {guests} on {nodes}."
+        if migrated := {recovery["guest"] for recovery in recoveries if recovery.get("migrated_at")}:
+            text += f" A migration of {list_guests(migrated)} back to the old node triggered that replication."
         yield Statement(NarrativeRole.EFFECT, text, lines_of(losses))
 
 

@@ -1,7 +1,7 @@
 id: newer-data-was-overwritten
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] lost the data last written on {back.fields.node_before}"
-summary: "HA recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis} on {back.fields.node_after}, with {back.fields.data}[[ (by disk: {back.fields.disks})]]. Replication has since run from {back.fields.node_after} to {back.fields.node_before}. {back.fields.volumes_listed} the data written after the last sync[[ at {back.fields.last}]].[[ Of the former disks, only {back.fields.saved_in} remained under another name.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]]"
+summary: "HA recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis} on {back.fields.node_after}, with {back.fields.data}[[ (by disk: {back.fields.disks})]]. Replication has since run from {back.fields.node_after} to {back.fields.node_before}[[, first as part of a migration at {back.fields.migrated_at}]]. {back.fields.volumes_listed} the data written after the last sync[[ at {back.fields.last}]].[[ Of the former disks, only {back.fields.saved_in} remained under another name.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]]"
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
