@@ -129,8 +129,21 @@ class StepWriter:
             for use in uses
             if step.node in ("", _UNNAMED_NODE, use.facts.get("node"))
         )
-        for guard, uses in group_by_key(guarded).items():
+        uses_by_guard = group_by_key(guarded)
+        # The check before a change can tell the reader to skip the next step, so nothing may come between the two.
+        own_check = self._take_last_check() if uses_by_guard else []
+        for guard, uses in uses_by_guard.items():
             self._write_procedure(self._procedures[guard], uses)
+        self.steps += own_check
+
+    def _take_last_check(self) -> list[PlannedStep]:
+        """Remove the last step from the list if it is a check, and return its commands."""
+        taken: list[PlannedStep] = []
+        while self.steps and self.steps[-1].step.role is StepRole.CHECK:
+            taken.insert(0, self.steps.pop())
+            if not taken[0].step.continues:
+                break
+        return taken
 
     def _find_obstacle(self, template: StepTemplate, use: _Use) -> str:
         """Return why a step cannot be taken, or an empty string."""

@@ -14,6 +14,7 @@ tested:
   limits: It covered an inactive bridge, and a missing one of an HA guest.
   stopped_when: the network device had been corrected
 steps:
+  - {include: check-guest-option, when: need.fields.new_value, given: {option: "{need.fields.option}", value: "{need.fields.resource}"}}
   - role: check
     text: Confirm that {need.fields.candidate} is the network that {need.fields.resource} stood for.
     when: need.fields.candidate
@@ -24,7 +25,6 @@ steps:
     when: need.fields.problem=vlan_refused
     expect: The tag is not needed.
     otherwise: Enable “VLAN aware” for {need.fields.resource}, apply the change, and skip the next step.
-  - {include: check-guest-option, when: need.fields.new_value, given: {option: "{need.fields.option}", value: "{need.fields.resource}"}}
   - include: set-guest-option
   - role: change
     text: Create the bridge {need.fields.resource} under System > Network of {node} and apply the change, or select an existing bridge for {every_guest}.
