@@ -121,7 +121,7 @@ states:
     quorate_apart: {fields: other votes expected other_votes other_expected, seen_by: any}
     short_of_votes: {fields: votes expected needed count, seen_by: any}
     unreachable: {fields: manner seen_by observers side meanwhile own_log closed_by, seen_by: any}
-    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps link_state redundancy quorum shape explained_by decided nic nic_fault bridge guests partly drops times peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
+    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps link_state redundancy quorum shape explained_by decided nic nic_fault bridge guests partly drops times peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated steady_from closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
     join_aborted: {fields: ring, seen_by: any}
     key_refused: {fields: peer_names closed_by, seen_by: any}
     contact_lost: {seen_by: any}
@@ -177,7 +177,7 @@ states:
   service:
     listed_failed: {fields: unit}
     running: {fields: unit ended version}
-    down: {fields: unit ended began version restarted restarts own reason further_reason status result count closed_by}
+    down: {fields: unit ended began version restarted restarts own reason further_reason status result count closed_by lapsed_at}
     flagged: {fields: unit status vmid}
     stopped: {fields: closed_by}
     hung: {fields: sign stopped_by waiting, shown_by: collect_manifest process_waits}
@@ -249,7 +249,7 @@ states:
 
   need:
     unreached: {fields: user needs purpose chain defect expected actual, shown_by: ip_addresses}
-    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes, shown_by: guest_config}
+    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar emptied_at_boot option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes, shown_by: guest_config}
 
   storage:
     offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up guest_io lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}

@@ -11,6 +11,7 @@ table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fi
 cautions:
   - text: Do not create an empty directory in its place, because an application can take that for the deletion of its files.
     when: need.fields.thing=bind
+    unless: need.fields.emptied_at_boot
 steps:
   - role: check
     text: Check whether {need.fields.resource} exists.
@@ -36,14 +37,28 @@ steps:
     when: need.fields.problem=no_device
   - role: change
     text: Restore or mount {need.fields.resource}. If it was moved, enter the new path in `{need.fields.option}` of {guest}.
-    unless: [need.fields.thing=device, need.fields.candidate]
+    unless: [need.fields.thing=device, need.fields.candidate, need.fields.emptied_at_boot]
+  - role: check
+    text: Check that {need.fields.resource} was a plain directory for temporary files.
+    when: need.fields.emptied_at_boot
+    unless: need.fields.candidate
+    expect: No disk or share is mounted there by hand, and no service creates it.
+    otherwise: Mount it or start that service, and skip the next step. An application can take an empty directory for the deletion of its files.
+  - role: change
+    text: Create the directory again. If {guest} writes to it, also restore its owner.
+    when: need.fields.emptied_at_boot
+    unless: need.fields.candidate
+    on: "{node}"
+    command: mkdir -p {need.fields.resource}
   - role: change
     text: Alternatively, if {guest} no longer needs it, run `{tool} set {vmid} --delete {need.fields.option}`.
-    unless: [need.fields.candidate, need.fields.option=lxc.mount.entry, need.fields.thing=path]
+    unless: [need.fields.candidate, need.fields.option=lxc.mount.entry, need.fields.thing=path, need.fields.emptied_at_boot]
   - include: verify-guest-option
 afterward:
   - text: Device numbers can change again. Prefer a stable name, such as one in /dev/serial/by-id or /dev/dri/by-path.
     when: [need.fields.thing=device, need.fields.candidate]
+  - text: "The next boot removes {need.fields.resource} again. Move it to a disk, or have a file in /etc/tmpfiles.d create it."
+    when: need.fields.emptied_at_boot
 examples:
   - name: a renamed directory
     base: node-with-listings
@@ -53,6 +68,14 @@ examples:
         onboot: 1
         mp0: /srv/media/movies,mp=/srv/media/movies,ro=1
     expect: {commands: ["pct set 200 --mp0 /srv/media/films,mp=/srv/media/movies,ro=1"], never: [mkdir]}
+  - name: a directory that the boot removed
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/200.conf: |
+        hostname: media
+        onboot: 1
+        mp0: /run/share,mp=/share
+    expect: {commands: ["mkdir -p /run/share"], never: [--delete]}
   - name: a renumbered GPU
     base: node-with-listings
     files:

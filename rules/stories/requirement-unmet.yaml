@@ -22,6 +22,7 @@ sentences:
     cite: need
     link: [refers to, requires it]
   - text:
+      - "{need.fields.emptied_at_boot} is emptied at every boot."
       - {text: "The node does have {need.fields.candidate}.", when: need.fields.thing=device}
       - {text: "{need.fields.actual} exists and contains {need.fields.similar}.", when: need.fields.thing=bind|path|device|iso|hookscript|cicustom}
       - {text: "The same model is at {need.fields.similar}.", when: need.fields.thing=pci}

@@ -27,6 +27,7 @@ _SPECIFIC_PROBLEMS = {
 """The defects that take their own wording and repair for a kind of resource."""
 
 _NAMED_AS_VOLUMES = (ResourceKind.VOLUME, ResourceKind.IMAGE, ResourceKind.FILE_SYSTEM)
+_EMPTIED_AT_BOOT = ("/run", "/var/run", "/tmp", "/dev/shm")  # noqa: S108 - These are paths of the node.
 _TRACKED_ELSEWHERE = frozenset(
     {ResourceKind.NIC, ResourceKind.BOND, ResourceKind.VLAN, ResourceKind.ROUTE, ResourceKind.SERVER, ResourceKind.DISK}
 )
@@ -60,6 +61,7 @@ def state_of_obstacle(obstacle: Obstacle, node: str, details: Mapping[str, str],
         "resource": _display_name(unmet.resource),
         "problem": defect.problem or _SPECIFIC_PROBLEMS.get((unmet.resource.kind, defect.kind), str(defect.kind)),
         "similar": join_names(defect.similar, 3),
+        "emptied_at_boot": _volatile_parent(unmet),
         "option": unmet.key,
         "refers_to": unmet.resources[1].name,
         "indirect": "yes" if len(unmet.chain) > 1 else "",
@@ -71,6 +73,13 @@ def state_of_obstacle(obstacle: Obstacle, node: str, details: Mapping[str, str],
         **details,
     }
     return Interval(f"need:{unmet.resource.kind}@{node}", "unmet", None, None, fields, unmet.evidence)
+
+
+def _volatile_parent(unmet: UnmetRequirement) -> str:
+    """Return the directory above a missing path that is emptied at each boot, or an empty string."""
+    if (unmet.resource.kind, unmet.defect.kind) != (ResourceKind.PATH, DefectKind.MISSING):
+        return ""
+    return next((parent for parent in _EMPTIED_AT_BOOT if unmet.resource.name.startswith(f"{parent}/")), "")
 
 
 def _effect_on_user(obstacle: Obstacle) -> str:
