@@ -136,6 +136,9 @@ class Event(Struct, frozen=True, gc=False):
 LAPSED_AT = "lapsed_at"
 """The field of an open interval whose messages stopped too early: the time of the last one, in microseconds."""
 
+STEADY_FROM = "steady_from"
+"""The field of an intermittent failure that then became a lasting one: the time of that, in microseconds."""
+
 
 class ClosedBy(enum.StrEnum):
     """What ended a state. These are the values of the `closed_by` field of an interval."""

@@ -17,14 +17,21 @@ from pveforensics.history.cluster.quorum import track as quorum_windows
 from pveforensics.history.network.connectivity import NetworkFault, count_lost_at_once, find_faults, members_before
 from pveforensics.history.network.links import ALL as ALL_LINKS
 from pveforensics.history.network.network_cards import HANGS, LOST
-from pveforensics.history.network.network_outages import count_outages, find_end, links_that_failed_apart, mark_mirrors
+from pveforensics.history.network.network_outages import (
+    find_end,
+    find_lasting_loss,
+    links_that_failed_apart,
+    mark_mirrors,
+    starts_of_outages,
+)
 from pveforensics.history.network.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
 from pveforensics.history.nodes.states import NodeCondition, corosync_at, powered_off, state_at
 from pveforensics.index.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
 from pveforensics.index.rings import ring_memberships
+from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Cluster, Evidence, Interval, is_id_name, join_names
+from pveforensics.model import STEADY_FROM, ClosedBy, Cluster, Evidence, Interval, is_id_name, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.quorum_votes import logged_membership_us
@@ -330,6 +337,8 @@ def _trouble_interval(
         "decided": "yes" if all(culprit.decided for culprit in episode.culprits) else "no",
         "closed_by": closed_by,
     }
+    if loss := find_lasting_loss(signs, end or end_of_logs(view)):
+        fields |= {STEADY_FROM: str(loss.us), "link_state": "down"}
     return Interval(f"node:{node}", "network_trouble", start, end, fields, _evidence(signs))
 
 
@@ -456,7 +465,7 @@ def _count_signs(signs: list[NetworkSign]) -> dict[str, str]:
     for sign in signs:
         lines[sign.kind] += sign.count
     drops = sum(sign.count for sign in signs if sign.mark == "nic_link_down")
-    outages = count_outages(signs)
+    outages = len(starts_of_outages(signs))
     return {
         "token_losses": str(lines["token_lost"]),
         "token_warnings": str(lines["token_warning"]),

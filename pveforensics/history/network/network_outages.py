@@ -128,16 +128,27 @@ def sign_ends_us(signs: Sequence[NetworkSign]) -> list[float]:
     return [math.inf if end is None else end.us for end in ends]
 
 
-def count_outages(signs: Sequence[NetworkSign]) -> int:
-    """Return the number of times that connectivity was lost, with a recovery between each and the next."""
+def starts_of_outages(signs: Sequence[NetworkSign]) -> list[Instant]:
+    """Return the times at which connectivity was lost, with a recovery between each and the next."""
     returns = _returns(signs)
-    count, outage_end_us = 0, -math.inf
+    starts = []
+    outage_end_us = -math.inf
     for sign in sorted((sign for sign in signs if sign.kind in _LASTING), key=lambda sign: sign.at.us):
         # A sign begins a new outage only if all earlier signs were over by then.
-        count += sign.at.us > outage_end_us + _SAME_OUTAGE_US
+        if sign.at.us > outage_end_us + _SAME_OUTAGE_US:
+            starts.append(sign.at)
         end = _end_of_sign(sign, returns).at
         outage_end_us = max(outage_end_us, math.inf if end is None else end.us)
-    return count
+    return starts
+
+
+def find_lasting_loss(signs: Sequence[NetworkSign], until: Instant | None) -> Instant | None:
+    """Return when the last of several losses began, if it lasted longer than all before it together."""
+    starts = starts_of_outages(signs)
+    if len(starts) < 2 or until is None:
+        return None
+    is_lasting = until.us - starts[-1].us >= max(_SAME_LOSS_US, starts[-1].us - starts[0].us)
+    return starts[-1] if is_lasting else None
 
 
 def links_that_failed_apart(signs: Sequence[NetworkSign]) -> list[NetworkSign]:

@@ -5,6 +5,9 @@ A logged event is stated as a fact. Only the step from one event to the next is 
 
 from collections.abc import Iterator, Sequence
 
+from msgspec.structs import replace
+
+from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.fences import describe_lost_locks, describe_survivors
 from pveforensics.incidents.causes.root_cause import find_ancestors
@@ -13,7 +16,7 @@ from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
-from pveforensics.model import CONFIRMED, LIKELY, Course, Ending, Finding, NarrativeRole
+from pveforensics.model import CONFIRMED, LIKELY, STEADY_FROM, Course, Ending, Finding, NarrativeRole
 from pveforensics.model.wording import list_nodes, name_guests, repeats_error, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.headline import quote_error
@@ -130,6 +133,9 @@ class GeneralForm:
 
     def _tell_repeats(self, group: _Group, role: NarrativeRole = NarrativeRole.TRIGGER) -> Iterator[Statement]:
         """Yield until when a fault kept recurring, so that a long lead-up does not read like one event."""
+        if lasting := _tell_lasting_loss(group, role):
+            yield lasting
+            return
         first = self._time_of(group)
         ends = [(at, finding) for finding in group if (at := finding.end or failure_time(finding))]
         if first is None or not ends:
@@ -229,3 +235,17 @@ def _time_of_recovery(finding: Finding) -> Instant | None:
         return None
     is_lasting = finding.course is not Course.EVENT or finding.intermittent
     return finding.end if is_lasting and finding.ending is Ending.RECOVERY else None
+
+
+def _tell_lasting_loss(group: _Group, role: NarrativeRole) -> Statement | None:
+    """Return from when a connection that had flapped stayed down, if it did."""
+    latest = max(group, key=start_us)
+    match = latest.facts[-1].first if latest.facts else None
+    if match is None or match.start is None or not match.fields.get(STEADY_FROM):
+        return None
+    lost = replace(match.start, us=int(match.fields[STEADY_FROM]))
+    if latest.end and latest.ending is Ending.RECOVERY:
+        text = f"The connection then stayed down from {lost.utc_words()} until {latest.end.utc_words()}."
+    else:
+        text = f"The connection then stayed down from {lost.utc_words()}."
+    return Statement(role, text, lines_of([latest]), "stayed down")
