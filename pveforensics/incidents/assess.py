@@ -117,6 +117,7 @@ def assess_incident(
         absent_nodes=_absent_nodes(index, view) if status is not Status.RECOVERED else (),
         risks=risks,
         obstacles=_obstacles(index, impact),
+        delays=index.look_up(key for outage in index.outages_in(view.incident.id) for key in outage.prolonged_by),
         lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),

@@ -130,7 +130,8 @@ class GuestPart:
         at = _time_of_return([row])
         text = (
             f"{_label([row])} first failed to start{stated_reason(failure)}. "
-            f"It came up{self._destination([row])} {sentence_time(at)}.{_describe_data([row])}"
+            f"It came up{self._destination([row])} {sentence_time(at)}{_describe_downtime([row])}."
+            f"{_describe_data([row])}"
         )
         lines = [*lines_of([failure])[:2], *_last_lines([row])]
         return Statement(NarrativeRole.RECOVERY, text, lines, "first failed to start", at)
@@ -155,7 +156,8 @@ class GuestPart:
 
 def _find_failed_starts(incident: AssessedIncident, rows: _Rows, covered: Collection[str]) -> dict[str, list[Finding]]:
     """Return the failed starts that preceded the restart of each guest, unless they are too many to tell singly."""
-    failures = [finding for rule in _FAILED_STARTS for finding in incident.view.findings if finding.rule == rule]
+    candidates = {finding.id: finding for finding in (*incident.view.findings, *incident.delays)}.values()
+    failures = [finding for rule in _FAILED_STARTS for finding in candidates if finding.rule == rule]
     by_guest = group_by_key((failure.guests, failure) for failure in failures)
     found = {}
     for row in rows:

@@ -102,7 +102,10 @@ def test_a_failed_first_start_is_told_with_the_restart():
         *findings, incidents=chain(*findings), intervals=downtime("vm:105", 600, 680), nodes=[rebooted("alpha")]
     )
     assert told(case, "effect", "recovery") == [
-        f"VM 105 first failed to start because bridge vmbr1 did not exist. It came up on beta at {DAY} 02:11:20 UTC."
+        (
+            f"VM 105 first failed to start because bridge vmbr1 did not exist. "
+            f"It came up on beta at {DAY} 02:11:20 UTC, after 80 s of downtime."
+        )
     ]
 
 
