@@ -3,24 +3,29 @@
 The sources are systemd, the kernel and the services' own messages.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.cluster.quorum import inquorate_spans
-from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping, newest_of
 from pveforensics.index.by_node import boot_end_after, for_every_node, remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import corosync_runs
-from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.rulepack.reasons import find_last_error, find_reason_around
 from pveforensics.setup.service_table import PROXMOX_UNITS, RESULTS, unit_of, unit_of_process
+from pveforensics.sources.documents.dumps.unit_status import LISTS_FAILED
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _PROGRAM = LazyPattern(r"^/usr/s?bin/([\w-]+)$")
+
+_PMXCFS = "pve-cluster"
+_RESTART_US = 20 * SECOND
+"""A restart of pmxcfs takes less than this."""
 
 _FAILURE_OF_KIND = {
     "service.restart_gave_up": "start_limit",
@@ -70,12 +75,51 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     """Return `service:<unit>@<n>` down, `service:pve-cluster@<n>` blocked and `modules:<program>@<n>` broken."""
     explained = (_with_last_error(view, _with_pmxcfs_error(view, outage)) for outage in _outages(view, node))
     outages = map(_with_further_reason, explained)
-    return (*outages, *blocked_pmxcfs(view, node), *_broken_modules(view, node))
+    return (*outages, *_boots_without_pmxcfs(view, node), *blocked_pmxcfs(view, node), *_broken_modules(view, node))
+
+
+def _boots_without_pmxcfs(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield an outage of pve-cluster for each boot in which its clients started without it.
+
+    systemd logs nothing about a unit that is masked or disabled, or that it dropped to break an ordering cycle.
+    """
+    if not view.events_of(node, REFUSED):
+        return
+    signs = _signs_of_pmxcfs(view, node)
+    for boot in view.boots_of(node):
+        if boot.start is None:
+            continue
+        start = next(iter(signs.between(boot.start.us, boot.end.us if boot.end else FOREVER_US)), None)
+        until = (start.at if start else boot.end) or view.last_sign(node) or boot.start
+        refusals = view.events_between(node, boot.start.us, until.us - _RESTART_US, REFUSED)
+        if len({event.program for _, event in refusals}) > 1 and is_starting(view, node, refusals[0][0]):
+            yield _missing_pmxcfs(node, refusals, start, boot.end)
+
+
+def _signs_of_pmxcfs(view: TimelineIndex, node: str) -> TimeSequence[Event]:
+    """Return the lines of pmxcfs, and those of systemd on the starts and failures of its unit."""
+    of_systemd = (event for event in view.events_of(node, *FAILURES, *RETURNS) if _unit_named_by(event) == _PMXCFS)
+    return TimeSequence((*view.events_of_program(node, "pmxcfs"), *of_systemd), lambda event: event.at)
+
+
+def _missing_pmxcfs(
+    node: str, refusals: Sequence[tuple[Instant, Event]], start: Event | None, boot_end: Instant | None
+) -> Interval:
+    """Return the outage from the first refused client until pmxcfs was started, or else until the end of the boot."""
+    outage = _new_outage(node, _UnitFailure(_PMXCFS, "silent"), refusals[0][0])
+    outage.fields["further_reason"] = ""
+    for at, refusal in refusals:
+        outage.add(at, refusal)
+    if start is None:
+        return outage.as_interval(boot_end, ClosedBy.BOOT_END if boot_end else ClosedBy.NOTHING)
+    outage.fields["restarted"] = "yes"
+    outage.evidence[4:] = start.evidence[:1]
+    return outage.as_interval(start.at, ClosedBy.STARTED)
 
 
 def _with_pmxcfs_error(view: TimelineIndex, outage: Interval) -> Interval:
     """Add the error with which pmxcfs gave up on its database or its start just before its unit failed."""
-    if outage.fields["unit"] != "pve-cluster" or outage.fields["reason"] or outage.start is None:
+    if outage.fields["unit"] != _PMXCFS or outage.fields["reason"] or outage.start is None:
         return outage
     span = outage.start.us - 5 * SECOND, outage.start.us
     errors = view.events_between(outage.node, *span, "pmxcfs_db_error", "pmxcfs_start_failed")
@@ -191,7 +235,7 @@ def _note_restart(
     if event.kind == "service.started":
         unit = _unit_named_by(event)
     else:
-        unit = "pve-cluster" if event.kind.startswith("pmxcfs") else unit_of(event.program.lower())
+        unit = _PMXCFS if event.kind.startswith("pmxcfs") else unit_of(event.program.lower())
     outage = outages.get(unit)
     if outage is None or unit in restarts:
         return
@@ -294,7 +338,7 @@ def _boot_ended_between(view: TimelineIndex, node: str, outage: Episode, at: Ins
 def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     """End an outage without a logged restart: at the service's next log line, or else at the end of its boot."""
     end, unit, last = boot_end_after(view, node, outage.last), outage.fields["unit"], outage.last
-    program = "pmxcfs" if unit == "pve-cluster" else unit
+    program = "pmxcfs" if unit == _PMXCFS else unit
     logged_at = (event.at for event in view.events_of_program(node, program) if event.at and event.kind not in FAILURES)
     # A failing process still logs for a moment, so only a line more than two seconds later shows it running again.
     later = (at for at in logged_at if last is not None and at.us > last.us + 2 * SECOND)
@@ -302,7 +346,22 @@ def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     if alive is not None and (end is None or alive.us < end.us):
         outage.fields["restarted"] = "yes"
         return outage.as_interval(alive, ClosedBy.ALIVE)
-    return outage.as_interval(end, ClosedBy.BOOT_END if end is not None else ClosedBy.NOTHING)
+    if end is not None:
+        return outage.as_interval(end, ClosedBy.BOOT_END)
+    if _was_dismissed(view, node, outage):
+        outage.note_lapse()
+    return outage.as_interval(None, ClosedBy.NOTHING)
+
+
+def _was_dismissed(view: TimelineIndex, node: str, outage: Episode) -> bool:
+    """Return whether systemd no longer lists a unit as failed, so that somebody has reset or removed it."""
+    if outage.fields["unit"] in PROXMOX_UNITS:
+        return False  # Their own status is collected.
+    lists = (dump for dump in view.snapshots_of(node, "unit_status") if dump.fields.get(LISTS_FAILED))
+    newest = newest_of(lists)
+    if newest is None or newest.at is None or outage.last is None or newest.at.us - outage.last.us < MINUTE:
+        return False
+    return all(unit_of(row["unit"]) != outage.fields["unit"] for row in newest.rows)
 
 
 def _fails_around(view: TimelineIndex, node: str, unit: str, at: Instant) -> bool:
@@ -324,9 +383,9 @@ def _failure_of_event(event: Event) -> _UnitFailure | None:
             return _failure_of_exit(unit, fields.get("code", ""), fields.get("status", ""), fields.get("name", ""))
         case "service_failed" if event.signature.endswith("pmxcfs.unit_killed"):
             if not fields.get("code"):
-                return _UnitFailure("pve-cluster", "hang")
+                return _UnitFailure(_PMXCFS, "hang")
             number, _, name = fields.get("status", "").partition("/")
-            return _failure_of_exit("pve-cluster", fields["code"], number, name)
+            return _failure_of_exit(_PMXCFS, fields["code"], number, name)
         case "service_state":
             return _failure_of_watchdog_mux(fields.get("result", ""), text)
         case "service.failed":
@@ -339,7 +398,7 @@ def _failure_of_event(event: Event) -> _UnitFailure | None:
         case "pmxcfs_start_failed" if "pmxcfs lock" in text:
             return None  # pmxcfs was started twice, and the first instance is running.
         case "pmxcfs_start_failed" if "crit:" in text or "mountpoint" in text:
-            return _UnitFailure("pve-cluster", "failed")
+            return _UnitFailure(_PMXCFS, "failed")
     return None
 
 
@@ -416,7 +475,7 @@ def blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
             _prolong_database_error(episodes, (subject, "blocked", "stuck"), at, event)
         elif how := _how_it_fails(view, node, at, event):
             episode = episodes.add(
-                at, event, subject, "blocked", {"unit": "pve-cluster", "how": how, "sign": event.kind}, how
+                at, event, subject, "blocked", {"unit": _PMXCFS, "how": how, "sign": event.kind}, how
             )
             if event.kind in ALONE:
                 episode.fields["sign"] = event.kind
@@ -455,7 +514,7 @@ def _end_blockage_when_crm_acts(episodes: NodeEpisodes, key: tuple[str, ...]) ->
 
 def _outlasts_restart(episode: Episode) -> bool:
     """Return whether the errors lasted longer than a restart of pmxcfs takes, or for an unknown time."""
-    return episode.start is None or episode.last is None or episode.last.us - episode.start.us >= 20 * SECOND
+    return episode.start is None or episode.last is None or episode.last.us - episode.start.us >= _RESTART_US
 
 
 def _lapse_brief_refusals(episodes: NodeEpisodes) -> None:

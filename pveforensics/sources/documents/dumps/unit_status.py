@@ -13,6 +13,8 @@ from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
 KIND = "unit_status"
+LISTS_FAILED = "lists_failed"
+"""The field of a dump that has all failed units of its node."""
 STANDALONE = "standalone"
 """The result of corosync on a node that has no cluster configuration."""
 
@@ -104,7 +106,13 @@ def read(page: DocumentPage) -> DocumentReading:
             unit = ""
         else:
             _take_detail(output, text)
-    return output.table(KIND)
+    return output.table(KIND, fields=_fields_of_list(page))
+
+
+def _fields_of_list(page: DocumentPage) -> dict[str, str]:
+    """Return the mark of a page that is the complete output of `systemctl --failed`, with its command."""
+    is_complete = "--failed" in page.lines[0] and any(" loaded units listed." in line for line in page.lines)
+    return {LISTS_FAILED: "yes"} if is_complete else {}
 
 
 def _take_detail(output: CommandOutput, text: str) -> None:
