@@ -5,22 +5,27 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.diagnosis.cut_off_guests import GuestsBehindPorts
+from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.episodes import NodeEpisodes
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Event, Interval, Snapshot, join_names
+from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot, join_names
+from pveforensics.model.actions import NETWORKING
 from pveforensics.model.dependencies import DefectKind, ResourceKind, UnmetRequirement
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.interfaces import NodeNetwork, network_of
+from pveforensics.setup.collected.interfaces import LiveInterface, NodeNetwork, network_of, parse_ip
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.network_users import is_spare_bridge
 from pveforensics.setup.dependencies.node_defects import locate_option
 from pveforensics.setup.parts import GUEST_PORT
-from pveforensics.timebase import FOREVER_US, SECOND
+from pveforensics.setup.versions.file_times import modification_times
+from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
 
 _STATE = "without_port"
 _HOW_BY_DEFECT = {DefectKind.MISSING: "absent", DefectKind.INACTIVE: "absent", DefectKind.DETACHED: "detached"}
 _SETUP_US = 15 * SECOND  # The other ports of a bridge begin to forward this close to the error about a missing one.
+
+_SignOfUplink = tuple[Instant, Sequence[Evidence]]
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
@@ -73,13 +78,50 @@ def _compare_with_listing(view: TimelineIndex, logged: Sequence[Interval], listi
             lines = (*loss.evidence, *shown.evidence)
             losses.append(replace(loss, fields={**shown.fields, **loss.fields}, evidence=lines))
         elif is_open and precedes_listing and (ports := network.live_ports(loss.fields["bridge"])):
-            fields = {**loss.fields, "closed_by": ClosedBy.DUMP}
-            uplink = network.live.get(min(ports))
-            lines = distinct_lines(*loss.evidence, uplink.evidence if uplink else None)
-            losses.append(replace(loss, end=listing.saved, fields=fields, evidence=lines))
+            losses.append(_end_loss(view, loss, listing, network.live.get(min(ports))))
         else:
             losses.append(loss)
     return [*losses, *listed.values()]
+
+
+def _end_loss(view: TimelineIndex, loss: Interval, listing: Snapshot, uplink: LiveInterface | None) -> Interval:
+    """Return a loss that a listing shows to be over, with the earliest time by which it must have ended."""
+    node, bridge = listing.node, loss.fields["bridge"]
+    errors = view.events_with(node, "iface", bridge, "net.ifreload_error")
+    last_error_us = max((at.us for at, error in errors if error.fields.get("port")), default=FOREVER_US)
+    signs = (*_later_setups(view, node, last_error_us), *_logins_after_edit(view, node, bridge, last_error_us))
+    lines = distinct_lines(*loss.evidence, uplink.evidence if uplink else None)
+    ended = replace(loss, end=listing.saved, fields={**loss.fields, "closed_by": ClosedBy.DUMP}, evidence=lines)
+    if not signs:
+        return ended
+    at, proof = min(signs, key=lambda sign: sign[0])
+    return replace(ended, end=at.meant_as(Meaning.DETECTED), evidence=distinct_lines(*lines, *proof[:1]))
+
+
+def _later_setups(view: TimelineIndex, node: str, error_us: int) -> Iterator[_SignOfUplink]:
+    """Yield the reloads and boots after the last error about a port. Each of them would have repeated that error."""
+    reloads = view.events_with(node, "tid", NETWORKING, "task.end")
+    yield from ((at, task.evidence) for at, task in reloads if at.us > error_us and task.fields["status"] == "OK")
+    if boot := view.starts_of_boots(node).after(error_us):
+        starts = view.events_with(node, "unit", NETWORKING, "service.started")
+        yield from ((at, start.evidence) for at, start in starts if at.us >= boot.us)
+
+
+def _logins_after_edit(view: TimelineIndex, node: str, bridge: str, error_us: int) -> Iterator[_SignOfUplink]:
+    """Yield the logins through a bridge after its configuration was edited. `ifreload` in a shell logs nothing."""
+    network = network_of(view, node)
+    stanza = network.stanzas.get(bridge)
+    line = stanza.line_of() if stanza else None
+    edited = modification_times(view).get(line.path) if line else None
+    if edited is None or edited.us < error_us:
+        return
+    logins = [login for login in logins_at(view, node, error_us, FOREVER_US) if login.start.us > error_us]
+    # A client that logged in during the failure is on this side of the uplink, as a guest is.
+    local_clients = {login.address for login in logins if login.start.us < edited.us}
+    for login in logins:
+        client = parse_ip(login.address)
+        if client and login.address not in local_clients and network.interface_to(client) is stanza:
+            yield login.start, login.evidence
 
 
 def _listed_losses(view: TimelineIndex, node: str) -> Iterator[Interval]:

@@ -92,7 +92,7 @@ class GuestsBehindPorts:
         record = self._records[guest.sid]
         if not record.was_exposed_to(fault):
             return False
-        if any(edge and record.was_running_at(edge) for edge in (fault.start, fault.end)):
+        if record.has_run_between(fault.start, fault.end):
             return True
         if fault.start is not None and fault.end is not None:
             holds_now = self._is_unchanged_since(record, fault.node, fault.start)

@@ -21,7 +21,7 @@ from pveforensics.incidents.causes.change_reach import (
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.model import Finding, History
-from pveforensics.model.actions import HA_STACK, QUORUM, Action, ActionTrace, Delivery, Verb
+from pveforensics.model.actions import HA_STACK, QUORUM, START_AT_BOOT, Action, ActionTrace, Delivery, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.setup.service_table import SERVICES
@@ -224,6 +224,8 @@ def _configures(action: Action, disruption: Disruption) -> bool:
 def _bearing_on_itself(disruption: Disruption, action: Action) -> Bearing:
     if disruption.guest and disruption.aspect in VERBS_OF_JOBS:
         return Bearing.DIRECT if action.verb in (*VERBS_OF_JOBS[disruption.aspect], *_GUEST_EDITS) else Bearing.NONE
+    if disruption.is_cut_off and action.actor == START_AT_BOOT:
+        return Bearing.NONE  # A guest starts whether or not it can be reached.
     return Bearing.NONE if action.verb is Verb.BACK_UP else Bearing.DIRECT
 
 

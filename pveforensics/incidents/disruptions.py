@@ -41,6 +41,11 @@ class Disruption(Struct, frozen=True, eq=False):
         return self.down_from_us is not None
 
     @property
+    def is_cut_off(self) -> bool:
+        """Whether a guest kept running without its network."""
+        return self.is_downtime and self.aspect is Aspect.OTHER
+
+    @property
     def is_of_job(self) -> bool:
         """Whether a job or task failed, whose next run shows if it works."""
         return self.aspect in _ASPECTS_OF_JOBS

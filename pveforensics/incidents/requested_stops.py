@@ -120,6 +120,8 @@ def _prevents_start_at_boot(failure: Finding) -> bool:
 
 def _calls_for_reboot(failure: Finding) -> bool:
     """Return whether a failure is serious enough that a reboot during it is taken for its repair."""
+    if failure.class_ == "network_failure":
+        return failure.course is Course.FAULT and failure.impact.effect == "unreachable"
     return failure.class_ in _REPAIRED_BY_REBOOTS and (is_loss(failure) or failure.traits.interrupts == "cluster")
 
 

@@ -153,7 +153,7 @@ def _one_result_each(every: Sequence[JudgedAction]) -> list[JudgedAction]:
     return sorted(listed, key=lambda judged: judged.action.at.us)
 
 
-def _precedence(judged: JudgedAction) -> tuple[bool, bool, bool, bool, int, int]:
+def _precedence(judged: JudgedAction) -> tuple[bool, bool, bool, bool, int, int, int]:
     """Return how much a result counts. A restart that did not help its node did not help the guests either."""
     is_of_own_level = bool(judged.action.guest) == bool(judged.disruption.guest)
     result = judged.result
@@ -165,6 +165,7 @@ def _precedence(judged: JudgedAction) -> tuple[bool, bool, bool, bool, int, int]
         result.is_credited,
         judged.bearing,
         -judged.disruption.start_us,
+        judged.disruption.end_us,
     )
 
 

@@ -110,6 +110,7 @@ _SENTENCES = {
     "blocked": ("{guests} could not access its storage.", "{guests} could not access their storage."),
     "unwritable": ("{guests} could not write new data.", "{guests} could not write new data."),
     "failing": ("{guests} was running on a failing disk.", "{guests} were running on a failing disk."),
+    "was_unreachable": ("{guests} was unreachable{duration}.", "{guests} were unreachable{duration}."),
     "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
 }
 
@@ -118,6 +119,8 @@ def _outcome(row: ImpactRow) -> str:
     """Return the key in `_SENTENCES` that describes a row, or `unknown`, for which there is no sentence."""
     if row.disk_access:
         return f"still_{row.disk_access}" if row.ongoing else row.disk_access
+    if row.effect == "unreachable" and row.end is not None:
+        return "was_unreachable"
     if row.effect != "down":
         return "doubled" if row.restart == "doubled" else row.effect
     if row.end is not None:

@@ -153,6 +153,12 @@ class GuestRecord(Struct, frozen=True):
         stays = _overlapping(self.stays, before, before)
         return True if any(stay.fields["arrived_by"] == "start" for stay in stays) else None
 
+    def has_run_between(self, start: Instant | None, end: Instant | None) -> bool:
+        """Return whether the guest is known to have run in a period. It may have been off at both ends, as at boots."""
+        starts = [down.end for down in _overlapping(self.downtimes, start, end)] if start and end else []
+        was_started = any(at and end and at.us < end.us for at in starts)
+        return was_started or any(edge and self.was_running_at(edge) for edge in (start, end))
+
     def was_down_throughout(self, start: Instant | None, end: Instant | None) -> bool:
         """Return whether one downtime covers a whole period, so that nothing in it can have slowed the guest."""
         down = self.downtime_at(start) if start else self.open_downtime

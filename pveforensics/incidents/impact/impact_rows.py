@@ -85,13 +85,20 @@ def _row_of_guest(
         if failures and all(outage.is_repair for outage in unplanned):
             hang = _row_of_named_guest(index, view, guest, failures, None)
             if hang.effect in ("hung", "unreachable"):
-                return hang
+                return _until_restart(hang, unplanned[-1].down_to)
         row = row_of_outages(index, unplanned)
         return replace(row, evidence=row.evidence or view.head.evidence[:1])
     if all(_was_off_during(index, guest, failure) for failure in failures):
         return None
     left_stopped = next((stop for stop in outages if stop.down_to is None), None)
     return _row_of_named_guest(index, view, guest, failures, left_stopped)
+
+
+def _until_restart(row: ImpactRow, restarted: Instant | None) -> ImpactRow:
+    """Return the row of a guest that was restarted for a repair. If its network was back earlier, the start ends it."""
+    if row.effect == "unreachable" and row.end and restarted and restarted > row.end:
+        return replace(row, end=restarted, end_bound="exact", bound="exact")
+    return row
 
 
 def are_operations(findings: Sequence[Finding]) -> bool:
@@ -350,11 +357,18 @@ def _with_own_timeouts(row: ImpactRow, timeouts: Interval) -> ImpactRow:
 
 def _with_span_of(finding: Finding, row: ImpactRow) -> ImpactRow:
     """Give the row the end of its finding, if the effect is known or likely and lasted for that whole span."""
-    is_continuous = finding.course is Course.OUTAGE and not finding.intermittent and finding.start != finding.end
+    # A guest stays cut off until its path is repaired, whereas other faults take effect only now and then.
+    is_repaired_path = (
+        row.effect == "unreachable" and finding.course is Course.FAULT and finding.ending is Ending.RECOVERY
+    )
+    is_lasting = finding.course is Course.OUTAGE or is_repaired_path
+    is_continuous = is_lasting and not finding.intermittent and finding.start != finding.end
     is_likely_cut_off = finding.class_ == "network_failure" and bool(finding.impact.text)
     has_effect = row.effect != "unknown" or is_likely_cut_off
     if not has_effect or not is_continuous or finding.end is None:
         return row
+    if finding.ending is Ending.RECOVERY and finding.recovered_by:
+        return replace(row, end=finding.end.meant_as(Meaning.DETECTED), end_bound="latest", bound="at_most")
     if finding.ending is Ending.RECOVERY:
         return replace(row, end=finding.end)
     return replace(row, end=finding.end, end_bound="earliest", bound="at_least")

@@ -38,6 +38,7 @@ diagnose:
     on: "{node}"
     command: "ip -br link; grep -n bridge.ports /etc/network/interfaces"
     expect: "each port is an interface that exists. If the NIC is not listed under any name, check the hardware and its driver."
+    while: lasting
 avoid: []
 fix:
   - text: "Replace {loss.fields.port} in /etc/network/interfaces with the current name of the NIC[[ (possibly {loss.fields.unconfigured})]], and apply the change"
