@@ -1476,8 +1476,8 @@
 - causes: network_failure
   effects: [replication_failure, ha_failure]
   except_rules:
-    [qdevice-, stop-fails, watchdog-not-fed, moved-back, recovered-without, target-, copy-newer, moved-off,
-     replication-state, corosync-unlisted, ring-missed, bond-member, lrm-]
+    [qdevice-, start-fails, stop-fails, watchdog-not-fed, moved-back, recovered-without, target-, copy-newer,
+     moved-off, replication-state, corosync-unlisted, ring-missed, bond-member, lrm-]
   shared: any
   within: 1m
   because: HA and replication need a working network between the nodes

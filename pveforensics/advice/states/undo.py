@@ -28,6 +28,7 @@ UNDOS = frozenset({GUEST_OPTION, _INTERFACE, _STORAGE, _DATASET})
 _TYPABLE = re.compile(r"[\w ,.:;=/+@|-]*")
 """A value with other characters is masked, withheld, or not safe in an expression of sed."""
 _MAC = re.compile(r"(?<==)(?:[0-9A-Fa-f]{2}:){5}[0-9A-Fa-f]{2}(?=,|$)")
+_SWITCHES = ("kvm",)
 _STORAGE_OPTIONS = ("content", "disable", "nodes", "is_mountpoint", "options", "smbversion")
 """Other options say where the data is. It may have moved, and the old place then has an outdated copy."""
 
@@ -36,19 +37,19 @@ def find_undos(context: StateContext) -> Iterator[Need]:
     """Yield a need for each cause that is still in place, and for a new kernel with which something fails."""
     for _, candidate in list_relevant_changes(context.index, context.incidents):
         change = candidate.change
+        is_old_known = bool(change.old_source)
+        if not is_old_known and candidate.role is ChangeRole.CAUSE and change.key in _SWITCHES:
+            # A switch that broke something when it was turned on had been off.
+            change = replace(change, old="0")
+            is_old_known = True
         is_open = candidate.need or candidate.role is ChangeRole.KEEPS_DOWN or context.may_persist(candidate.failure)
-        if (
-            not is_open
-            or change.reverted_at
-            or not change.old_source
-            or not _TYPABLE.fullmatch(change.old + change.new)
-        ):
+        if not is_open or change.reverted_at or not is_old_known or not _TYPABLE.fullmatch(change.old + change.new):
             continue
         if change.subject == "boot:kernel":
             yield from _previous_kernel(context, candidate)
         elif candidate.role is not ChangeRole.CANDIDATE and not any(find_missing(context.view, change, change.old)):
             find = _FINDERS.get(change.subject_kind)
-            yield from find(context, candidate) if find else ()
+            yield from find(context, candidate._replace(change=change)) if find else ()
 
 
 def prefer_undos(undos: Iterable[Need], corrections: Sequence[Need]) -> list[Need]:
