@@ -142,18 +142,25 @@ def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Itera
     The line alone proves little, because the unit of a container also ends when it is rebooted from inside.
     """
     stopped = {listing.guest: listing for listing in listed_as_stopped(view)}
-    stated_ends = sort_times_by_name((change.guest, change.at) for change in changes if change.what in _STATED_ENDS)
     by_guest = group_by_key((change.guest, change) for change in changes if change.what in _SIGNS_OF_PROCESS)
     for guest, signs in by_guest.items():
-        for end, following in zip_longest(signs, signs[1:]):
-            if end.what is not GuestChangeKind.UNIT_ENDED:
-                continue
-            if guest in stated_ends and stated_ends[guest].any_between(end.at.us - SAME_END_US, end.at.us):
-                continue
+        for end, following in _unstated_ends(signs):
             if following is not None and following.what is not GuestChangeKind.STARTED:
                 continue
             if _has_stayed_off(view, end, following or stopped.get(guest)):
                 yield replace(end, what=GuestChangeKind.ENDED)
+
+
+def _unstated_ends(signs: Sequence[GuestChange]) -> Iterator[tuple[GuestChange, GuestChange | None]]:
+    """Yield each end of a guest's unit that no other line has just reported, with the next sign of its process."""
+    stated: GuestChange | None = None
+    for sign, following in zip_longest(signs, signs[1:]):
+        if sign.what in _STATED_ENDS:
+            stated = sign
+        elif sign.what is GuestChangeKind.STARTED and stated is not None and sign.node == stated.node:
+            stated = None  # The next end is that of a new process.
+        elif sign.what is GuestChangeKind.UNIT_ENDED and (stated is None or sign.at.us - stated.at.us > SAME_END_US):
+            yield sign, following
 
 
 def _has_stopped_with_node(view: TimelineIndex, end: GuestChange) -> bool:

@@ -215,10 +215,17 @@ class SampledGuest:
         else:
             fields |= {"state": "ended", "start_basis": "sampled"}
             start = gap.stopped.at.meant_as(Meaning.DETECTED)
-        end = gap.after.at if gap.after else None
-        if end is not None:
-            fields |= self._seen_at(end)
-        return Interval(f"guest:{self._guest}", "down", start, end, fields, lines)
+        down = Interval(f"guest:{self._guest}", "down", start, None, fields, lines)
+        return self._ended_by(down, start, gap.after) if gap.after else down
+
+    def _ended_by(self, down: Interval, start: Instant, running: MetricSample) -> Interval:
+        """End a downtime at the start task that precedes a sample of the running guest, or else at that sample."""
+        for task in requests_between(self._view, self._guest, start.us, running.at.us):
+            if task.has_started_guest and task.end and task.end.us > start.us:
+                fields = {"node_after": task.node, "closed_by": ClosedBy.STARTED, "end_basis": "start_logged"}
+                lines = distinct_lines(*down.evidence, *task.evidence)
+                return replace(down, end=task.end, fields={**down.fields, **fields}, evidence=lines)
+        return replace(down, end=running.at, fields={**down.fields, **self._seen_at(running.at)})
 
     def _seen_at(self, at: Instant) -> dict[str, str]:
         """Return the fields of a downtime that a sample ends."""
