@@ -544,6 +544,7 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     restarted_by: str = ""
     pool: str = ""
     tags: list[str] = []
+    unplanned_from: Time = None
 
 
 class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -10,6 +10,7 @@ from pveforensics.incidents.causes.fences import find_fence_facts
 from pveforensics.incidents.causes.revealing_edits import confirm_changes, find_revealing_edit
 from pveforensics.incidents.causes.root_cause import decide_cause, find_later_fault, find_node_loss, find_risks
 from pveforensics.incidents.failures import failure_time, is_failure, is_risk, nodes_of
+from pveforensics.incidents.impact.downtime_rows import rows_of_other_stops
 from pveforensics.incidents.impact.exposed_guests import find_nodes_without_guests, find_storages_without_guests
 from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.impact.impact_rows import find_impact
@@ -118,6 +119,7 @@ def assess_incident(
         risks=risks,
         obstacles=_obstacles(index, impact),
         delays=index.look_up(key for outage in index.outages_in(view.incident.id) for key in outage.prolonged_by),
+        planned_downtimes=rows_of_other_stops(index, view.incident.id, impact),
         lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),
@@ -174,6 +176,7 @@ def _dating_failures(view: IncidentView) -> Sequence[Finding]:
 def assign_roles(view: IncidentView, root: Finding, risks: Sequence[Finding]) -> tuple[FindingRole, ...]:
     """Return the findings by rule and role: the root cause first, and risks last."""
     relevant = [each for each in view.findings if not is_risk(each) or each.criticality is not Criticality.INFO]
+    relevant = [each for each in relevant if not view.is_earlier_shutdown(each)]
     findings = {each.id: each for each in (root, *relevant, *risks[:1])}
     effects = {link.effect for link in view.incident.links}
     groups = group_by_key(((each.rule, _role(view, each, root, effects)), each.id) for each in findings.values())

@@ -94,7 +94,7 @@ def _downtimes(impact: Sequence[ImpactRow], first_sign: Instant) -> Iterator[Dis
     for row in impact:
         if aspect := _ASPECTS_OF_EFFECTS.get(row.effect):
             guest = Resource(ResourceKind.GUEST, row.guest)
-            start_us = (row.start or first_sign).us
+            start_us = (row.unplanned_from or row.start or first_sign).us
             end = None if row.ongoing else row.end
             is_watched = end is not None and row.end_bound != "latest"
             yield Disruption(guest, aspect, start_us, start_us, end, is_watched, down_from_us=start_us, is_lasting=True)

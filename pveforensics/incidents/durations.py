@@ -83,7 +83,7 @@ def joint_duration(rows: Sequence[ImpactRow]) -> str:
     Different durations give `up to` the longest, or `at least` the shortest if one is a lower bound. The result is
     empty if a duration is unknown, or if no row gives a bound that holds for all of them.
     """
-    if any(row.duration_s is None for row in rows):
+    if not _are_comparable(rows):
         return ""
     if len({duration_of(row) for row in rows}) == 1:
         return duration_of(rows[0])
@@ -99,6 +99,11 @@ def joint_duration(rows: Sequence[ImpactRow]) -> str:
     if has_estimate or "at_most" in bounds:
         return ""
     return bounded_duration(min(seconds), "at_least")
+
+
+def _are_comparable(rows: Sequence[ImpactRow]) -> bool:
+    """Return whether all rows have a duration, and either all or none of them leave out a planned stop."""
+    return all(row.duration_s is not None for row in rows) and len({row.omits_planned_stop for row in rows}) <= 1
 
 
 def joint_data_age(rows: Sequence[ImpactRow]) -> str:

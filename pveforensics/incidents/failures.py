@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Finding, Interval
-from pveforensics.timebase import Instant
+from pveforensics.timebase import Instant, Meaning
 
 HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss", "guest_stopped"})
 REQUIREMENT_RULE = "requirement-unmet"
@@ -38,6 +38,9 @@ def failure_time(finding: Finding) -> Instant | None:
     # A job that keeps failing is a fault, whose end is its next success.
     if finding.class_ == "task_failure" and not finding.intermittent and finding.course is not Course.FAULT:
         return finding.end or finding.logged_end or finding.start
+    began_with_task = finding.start is not None and finding.start.meaning is Meaning.TASK_START
+    if began_with_task and finding.observations and is_failed_start(finding):
+        return finding.observations[0].at  # This is the end of the first of several attempts.
     return finding.start
 
 

@@ -6,10 +6,10 @@ from functools import cached_property, partial
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failed_start, is_problem
+from pveforensics.incidents.failures import interrupts_web_interface, is_failed_start, is_problem
 from pveforensics.incidents.linking.links import reach
-from pveforensics.model import Criticality, Finding, Incident
-from pveforensics.timebase import DAY, MINUTE
+from pveforensics.model import Course, Criticality, Ending, Finding, Incident
+from pveforensics.timebase import DAY, MINUTE, Meaning
 
 _SIDE_EFFECTS = frozenset(
     {"task_failure", "replication_failure", "service_failure", "storage_failure", "network_failure", "ha_failure"}
@@ -17,6 +17,7 @@ _SIDE_EFFECTS = frozenset(
 """The classes of what fails while a node is down and resumes automatically when it is back."""
 
 _SETTLED_US = 10 * MINUTE
+_LONGEST_REBOOT_US = 15 * MINUTE
 
 _CLASS_WEIGHTS = {
     "fencing": 96,
@@ -79,6 +80,25 @@ class IncidentView:
     def _node_ends(self) -> list[Finding]:
         return [problem for problem in self.problems if problem.is_node_end]
 
+    @cached_property
+    def first_report(self) -> Finding | None:
+        """The logged failure that shows since when the main failure has lasted, if only command output has that one."""
+        head = self.head
+        if head.course is Course.EVENT or head.end or head.recovered_by or _is_dated_by_log(head):
+            return None
+        reports = (each for each in self.problems if _is_dated_by_log(each) and _reports_same_loss(each, head))
+        return min(reports, key=start_us, default=None)
+
+    def is_earlier_shutdown(self, finding: Finding) -> bool:
+        """Return whether a shutdown was long before the failure and played no part. Only the boot after it matters."""
+        start, end = finding.start, finding.end
+        if finding.class_ != "planned_shutdown" or start is None or end is None or self.start is None:
+            return False
+        is_linked = bool(self.effects_of.get(finding.id) or self.causes_of.get(finding.id))
+        has_stopped_guest = any(guest.down_from and guest.down_from.us <= end.us for guest in self.guests)
+        is_long_before = end.us - start.us > _LONGEST_REBOOT_US and end.us <= self.start.us
+        return is_long_before and is_problem(self.head) and not is_linked and not has_stopped_guest
+
     def look_up(self, ids: Iterable[str]) -> list[Finding]:
         """Return those findings with these ids that the view includes."""
         return [self._by_id[key] for key in ids if key in self._by_id]
@@ -134,6 +154,19 @@ class IncidentView:
         # A service that stays down matters less than the other nodes that its failure took down.
         ended_others = finding.class_ == "service_failure" and any(end.id in effects for end in self._node_ends)
         return (bool(finding.nodes) and ended_nodes.issuperset(finding.nodes)) or ended_others
+
+
+def _is_dated_by_log(finding: Finding) -> bool:
+    return finding.start is not None and finding.start.meaning is not Meaning.OUTPUT
+
+
+def _reports_same_loss(report: Finding, state: Finding) -> bool:
+    """Return whether a failure that has not recovered is the loss of the same function as a state on the same nodes."""
+    is_over = report.course is Course.EVENT or report.ending is Ending.RECOVERY or report.recovered_by is not None
+    if is_over or report.ending is Ending.INTERRUPTED or report.nodes != state.nodes:
+        return False
+    are_of_web_interface = interrupts_web_interface(report) and interrupts_web_interface(state)
+    return are_of_web_interface or not set(report.needs_working).isdisjoint(state.needs_working)
 
 
 def _supersedes(node_end: Finding, finding: Finding) -> bool:

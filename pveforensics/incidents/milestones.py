@@ -8,16 +8,18 @@ from msgspec import Struct
 from pveforensics.common.span_index import open_span
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.impact.downtime import is_loss_inferred, network_loss_before
+from pveforensics.incidents.impact.downtime import is_loss_inferred, is_restart, network_loss_before
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import ClosedBy, Course, Event, Evidence, Finding, Interval
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.model import ClosedBy, Course, Event, Evidence, Finding, GuestOutage, Interval
+from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _FENCE_WINDOW_US = 5 * MINUTE
 """The stages of a fence are logged within this time of the reset."""
 
 _UPTIME_STAMP = re.compile(r"\s*(?:<\d+>)?\[\s*\d+\.\d+\]")
 _FROM_UPTIME = "The time is calculated. The line states only the seconds since the boot."
+_FROM_TASK_LIST = "The time is the end of the start task, which only the task list records."
+_MOST_STOPS = 3
 
 _Sentences = tuple[str, str]
 
@@ -31,7 +33,7 @@ _FENCE_CONFIRMED = ("The HA manager confirmed the fencing of {}",) * 2
 _NEARFULL = ("Ceph warned of low space",) * 2
 _NETWORK_LIKELY_LOST = ("{} likely lost its network connection", "{} likely lost their network connections")
 _NETWORK_LOST = ("{} lost its network connection", "{} lost their network connections")
-_BOOTED = ("{} was booting", "{} were booting")
+_BOOTED = ("{} booted",) * 2
 _QUORATE = ("{} had quorum again",) * 2
 _REJOINED = ("{} rejoined the cluster",) * 2
 
@@ -71,6 +73,7 @@ def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]
                 yield from steps.fence()
             yield from steps.comeback()
     yield from _guest_network_losses(index, view)
+    yield from _guest_stops(index, view)
     yield from _guest_starts(index, view)
     yield from _space_warnings(index, view)
 
@@ -173,8 +176,11 @@ class _NodeSteps:
 
     def _boot(self, start: Instant, boot: Interval) -> Iterator[Milestone]:
         """Yield the start of a boot, which a log line or a record such as the output of `last` shows."""
-        yield from self._milestone_at(start, _BOOTED, boot.evidence, is_recovery=True)
-        if boot.evidence and boot.evidence[0].at is None:
+        journal_starts = self.index.event_series(self.node, "journal_started").by_time.around(start, SECOND)
+        lines = (*boot.evidence, *(line for event in journal_starts for line in event.evidence))
+        logged = list(self._milestone_at(start, _BOOTED, lines, is_recovery=True))
+        yield from logged
+        if not logged and boot.evidence and boot.evidence[0].at is None:
             record, why = boot.evidence[0], "The time is taken from a record of the boot, not from a log line."
             yield Milestone(start, _BOOTED, self.finding, record, self.node, is_recovery=True, why=why)
 
@@ -224,6 +230,24 @@ class _NodeSteps:
             yield Milestone(at, sentences, self.finding, proof[0], self.node, is_recovery=is_recovery, why=why)
 
 
+def _guest_stops(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
+    """Yield the requested stops with which the downtimes began, unless they would crowd out the failure."""
+    stops = list(filter(_began_with_request, index.outages_in(view.incident.id)))
+    for stop in stops if len(stops) <= _MOST_STOPS else ():
+        where = f" on {stop.node_before}" if stop.node_before else ""
+        sentences = ("{} was stopped" + where, "{} were stopped" + where)
+        at = stop.down_from
+        if at is not None and (lines := index.lines_at(at, stop.interval.evidence)):
+            yield Milestone(at, sentences, view.head, lines[0], stop.node_before, stop.guest)
+
+
+def _began_with_request(outage: GuestOutage) -> bool:
+    """Return whether an unplanned downtime began with a requested stop, which was not long before the failure."""
+    if outage.unplanned_from is not None:
+        return is_restart(outage.interval, outage.unplanned_from)
+    return not outage.planned and bool(outage.interval.fields.get("request"))
+
+
 def _guest_starts(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
     """Yield the start that ended each guest's downtime, or HA's order to start it if only that is logged."""
     for hit in index.outages_in(view.incident.id):
@@ -234,5 +258,7 @@ def _guest_starts(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
         sentences = ("{} was started" + where, "{} were started" + where)
         if down.fields.get("end_basis") == "handed_to_lrm":
             sentences = ("The HA manager ordered the start of {}" + where,) * 2
-        for line in index.lines_at(down.end, reversed(down.evidence))[:1]:
-            yield Milestone(down.end, sentences, view.head, line, hit.node_after, hit.guest, is_recovery=True)
+        lines = index.lines_at(down.end, reversed(down.evidence))
+        why = "" if lines else _FROM_TASK_LIST
+        for line in lines[:1] or down.evidence[-1:]:
+            yield Milestone(down.end, sentences, view.head, line, hit.node_after, hit.guest, is_recovery=True, why=why)

@@ -102,8 +102,7 @@ def _length_of_web_outage(outages: Sequence[Outage]) -> OutageLength | None:
         return None
     start = outages[0].failures[0].at
     proof = outages[0].worked_again
-    is_started = proof.source is SeenIn.LOG and proof.capability.aspect is Aspect.SERVICE
-    if is_started or proof.source in (SeenIn.RESTART, SeenIn.STATE):
+    if proof.dates_recovery:
         return OutageLength(proof.at.seconds_since(start), duration_between(start, proof.at))
     seconds = outages[0].failures[-1].at.seconds_since(start)
     return OutageLength(seconds, bounded_duration(seconds, "at_least")) if seconds >= 1 else None

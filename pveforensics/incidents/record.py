@@ -112,6 +112,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     response: IncidentResponse | None = None
     revealing_edit: RevealingEdit | None = None
     lost_uplinks: Sequence[LostUplink] = ()
+    planned_downtimes: Sequence[ImpactRow] = ()
+    """The downtimes of the other guests that a planned shutdown in it stopped."""
     long_standing: LongStandingTrouble | None = None
     priority: Priority = Priority()
     rank: int = 0

@@ -7,13 +7,12 @@ from pveforensics.findings.failed_capabilities import has_logged_recovery
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure
+from pveforensics.incidents.impact.downtime import RESTART_US
 from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
 from pveforensics.incidents.outages import is_loss
 from pveforensics.model import Course, Finding, GuestOutage
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND
 
-_RESTART_US = 15 * MINUTE
-"""A start that follows a requested stop within this time is part of the same work."""
 _BEFORE_SHUTDOWN_US = 3 * MINUTE
 """Trackers disregard the errors that precede a shutdown by up to this time."""
 _EARLY_S = 5.0
@@ -80,7 +79,7 @@ class RequestedStops:
         """Return the first failure after a boot of a unit without which no guest starts, if the guest waited for it."""
         if shutdown.end is None:
             return None
-        for failure in self._failed_units.touching(shutdown.end.us, shutdown.end.us + _RESTART_US):
+        for failure in self._failed_units.touching(shutdown.end.us, shutdown.end.us + RESTART_US):
             is_of_boot = stop.node_before in failure.nodes and start_us(failure) >= shutdown.end.us
             if is_of_boot and _was_delayed_by(failure, stop):
                 return failure
@@ -96,7 +95,7 @@ class RequestedStops:
 
     def _failure_before_reboot(self, shutdown: Finding) -> Finding | None:
         """Return the recent failure of a node that lasted until it was rebooted, unless other shutdowns had caused it."""
-        if shutdown.start is None or shutdown.end is None or shutdown.end.us - shutdown.start.us > _RESTART_US:
+        if shutdown.start is None or shutdown.end is None or shutdown.end.us - shutdown.start.us > RESTART_US:
             return None
         for failure in self._node_failures.touching(shutdown.start.us - _BEFORE_SHUTDOWN_US, shutdown.start.us):
             is_recent = MINUTE <= shutdown.start.us - start_us(failure) <= DAY
@@ -147,13 +146,13 @@ def _was_delayed_by(unit: Finding, stop: GuestOutage) -> bool:
         return stop.stays_down == "start_at_boot_failed" and not stop.planned and not is_repaired
     over = unit.recovered_by or unit.end
     over_us = over.us if over else FOREVER_US
-    is_in_time = start_us(unit) + MINUTE <= min(stop.down_to.us, over_us) and stop.down_to.us <= over_us + _RESTART_US
+    is_in_time = start_us(unit) + MINUTE <= min(stop.down_to.us, over_us) and stop.down_to.us <= over_us + RESTART_US
     return is_in_time and stop.node_after in ("", stop.node_before)
 
 
 def _hang_before(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
     """Return the hang or the held lock that a restart of the guest was meant to end."""
-    if stop.down_from is None or stop.down_to is None or stop.down_to.us - stop.down_from.us > _RESTART_US:
+    if stop.down_from is None or stop.down_to is None or stop.down_to.us - stop.down_from.us > RESTART_US:
         return None
     if stop.interval.fields.get("request") not in ("stop", "reboot"):
         return None
@@ -197,7 +196,7 @@ def _failed_restart(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | 
     if not stop.planned or stop.down_from is None:
         return None
     first_us = stop.down_from.us
-    last_us = min(first_us + _RESTART_US, stop.down_to.us if stop.down_to else FOREVER_US)
+    last_us = min(first_us + RESTART_US, stop.down_to.us if stop.down_to else FOREVER_US)
     return next(filter(has_failed_to_start, naming.touching(first_us, last_us)), None)
 
 

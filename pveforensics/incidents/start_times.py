@@ -1,10 +1,13 @@
 """The starts that only the summary can qualify: those of fences, of undated states, and of earlier releases' findings."""
 
+from collections.abc import Sequence
+
 from msgspec.structs import replace
 
 from pveforensics.findings.starts import FirstLines, is_open_state
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time
+from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.model import Case, Course, Finding
 from pveforensics.timebase import Instant, Meaning
@@ -46,6 +49,13 @@ def first_seen(logs: LogContext, finding: Finding) -> Instant | None:
         return None
     latest = max(filter(None, map(logs.time_of, finding.proof)), default=None)
     return latest.meant_as(Meaning.OUTPUT) if latest else None
+
+
+def first_seen_in(logs: LogContext, view: IncidentView, findings: Sequence[Finding]) -> Instant | None:
+    """Return when the first of some findings of an incident showed. Another finding may date its main failure."""
+    if view.first_report is not None and view.head in findings:
+        return view.first_report.start
+    return min(filter(None, (first_seen(logs, finding) for finding in findings)), default=None)
 
 
 def _meaning_of_fence(index: CaseIndex, finding: Finding, start: Instant) -> Meaning:

@@ -249,6 +249,18 @@ class ImpactRow(Struct, frozen=True):
     """`ha` or `node` (its start at boot), if the logs show that one of them started the guest again."""
     pool: str = ""
     tags: tuple[str, ...] = ()
+    unplanned_from: Instant | None = None
+    """When a planned stop became an outage. The row begins then if it leaves that stop out, and otherwise earlier."""
+
+    @property
+    def planned_s(self) -> float:
+        """The part of `duration_s` that was planned."""
+        return self.unplanned_from.seconds_since(self.start) if self.unplanned_from and self.start else 0
+
+    @property
+    def omits_planned_stop(self) -> bool:
+        """Whether the guest had already been down as planned when the row begins."""
+        return self.unplanned_from is not None and self.unplanned_from == self.start
 
     @property
     def affected_s(self) -> float:

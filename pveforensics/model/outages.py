@@ -151,6 +151,12 @@ class Observation(Struct, frozen=True, gc=False):
         return self.capability.resource
 
     @property
+    def dates_recovery(self) -> bool:
+        """Whether a success is the moment of the recovery. Any other only shows that the failure was over by then."""
+        is_start = self.source is SeenIn.LOG and self.capability.aspect in (Aspect.SERVICE, Aspect.RUNNING)
+        return is_start or self.source in (SeenIn.RESTART, SeenIn.STATE)
+
+    @property
     def earliest_us(self) -> int:
         """The earliest time that a success can stand for. A tracker has already put the edges of its state in order."""
         error_us = self.at.error_us if self.source in (SeenIn.LOG, SeenIn.OUTPUT) else 0

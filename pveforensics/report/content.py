@@ -487,7 +487,15 @@ class ReportContent:
     def is_impact_in_story(self) -> bool:
         """Whether the sentence that sums up the impact would only repeat the story and the list of guests."""
         has_known_effect = any(row.effect != "unknown" for row in self.lead_impact)
-        return has_known_effect and any(sentence.role in ("effect", "recovery") for sentence in self.summary.narrative)
+        is_told = any(sentence.role in ("effect", "recovery") for sentence in self.summary.narrative)
+        return has_known_effect and is_told and self.lead_id not in self.incidents_with_other_stops
+
+    @functools.cached_property
+    def incidents_with_other_stops(self) -> set[str]:
+        """The incidents in which a guest that their impact tables do not list was down as planned."""
+        listed = {(row.incident, row.guest) for row in self.doc.impact}
+        stops = (row for row in self.doc.downtimes or () if row.planned and row.end and row.incident)
+        return {stop.incident for stop in stops if (stop.incident, stop.guest) not in listed}
 
     @property
     def other_outages(self) -> list[schema.IncidentSummary]:

@@ -8,8 +8,8 @@ from pveforensics.incidents.durations import bound_of, duration_of
 from pveforensics.model import ImpactRow
 from pveforensics.model.wording import guest_label
 from pveforensics.report.clock import timestamp
-from pveforensics.report.phrases import as_sentence, known_times
-from pveforensics.timebase import Meaning, upper_bound_words
+from pveforensics.report.phrases import as_sentence, known_times, time_us
+from pveforensics.timebase import SECOND, Meaning, duration_words, upper_bound_words
 
 UNKNOWN = "Unknown"
 ONGOING = "Ongoing"
@@ -91,11 +91,22 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
         effect=_effect_cell(row),
         start=_time_cell(row.start, row.start_bound),
         until=ONGOING if row.ongoing else _time_cell(row.end, row.end_bound),
-        duration=duration_text(row) or UNKNOWN,
+        duration=_duration_cell(row),
         data_loss=_data_loss(row),
         last_backup=timestamp(row.last_backup, "No backup job" if row.lacks_backup_job else UNKNOWN),
         times=tuple(known_times(row.start, row.end, row.last_backup)),
     )
+
+
+def _duration_cell(row: schema.ImpactRow) -> str:
+    """Return the duration, with how it relates to a planned stop that the failure prolonged."""
+    duration = duration_text(row)
+    start_us, failed_us = time_us(row.start), time_us(row.unplanned_from)
+    if not duration or start_us is None or failed_us is None:
+        return duration or UNKNOWN
+    if start_us == failed_us:
+        return f"{duration} (after a planned stop)"
+    return f"{duration} (including a planned stop of {duration_words((failed_us - start_us) / SECOND)})"
 
 
 def _effect_cell(row: schema.ImpactRow) -> str:

@@ -59,6 +59,7 @@ class IncidentPart:
         self.rows_left_out = len(timeline) - len(self.rows)
         self.rows = with_notes(self.rows, _notes_of(report, incident))
         self.needs_caption = _needs_caption(report, impact, has_story=bool(self.paragraphs))
+        self.needs_caption |= incident in report.incidents_with_other_stops
         self.guests_left_out = len(impact) - len(self.impact)
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
         open_lines = 3 if len(groups) <= 2 else 2

@@ -6,7 +6,9 @@ from typing import Literal
 
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.log_context import LogContext
-from pveforensics.model import Finding
+from pveforensics.model import Finding, join_names
+from pveforensics.model.action_wording import name_resource
+from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.wording import list_guests, list_nodes, name_guests, start_with_nodes
 
 Tense = Literal["past", "perfect", "present", "recovered"]
@@ -18,6 +20,23 @@ _COMMON_START = re.compile(
 )
 _CAPITALIZED_WORD = re.compile(r"[A-Z][a-z]*")
 _PROPER_NOUNS = frozenset({"Ceph", "Debian", "Linux", "Pacemaker", "Proxmox"})
+_WORKING_AGAIN = {
+    Aspect.RUNNING: "{} {was} running again",
+    Aspect.UNPAUSED: "{} {was} running again",
+    Aspect.UNLOCKED: "{} {was} no longer locked",
+    Aspect.OPERABLE: "{} could be started or stopped again",
+    Aspect.MIGRATION: "{} could be migrated again",
+    Aspect.HA_SERVICE: "{} {was} no longer in the HA error state",
+    Aspect.BACKUP: "A backup of {} had succeeded",
+    Aspect.BACKUPS: "A backup on {} had succeeded",
+    Aspect.TASK: "The same task of {} had succeeded",
+    Aspect.REPLICATION: "Replication of {} was working again",
+    Aspect.SPACE: "{} had free space again",
+    Aspect.SYSTEM_DISK: "The root file system of {} had free space again",
+    Aspect.QUORUM: "{} had quorum again",
+    Aspect.MEMBER: "{} {was} in the cluster again",
+    Aspect.LOGIN: "The login was working again",
+}
 
 
 def write_clause(group: Sequence[Finding], tense: Tense, logs: LogContext) -> str:
@@ -43,6 +62,18 @@ def describe(group: Sequence[Finding], logs: LogContext, *, is_state: bool = Fal
     """Return a clause in the past tense, or for a state in the present if its rule has one, or else the title."""
     state = write_clause(group, "present", logs) if is_state else ""
     return state or write_clause(group, "past", logs) or title_of(group[0])
+
+
+def describe_working_again(group: Sequence[Finding]) -> str:
+    """Return a clause such as `CT 200 was running again` about what had failed, for a rule without such a phrase."""
+    capabilities = [Capability.parse(thing) for finding in group for thing in finding.needs_working]
+    if not capabilities:
+        return f"The problem “{title_of(group[0])}” was resolved"
+    aspect = capabilities[0].aspect
+    names = sorted({name_resource(each.resource) for each in capabilities if each.aspect is aspect})
+    pattern = _WORKING_AGAIN.get(aspect, "{} {was} working again")
+    clause = pattern.format(join_names(names, 3), was="was" if len(names) == 1 else "were")
+    return as_sentence(clause).removesuffix(".")
 
 
 def title_of(finding: Finding) -> str:

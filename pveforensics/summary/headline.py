@@ -243,7 +243,7 @@ def write_headline(
         urgent += on_remainder
     elif urgent:
         urgent += _slight_loss_in_brief(_rows_that_add_news(view, impact))
-    extras = [*_next_obstacle(view), *_failed_start(logs, view), *_ha_failure(logs, view), *_sibling_daemons(view)]
+    extras = [*_next_obstacle(view), *_failed_start(logs, view), *_ha_failure(logs, incident), *_sibling_daemons(view)]
     extras += () if repeats else _downtime_in_brief(impact)
     extras += _other_second_sentences(view, incident.cause.reason, repeats, most_words - count_headline_words(full))
     extras += _failed_operation(logs, incident)
@@ -267,6 +267,7 @@ def find_stated_facts(
         (_impact_options(view, incident.impact), _stated_by_rows(worst_rows)),
         (_blocked_guests(logs, incident), _stated_by_rows(incident.impact)),
         (_kept_down(incident), _stated_by_rows(incident.impact)),
+        (_state_since_first_report(logs, view, times)[:1], stated_by_failures(view.group)),
         (_absent_nodes(incident), StatedFacts(nodes=frozenset(incident.absent_nodes))),
         (_remaining_failure(logs, incident), stated_by_failures(_remaining_group(incident))),
     ]
@@ -333,6 +334,8 @@ def _forms_of_failure(logs: LogContext, incident: AssessedIncident, times: TimeP
 def _state_main_failure(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> Sentence:
     """Return the main failure with its time. An outage that is over is dated by its first sign, not by its errors."""
     view = incident.view
+    if since_first_report := _state_since_first_report(logs, view, times):
+        return since_first_report
     if incident.restored_at and incident.at and incident.is_outage and not view.head.staggered:
         first_sign = (Phrase(describe(view.group, logs), strong=True), *times.when(incident.at))
         if incident.length and view.head.course is Course.FAULT and interrupts_web_interface(view.head):
@@ -343,6 +346,13 @@ def _state_main_failure(logs: LogContext, incident: AssessedIncident, times: Tim
         if returned := return_of_service(incident.outages, view.group):
             return (first_sign[0], *times.between(incident.at, returned))
     return state_failure(logs, view.group, times)
+
+
+def _state_since_first_report(logs: LogContext, view: IncidentView, times: TimePhrases) -> Sentence:
+    """Return a state from command output with the time since which the log shows it, or nothing."""
+    since = view.first_report.start if view.first_report else None
+    clause = write_clause(view.group, "perfect", logs)
+    return (Phrase(clause, strong=True), *times.since(since)) if since and clause else ()
 
 
 def _is_led_by_later_fault(incident: AssessedIncident) -> bool:
@@ -498,15 +508,26 @@ def _failed_start(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
         yield Phrase(f" {as_sentence(describe(group, logs))}", strong=True)
 
 
-def _ha_failure(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
+def _ha_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the worst serious thing that HA did, or failed to do, after the main failure."""
+    view = incident.view
     effects = {link.effect for link in view.incident.links}
     followed = (finding for finding in view.problems if finding.id in effects and finding not in view.group)
     serious = (finding for finding in followed if finding.criticality.rank >= Criticality.HIGH.rank)
     failures = (finding for finding in serious if finding.class_ == "ha_failure" and not _restates(finding, view.head))
     if worst := max(failures, key=weigh_finding, default=None):
         group = [finding for finding in view.problems if is_same_failure(worst, finding)]
-        yield Phrase(f" {as_sentence(describe(group, logs))}", strong=True)
+        persists = all(_persists(incident, finding) for finding in group)
+        yield Phrase(f" {as_sentence(describe(group, logs, is_state=persists))}", strong=True)
+
+
+def _persists(incident: AssessedIncident, failure: Finding) -> bool:
+    """Return whether a failure is ongoing, or its guests are all still down and nothing shows its end."""
+    if failure in incident.ongoing:
+        return True
+    down = {row.guest for row in incident.impact if row.ongoing}
+    is_over = failure.recovered_by is not None or failure.ending is Ending.RECOVERY
+    return bool(failure.guests) and down.issuperset(failure.guests) and not is_over
 
 
 def _remaining_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[Phrase]:

@@ -142,7 +142,9 @@ def _joint_duration(rows: Sequence[ImpactRow]) -> str:
     if count > 1 and len({row.guest for row in rows}) == 1:
         return f" {count} times"
     duration = joint_duration(rows)
-    return f" for {duration}" if duration else ""
+    if not duration:
+        return ""
+    return f" for {duration} longer than planned" if rows[0].omits_planned_stop else f" for {duration}"
 
 
 def _joint_reason(rows: Sequence[ImpactRow]) -> str:
@@ -163,6 +165,12 @@ def describe_planned_downtime(rows: Sequence[ImpactRow]) -> str:
     if stopped := [row for row in rows if row.end is None]:
         sentences.append(f"{_subject(stopped)} stopped as planned, and no restart is logged.")
     return " ".join(sentences)
+
+
+def describe_other_stops(rows: Sequence[ImpactRow]) -> Iterator[str]:
+    """Yield the sentence on the guests that were down only for the planned shutdown in an incident."""
+    if rows:
+        yield f"{_subject(rows)} also down{_joint_duration(rows)} because of the planned shutdown."
 
 
 def _subject(rows: Sequence[ImpactRow]) -> str:

@@ -14,6 +14,7 @@ from pveforensics.summary.headline import add_guest_names, plain_text
 from pveforensics.summary.impact import (
     describe_backup_coverage,
     describe_impact,
+    describe_other_stops,
     describe_unproven_effects,
     describe_web_outage,
     describe_without_guests,
@@ -99,5 +100,7 @@ def _summarize_impact(incident: AssessedIncident) -> str:
     rows, rating = incident.impact, incident.rating
     if not rows and rating.level is ImpactLevel.NONE:
         return " ".join((*describe_web_outage(incident), rating.reason))
-    sentences = [*describe_impact(rows), *describe_unproven_effects(rows), *describe_backup_coverage(rows)]
+    sentences = describe_impact(rows)
+    sentences += describe_other_stops(incident.planned_downtimes) if sentences else ()
+    sentences += (*describe_unproven_effects(rows), *describe_backup_coverage(rows))
     return " ".join(sentences or (*describe_web_outage(incident), describe_without_guests(incident)))

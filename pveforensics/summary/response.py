@@ -194,7 +194,7 @@ def _describe_detection(response: IncidentResponse) -> str:
     else:
         sentences.append("No notification is logged.")
     if milestones.first_sign and milestones.first_action:
-        delay = duration_words(milestones.first_action.seconds_since(milestones.first_sign))
+        delay = duration_words(max(milestones.first_action.us - _onset_us(response, milestones.first_sign), 0) / SECOND)
         sentences.append(f"The first manual action came {delay} after the first sign.")
     return " ".join(sentences)
 

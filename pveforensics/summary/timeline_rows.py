@@ -26,8 +26,8 @@ from pveforensics.model.wording import (
     with_actor,
     without_parentheses,
 )
-from pveforensics.summary.clauses import as_sentence, describe, write_clause
-from pveforensics.summary.last_messages import is_logged_again
+from pveforensics.summary.clauses import as_sentence, describe, describe_working_again, write_clause
+from pveforensics.summary.last_messages import is_logged_again, recurs_until_end
 from pveforensics.summary.stories.statements import lines_of
 from pveforensics.summary.times import timeline_time
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
@@ -38,7 +38,6 @@ _TOGETHER_US = 3 * SECOND
 _LINES_PER_ROW = 3
 _FEWEST_MERGED = 3
 _MOST_SINGLE_RESTARTS = 8
-_PROBLEM_ENDED = "The problem had ended"
 _APPROXIMATE = "The time is approximate."
 _LAST_RECORD = "This is the last record of the node before it went down."
 _LAST_SAVED = "This is the first time at which the new value is known to have been set."
@@ -60,6 +59,7 @@ class _Entry(Struct, frozen=True):
     """A row with its priority for becoming a key row. `is_last` puts it after other rows of the same time.
 
     `clause` is the text without the words that qualify its time. `is_end` marks a recovery or a last message.
+    `is_generic` marks a recovery for which the rule has no words.
     """
 
     at: Instant
@@ -74,6 +74,7 @@ class _Entry(Struct, frozen=True):
     clause: str = ""
     is_end: bool = False
     is_repeat: bool = False
+    is_generic: bool = False
 
 
 def write_timeline(
@@ -154,9 +155,7 @@ def _join_equal(entries: Sequence[_Entry]) -> list[_Entry]:
     joined: dict[int, _Entry] = {}
     for dated in alike.values():
         for _, equal in _group_simultaneous(dated, lambda one, other: _is_same_event(entries[one], entries[other])):
-            best = min(
-                equal, key=lambda position: (entries[position].clause == _PROBLEM_ENDED, entries[position].priority)
-            )
+            best = min(equal, key=lambda position: (entries[position].is_generic, entries[position].priority))
             joined[best] = replace(entries[best], priority=min(entries[position].priority for position in equal))
     return [joined[position] for position in sorted(joined)]
 
@@ -166,7 +165,7 @@ def _is_same_event(one: _Entry, other: _Entry) -> bool:
     if one.is_end:
         is_same_kind = (one.nodes, one.finding.class_) == (other.nodes, other.finding.class_)
         is_same_service = is_same_kind and one.finding.class_ == "service_failure" and one.evidence == other.evidence
-        return is_same_service or _PROBLEM_ENDED in (one.clause, other.clause)
+        return is_same_service or one.is_generic or other.is_generic
     first, second = one.finding, other.finding
     are_of_tasks = {first.class_, second.class_} <= {"task_failure", "ha_failure", "ha_replication_mismatch"}
     is_same_function = bool(first.guests and first.needs_working) and first.needs_working == second.needs_working
@@ -230,7 +229,12 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
 
     The root cause and the main failure have the highest priority, and a repeat of a rule on the same nodes the lowest.
     """
-    findings = [each for each in view.findings if _has_own_time(index, each)]
+    findings = [each for each in view.findings if _has_own_time(index, each) and not view.is_earlier_shutdown(each)]
+    leading = {root.id, view.head.id}
+    if view.first_report is not None:
+        # The later command output would only repeat what the log has shown since then.
+        findings = [each for each in findings if each is not view.head]
+        leading.add(view.first_report.id)
     findings = _without_mirrors(findings, (root.id, view.head.id))
     rules_seen: set[tuple[str, tuple[str, ...]]] = set()
     starts = [(at, each) for each in findings if (at := first_seen(index, each))]
@@ -239,7 +243,7 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
         priority = _REPEATED if kind in rules_seen else _IMPORTANT
         if _is_wait_after_boot(index, group[0]) or _is_told_by_cause(view, group[0]):
             priority = _ROUTINE
-        if any(each.id in (root.id, view.head.id) for each in group):
+        if any(each.id in leading for each in group):
             priority = _ESSENTIAL
         rules_seen.add(kind)
         yield _start_entry(index, at, group, priority)
@@ -295,20 +299,27 @@ def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Findin
 
 
 def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:
-    """Return the entry for command output that shows a failure to be over."""
+    """Return the entry for a later success or for command output that shows a failure to be over."""
     recovery = write_clause(group, "recovered", index)
-    when = timeline_time(at.meant_as(Meaning.OUTPUT))
-    text = f"{recovery}{when}" if recovery else f"The following problem was over{when}: {describe(group, index)}"
-    lines = tuple(line for finding in group for line in finding.recovery_proof)
-    shown = "the next success was logged" if at.meaning is Meaning.DETECTED else "the state was recorded"
-    why = f"This is when {shown}. The problem may have ended earlier."
-    nodes = tuple(nodes_of(group))
-    clause = recovery or _PROBLEM_ENDED
-    # Without words for its recovery, the row of a minor failure would only repeat that failure.
+    clause = recovery or describe_working_again(group)
     if not recovery and priority != _ESSENTIAL:
         priority = _ROUTINE
+    lines = tuple(line for finding in group for line in finding.recovery_proof)
+    nodes = tuple(nodes_of(group))
+    entry = _Entry(at, clause, group[0], lines, priority, nodes, clause=clause, is_end=True, is_generic=not recovery)
+    if _is_moment_of_recovery(index, at, group) and index.lines_at(at, lines):
+        return replace(entry, at=at.meant_as(Meaning.ITSELF))
+    shown = "the next success was logged" if at.meaning is Meaning.DETECTED else "the state was recorded"
+    why = f"This is when {shown}. The problem may have ended earlier."
     recorded = at.meant_as(Meaning.OUTPUT)
-    return _Entry(recorded, text, group[0], lines, priority, nodes, why=why, clause=clause, is_end=True)
+    return replace(entry, at=recorded, text=clause + timeline_time(recorded), why=why)
+
+
+def _is_moment_of_recovery(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> bool:
+    """Return whether all that had failed began to work at this very time, as with the start of a guest or service."""
+    proofs = [outage.worked_again for outage in index.outages.of_findings(group)]
+    exact = (proof for proof in proofs if proof and proof.dates_recovery and proof.at.meaning is Meaning.ITSELF)
+    return bool(proofs) and sum(proof.at == at for proof in exact) == len(proofs)
 
 
 def _has_own_time(index: CaseIndex, finding: Finding) -> bool:
@@ -422,7 +433,7 @@ def _peer_lines_at(index: CaseIndex, finding: Finding, at: Instant) -> tuple[Evi
 def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry | None:
     """Return the entry for a recovery, or for the last message of a failure that lasted at least a minute.
 
-    There is none for a single event, for a failure that was interrupted, or if the same message is logged again later.
+    There is none for a single event, for a failure that was interrupted, or if the same message keeps being logged.
     """
     first = group[0]
     if first.start is None or (first.course is Course.EVENT and not first.intermittent):
@@ -433,11 +444,11 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
         at, when = _time_of_recovery(at, group)
         text = clause + when
     elif first.ending is not Ending.INTERRUPTED and at.us - first.start.us >= MINUTE:
-        if any(is_logged_again(index, each) for each in group):
+        if any(is_logged_again(index, each) or recurs_until_end(index, each) for each in group):
             return None
         at = max((each.end for each in group if each.end), default=at)
-        clause = "Last message about this failure"
-        text = f"{clause}: {describe(group, index)}"
+        clause = "Last logged occurrence"
+        text = f"{describe(group, index)} (last logged occurrence)"
     if not clause:
         return None
     lines = _lines_of_end(index, at, group)

@@ -17,8 +17,9 @@ def timeline_time(moment: Instant) -> str:
     """Return the words that qualify the time of a timeline row, such as ` by this time`; empty if it is exact."""
     if moment.meaning is Meaning.ITSELF:
         return ""
-    preposition = "in a task that began at" if moment.meaning is Meaning.TASK_START else moment.meaning.preposition
-    return f" {preposition} this time"
+    if moment.meaning is Meaning.TASK_START:
+        return " (the time is the start of the task)"
+    return f" {moment.meaning.preposition} this time"
 
 
 def opening_time(moment: Instant) -> str:

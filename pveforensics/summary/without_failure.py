@@ -218,11 +218,13 @@ def _name_planned_work(index: CaseIndex, stops: Sequence[Finding]) -> str:
 
 def _state_planned_work(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]) -> Sentence:
     """Return a sentence on planned stops. After a power-off, it also says that the nodes are running again."""
-    statement = state_failure(index, stops, times)
     powered_on = _powered_on_at(index, stops)
     if powered_on is None:
-        return (*statement, Phrase("."))
-    verb = "has" if len({stop.nodes for stop in stops}) == 1 else "have"
+        return (*state_failure(index, stops, times), Phrase("."))
+    # The span of several power-offs of one node would read as the time for which it was off.
+    last_stops = list({stop.nodes: stop for stop in stops}.values())
+    statement = state_failure(index, last_stops, times)
+    verb = "has" if len(last_stops) == 1 else "have"
     since, *_ = times.since(powered_on)
     return (*statement, Phrase(f" and {verb} been up again"), since, Phrase("."))
 

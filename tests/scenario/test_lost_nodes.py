@@ -73,7 +73,7 @@ def test_boot_that_only_a_login_record_shows_is_in_the_timeline(tmp_path):
         "02:20:00 systemd-logind[7]: System is powering down.",
         "02:20:30 systemd-shutdown[1]: Syncing filesystems and block devices.",
     )
-    assert "elm was booting." in [row.text for row in case.story]
+    assert "elm booted." in [row.text for row in case.story]
 
 
 def test_three_qmp_timeouts_count_in_a_brief_excerpt(tmp_path):

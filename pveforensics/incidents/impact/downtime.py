@@ -9,7 +9,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import uptime_between
 from pveforensics.model import Finding, GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
 from pveforensics.model.wording import list_nodes
-from pveforensics.timebase import Instant, Meaning
+from pveforensics.timebase import MINUTE, Instant, Meaning
 
 _END_BOUNDS = {"handed_to_lrm": "earliest", "seen_running": "latest"}
 
@@ -21,6 +21,9 @@ _STAYS_DOWN = {
 
 _FENCE_TAKES_S = 120.0
 """HA gets the lock of a lost node this long after its last renewal."""
+
+RESTART_US = 15 * MINUTE
+"""A start that follows a requested stop within this time is part of the same work."""
 
 
 def network_loss_before(index: CaseIndex, outage: GuestImpact) -> Interval | None:
@@ -80,15 +83,31 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
     if row.restart == "unknown":
         return replace(row, text=_describe_unseen_restart(last.interval))
     row = replace(row, text=_describe_effect(row, outages, first))
-    return _with_network_loss(index, row, last) if len(outages) == 1 and not last.planned else row
+    began_with_failure = len(outages) == 1 and not last.planned and not last.unplanned_from
+    return _with_network_loss(index, row, last) if began_with_failure else row
 
 
 def _with_start_of(index: CaseIndex, row: ImpactRow, first: GuestOutage, *, has_gaps: bool) -> ImpactRow:
     if first.unplanned_from:
-        return replace(row, start=first.unplanned_from)
+        return _with_planned_stop(row, first.interval, first.unplanned_from)
     if row.ongoing and first.presumed:
         return _with_presumed_start(index, row, first.interval)
     return _with_start(index.look_up(first.ended_by), row, first, has_gaps=has_gaps)
+
+
+def is_restart(down: Interval, failed: Instant) -> bool:
+    """Return whether a running guest was stopped at a known time, so shortly before a failure that both are one outage."""
+    if down.start is None or down.start.meaning is not Meaning.ITSELF or down.fields.get("presumed") == "yes":
+        return False
+    return failed.us - down.start.us <= RESTART_US
+
+
+def _with_planned_stop(row: ImpactRow, down: Interval, failed: Instant) -> ImpactRow:
+    """Start the row of a guest that failed to return from a restart at its stop, because its users lost it then.
+
+    After any other planned stop, the row begins with the failure.
+    """
+    return replace(row, start=down.start if is_restart(down, failed) else failed, unplanned_from=failed)
 
 
 def _restarted_by(outage: GuestOutage) -> str:

@@ -71,6 +71,17 @@ def rows_of_planned_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[Do
     return [row_of_outage(index, outage) for outage in last.values()]
 
 
+def rows_of_other_stops(index: CaseIndex, incident: str, impact: Sequence[ImpactRow]) -> list[DowntimeRow]:
+    """Return the finished downtimes of the guests that a planned shutdown in an incident stopped, but did not harm."""
+    harmed = {row.guest for row in impact if row.has_known_effect}
+    stops = (outage for outage in index.outages_in(incident) if outage.planned and outage.guest not in harmed)
+    with_node = (
+        stop for stop in stops if any(end.class_ == "planned_shutdown" for end in index.look_up(stop.ended_by))
+    )
+    rows = {stop.guest: row_of_outage(index, stop) for stop in with_node}
+    return [row for row in rows.values() if row.end is not None]
+
+
 def find_guests_left_stopped(index: CaseIndex) -> Iterator[tuple[str, Finding]]:
     """Yield each guest that a planned shutdown stopped and that nothing shows running afterward, with that shutdown."""
     for guest in index.guests:
@@ -89,7 +100,7 @@ def _rows_of_guest(
     node_outages: _NodeOutages,
 ) -> list[DowntimeRow]:
     """Return the downtimes in the guest's record, and the rest of the time for which the report calls it unavailable."""
-    rows = [row_of_outage(index, outage) for outage in outages]
+    rows = [_unplanned_part(index, row_of_outage(index, outage)) for outage in outages]
     taken = SpanIndex(_spans_of_recorded(outages, rows), lambda span: open_span(span.start, span.end))
     rows += (_planned_part(index, outage, outage.unplanned_from) for outage in outages if outage.unplanned_from)
     others = select_other_effects(index, outages, impact)
@@ -113,6 +124,14 @@ def _requested_pauses(index: CaseIndex) -> Iterator[DowntimeRow]:
         row = ImpactRow(pause.fields["guest"], "", effect="hung", text="Paused on request", evidence=pause.evidence)
         row = complete_row(index, replace(row, start=pause.start, end=pause.end, actor=actor_of(pause.evidence[0])))
         yield DowntimeRow(**asdict(row), planned=True, node_before=pause.node, node_after=pause.node)
+
+
+def _unplanned_part(index: CaseIndex, row: DowntimeRow) -> DowntimeRow:
+    """Return a row without the planned time before the failure."""
+    if not row.planned_s:
+        return row
+    unplanned = complete_row(index, replace(row, start=row.unplanned_from, duration_s=None))
+    return replace(row, start=unplanned.start, duration_s=unplanned.duration_s)
 
 
 def _planned_part(index: CaseIndex, outage: GuestOutage, end: Instant) -> DowntimeRow:

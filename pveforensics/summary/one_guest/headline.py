@@ -99,7 +99,7 @@ class GuestHeadline:
         is_unproven = is_only_lost or (row.ongoing and row.presumed)
         is_unproven = is_unproven or self._may_have_kept_running(outage)
         presumably = " presumably" if is_unproven or outage.may_have_been_off else ""
-        state = "unavailable" if row.lost_network_first else "down"
+        state = _state_during(row)
         if row.start is None:
             return (Phrase(f"{self._label} was{presumably} down", strong=True), *self._until(row))
         if row.ongoing:
@@ -304,6 +304,13 @@ class GuestHeadline:
         statement, *when = state_failure(self._index, group, self._times)
         opening = Phrase(f" {as_sentence(statement.text).removesuffix('.')}")
         return (opening, *(replace(each, strong=False) for each in when), Phrase("."))
+
+
+def _state_during(row: ImpactRow) -> str:
+    """Return what was true of a guest for the whole period of a row, and not before it."""
+    if row.omits_planned_stop:
+        return "unable to start"
+    return "unavailable" if row.lost_network_first else "down"
 
 
 def _describe_effect(row: ImpactRow) -> str:

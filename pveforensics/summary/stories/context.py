@@ -9,7 +9,7 @@ from pveforensics.common.grouping import only_name
 from pveforensics.findings.matched_facts import agreed_fields, matches_of, read_part
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.start_times import first_seen
+from pveforensics.incidents.start_times import first_seen_in
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Finding, StepMatch
 from pveforensics.model.wording import list_nodes
@@ -117,7 +117,7 @@ class StoryContext(Struct, frozen=True):
         """Return a fact that stands for these findings, with their lines and their first time."""
         if not findings:
             return None
-        at = min(filter(None, (first_seen(self.index, finding) for finding in findings)), default=None)
+        at = first_seen_in(self.index, self.incident.view, findings)
         lines = lines_of(findings)
         dating = self.index.lines_at(at, lines) if at else ()
         return StoryFact(value, (*dating, *lines), at, findings)

@@ -15,7 +15,7 @@ from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_r
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.start_times import first_seen
+from pveforensics.incidents.start_times import first_seen_in
 from pveforensics.model import CONFIRMED, LIKELY, STEADY_FROM, Course, Ending, Finding, NarrativeRole
 from pveforensics.model.wording import list_nodes, name_guests, repeats_error, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
@@ -112,8 +112,8 @@ class GeneralForm:
         A setting has no time, and a cause that was only noticed after the main failure began at an unknown one.
         A consequence that was logged before the main failure would read as its cause.
         """
-        failures = (finding for finding in group if not is_risk(finding) or self._logs.is_from_logs(finding))
-        at = min(filter(None, (first_seen(self._logs, finding) for finding in failures)), default=None)
+        failures = [finding for finding in group if not is_risk(finding) or self._logs.is_from_logs(finding)]
+        at = first_seen_in(self._logs, self._view, failures)
         failed = failure_time(self._view.head)
         if at is None or failed is None or self._view.head in group:
             return at

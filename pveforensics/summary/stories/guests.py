@@ -14,7 +14,7 @@ from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, g
 from pveforensics.summary.stories.general import stated_reason, time_of_last
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import sentence_time
-from pveforensics.timebase import SECOND, Instant, Meaning
+from pveforensics.timebase import SECOND, Instant, Meaning, duration_words
 
 _MOST_NAMES = 3
 _MOST_IDS = 8
@@ -200,7 +200,14 @@ def _describe_downtime(rows: _Rows) -> str:
     if len(rows) == 1 and rows[0].outage_count > 1:
         return f", after going down {rows[0].outage_count} times"
     duration = joint_duration(rows)
-    return f", after {duration} of downtime" if duration else ""
+    if not duration:
+        return ""
+    if rows[0].omits_planned_stop:
+        return f", after {duration} of unplanned downtime"
+    if len(rows) == 1 and rows[0].planned_s:
+        return f", after {duration} of downtime, of which the planned stop took {duration_words(rows[0].planned_s)}"
+    remark = ", including the planned stop" if all(row.planned_s for row in rows) else ""
+    return f", after {duration} of downtime{remark}"
 
 
 def _describe_data(rows: _Rows) -> str:

@@ -17,7 +17,7 @@ from pveforensics.incidents.incident_view import (
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.start_times import first_seen
+from pveforensics.incidents.start_times import first_seen_in
 from pveforensics.model import (
     Criticality,
     Finding,
@@ -86,8 +86,8 @@ def guests_described_by(group: _Group, impact: Sequence[ImpactRow]) -> set[str]:
 
 def _began_earlier(logs: LogContext, view: IncidentView, group: _Group) -> bool:
     """Return whether a side effect began so long before the main failure that it would read as the cause."""
-    at = min(filter(None, (first_seen(logs, finding) for finding in group)), default=None)
-    failed = min(filter(None, (first_seen(logs, finding) for finding in view.group)), default=None)
+    at = first_seen_in(logs, view, group)
+    failed = first_seen_in(logs, view, view.group)
     if at is None or failed is None:
         return False
     is_only_last_sign = at.meaning.is_latest and view.head.is_node_end

@@ -6,6 +6,8 @@ headline:
   subject: "{guests}"
   says: "was in the HA error state"
   many: "were in the HA error state"
+  now: "is in the HA error state"
+  now_many: "are in the HA error state"
   reason: "HA put {guests} into the error state"
 check: "HA services in the error state"
 component: ha

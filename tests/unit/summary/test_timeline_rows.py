@@ -1,8 +1,9 @@
 """The timeline of an incident: which rows are key rows, and which of them label the chart."""
 
+import pytest
 from small_cases import NIC_HANG, account, at, finding, line, meant, rebooted, reset
 
-from pveforensics.model import Course, Criticality, Interval
+from pveforensics.model import Course, Criticality, Ending, Interval
 from pveforensics.timebase import Meaning
 
 
@@ -53,3 +54,23 @@ def test_a_run_of_equal_rows_is_one_key_row():
     assert [row.text for row in case.story if row.key and "NIC" in row.text] == [
         "NIC eno1 hung. This recurred 3 times, most recently on 14 Mar at 02:08."
     ]
+
+
+@pytest.mark.parametrize(
+    ("needs", "text"),
+    [
+        (("running:ct:200",), "CT 200 was running again by this time."),
+        (("running:vm:100", "running:vm:101"), "VM 100 and VM 101 were running again by this time."),
+        (("storage:nas@alpha",), "Storage nas was working again by this time."),
+        (("backup:vm:100:nas",), "A backup of VM 100 had succeeded by this time."),
+    ],
+)
+def test_a_recovery_without_words_in_its_rule_names_what_worked_again(needs, text):
+    proof = {"recovered_by": at(900), "recovery_proof": (line("alpha", 900),)}
+    failure = finding(end=None, class_="service_failure", headline=NIC_HANG, needs_working=needs, **proof)
+    assert account(failure).story[-1].text == text
+
+
+def test_the_last_message_of_a_failure_is_worded_as_an_occurrence():
+    failure = finding(end=900, class_="network_failure", headline=NIC_HANG, ending=Ending.SILENCE)
+    assert account(failure).story[-1].text == "NIC eno1 hung (last logged occurrence)."

@@ -1,0 +1,148 @@
+"""The downtime and the timeline of a guest that does not come back from a planned restart of its node."""
+
+from datetime import UTC, datetime
+
+import pytest
+from invariants import find_contradictions
+from metric_files import JOURNAL, journal_line
+from repaired_recordings import recorded_case
+
+from pveforensics.case.document import make_document
+from pveforensics.pipeline import analyze
+from pveforensics.report.terminal import terminal_summary
+from pveforensics.rulepack import load_pack
+from pveforensics.timebase import SECOND
+
+START = 1773482400
+HOUR_S = 3600
+BOOT = "kernel: Linux version 6.8.12-13-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC"
+CRON = "CRON[2302]: (root) CMD (true)"
+UNIT_ENDED = "systemd[1]: pve-container@200.service: Deactivated successfully."
+NO_DEVICE = "Device /dev/dri/card0 does not exist"
+
+
+def task(first, last, kind, status="OK", program="pct", vmid=200):
+    upid = f"UPID:alpha:{first:08X}:{first * 100:08X}:{START + first:08X}:{kind}:{vmid}:root@pam:"
+    prefix = f"{program}[1500]: <root@pam>"
+    return [(first, f"{prefix} starting task {upid}"), (last, f"{prefix} end task {upid} {status}")]
+
+
+def shutdown(at, action="rebooting", target="reboot.target - System Reboot"):
+    return [
+        (at, f"systemd-logind[390]: System is {action}."),
+        (at + 30, f"systemd[1]: Reached target {target}."),
+        (at + 31, "systemd-journald[300]: Journal stopped"),
+    ]
+
+
+def failed_restart(boot):
+    """CT 200 is started just before a reboot stops it at 620 s. It fails to start 20 s after the boot."""
+    return [
+        (0, BOOT),
+        *task(20, 22, "vzstart"),
+        *task(592, 595, "vzshutdown"),
+        (595, UNIT_ENDED),
+        *task(600, 602, "vzstart"),
+        *shutdown(610),
+        task(616, 620, "vzshutdown", program="pve-guests")[0],
+        (620, UNIT_ENDED),
+        (boot, BOOT),
+        *task(boot + 18, boot + 20, "vzstart", NO_DEVICE),
+        *task(boot + 40, boot + 42, "vzstart", NO_DEVICE),
+        *task(boot + 98, boot + 100, "vzstart"),
+        (boot + 200, CRON),
+    ]
+
+
+@pytest.fixture
+def case_of(tmp_path):
+    def write_and_analyze(lines, samples=""):
+        times = ((datetime.fromtimestamp(START + second, UTC), text) for second, text in lines)
+        log = "".join(f"{at.isoformat()} alpha {text}\n" for at, text in sorted(times, key=lambda line: line[0]))
+        files = {"syslog": log, "etc/pve/nodes/alpha/lxc/200.conf": "arch: amd64\nhostname: web\nonboot: 1\n"}
+        if samples:
+            files[JOURNAL] = samples
+        for name, text in files.items():
+            path = tmp_path / "alpha" / name
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text(text)
+        case = analyze([str(tmp_path)], load_pack(examples=False))
+        assert find_contradictions(case) == []
+        return case
+
+    return write_and_analyze
+
+
+def screen_of(case):
+    return " ".join(terminal_summary(make_document(case), width=100).split())
+
+
+def seconds_of(row):
+    return row.start.us // SECOND - START, row.end.us // SECOND - START
+
+
+def test_the_downtime_counts_from_the_stop_and_names_its_planned_part(case_of):
+    case = case_of(failed_restart(boot=660))
+    assert case.summary.headline.endswith("CT 200 was down for 2 min 20 s.")
+    assert [seconds_of(row) for row in case.impact] == [(620, 760)]
+    assert "after 2 min 20 s of downtime, of which the planned stop took 60 s." in screen_of(case)
+    assert "Duration: 2 min 20 s (including a planned stop of 60 s)." in screen_of(case)
+
+
+def test_the_downtime_table_keeps_the_planned_part_in_a_row_of_its_own(case_of):
+    rows = case_of(failed_restart(boot=660)).downtimes[-2:]
+    assert [(seconds_of(row), row.duration_s, row.planned) for row in rows] == [
+        ((620, 680), 60, True),
+        ((680, 760), 80, False),
+    ]
+
+
+def test_the_timeline_has_the_stop_the_first_failure_and_one_recovery(case_of):
+    story = case_of(failed_restart(boot=660)).story
+    assert [(row.at.us // SECOND - START, row.text) for row in story if row.key] == [
+        (610, "alpha was rebooted as planned."),
+        (620, "CT 200 was stopped on alpha."),
+        (660, "alpha booted."),
+        (680, "CT 200 could not be started on alpha."),
+        (760, "CT 200 was started on alpha."),
+    ]
+
+
+def test_after_a_long_stop_the_report_says_that_it_counts_from_the_failure(case_of):
+    boot = 3 * HOUR_S
+    case = case_of(failed_restart(boot))
+    assert case.summary.impact == "CT 200 was down for 80 s longer than planned."
+    assert [seconds_of(row) for row in case.impact] == [(boot + 20, boot + 100)]
+    assert "after 80 s of unplanned downtime." in screen_of(case)
+    assert "Duration: 80 s (after a planned stop)." in screen_of(case)
+
+
+@pytest.mark.parametrize(("boot", "is_listed"), [(660, True), (3 * HOUR_S, False)])
+def test_a_shutdown_long_before_a_failure_leaves_only_its_boot_in_the_timeline(case_of, boot, is_listed):
+    failure = task(boot + 28, boot + 30, "vzdump", "unable to find command 'sendmail'")
+    screen = screen_of(case_of([(0, BOOT), *shutdown(610), (boot, BOOT), *failure, (boot + 200, CRON)]))
+    assert "alpha booted." in screen
+    assert ("as planned" in screen) is is_listed
+    assert ("System is rebooting" in screen) is is_listed
+
+
+def test_two_power_offs_of_a_node_are_not_one_period(case_of):
+    power_offs = (line for at in (600, 1800) for line in shutdown(at, "powering down", "poweroff.target - Power Off"))
+    case = case_of([(0, BOOT), (1200, BOOT), (2400, BOOT), (2600, CRON), *power_offs])
+    assert "alpha was powered off as planned at 10:30 and has been up again since 10:40." in case.summary.headline
+
+
+def test_a_downtime_that_only_samples_show_ends_with_its_logged_start(case_of):
+    def sample(second):
+        return journal_line("pve2-vm/200", START + second, maxcpu=1, cpu="U" if 300 < second < 410 else 0.1)
+
+    lines = [(0, BOOT), (60, CRON), *task(401, 403, "vzstart"), (600, CRON)]
+    (row,) = case_of(lines, "".join(map(sample, range(100, 601, 10)))).downtimes
+    assert (seconds_of(row), row.end_bound) == ((310, 403), "exact")
+
+
+def test_a_state_from_command_output_is_dated_by_the_log_that_shows_it_first():
+    case = recorded_case("access-log-owned-by-root", "during")
+    (row,) = (row for row in case.story if row.incident == case.summary.incident and "web interface" in row.text)
+    assert "has been unavailable since 01:00 (00:00 UTC)" in case.summary.headline
+    assert f"At {row.at.utc_words()}, the web interface" in " ".join(each.text for each in case.summary.narrative)
