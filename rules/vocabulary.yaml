@@ -265,7 +265,7 @@ states:
     short: {fields: killed count closed_by has_zfs}
 
   bridge:
-    without_port: {fields: bridge port how unconfigured successor iface file number unused guests partly count closed_by}
+    without_port: {fields: bridge port how unconfigured successor iface file number unused address guests partly count closed_by}
     lost_guest: {fields: bridge guest closed_by}
     regained_guest: {fields: bridge guest closed_by}
     cuts_off_guests: {fields: guest_ports bridge how port host tag vlans guests, shown_by: ip_addresses}

@@ -39,7 +39,15 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         for loss in losses:
             bridge = loss.fields["bridge"]
             unused = "yes" if is_spare_bridge(view, node, bridge) else ""
-            yield replace(loss, fields={**loss.fields, "unused": unused, **guests.fields_of(loss, bridge)})
+            users = {"unused": unused, "address": _address_on(view, node, bridge), **guests.fields_of(loss, bridge)}
+            yield replace(loss, fields={**loss.fields, **users})
+
+
+def _address_on(view: TimelineIndex, node: str, bridge: str) -> str:
+    """Return the address of a node on a bridge that has its gateway, where its web interface is reached."""
+    stanza = network_of(view, node).stanzas.get(bridge)
+    addresses = stanza.addresses if stanza and stanza.gateway else ()
+    return addresses[0].partition("/")[0] if addresses else ""
 
 
 def _logged_losses(view: TimelineIndex, node: str) -> list[Interval]:

@@ -10,7 +10,7 @@ headline:
   now: "has no network uplink"
   recovered: "had an uplink again"
   because: "port {loss.fields.port} {loss.fields.how}"
-  lead: "[[The node has {loss.fields.unconfigured}, which the network configuration does not list.]]"
+  lead: "[[This cut off the web interface and SSH at {loss.fields.address}.]][[ The node has {loss.fields.unconfigured}, which the network configuration does not list.]]"
   reason: "bridge {loss.fields.bridge}[[ on {elsewhere}]] lacked its port {loss.fields.port}"
 phrases:
   loss.fields.how: {absent: "did not exist", detached: "was not attached"}
