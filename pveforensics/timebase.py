@@ -160,6 +160,11 @@ def longest_pause_us(first: Instant, last: Instant, count: int) -> int:
     return max(MINUTE, 3 * usual_us)
 
 
+def is_still_repeating(first: Instant, last: Instant, until: Instant) -> bool:
+    """Return whether a message had been logged for several rounds of a daemon, and had not stopped by `until`."""
+    return last.us - first.us >= 15 * SECOND and until.us - last.us <= 30 * SECOND
+
+
 def merge_spans(spans: Iterable[tuple[Instant, Instant]], gap_us: int = 0) -> tuple[tuple[Instant, Instant], ...]:
     """Return the union of the spans in time order. Spans that are at most `gap_us` apart are joined."""
     merged: list[tuple[Instant, Instant]] = []

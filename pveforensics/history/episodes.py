@@ -9,12 +9,16 @@ from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.history.nodes.boot_ends import REQUEST_US
 from pveforensics.index.by_node import boot_end_after, remembered
 from pveforensics.index.row_times import end_of_logs, row_time
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, BootManner, ClosedBy, Event, Evidence, Interval, Snapshot
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, longest_pause_us
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, is_still_repeating, longest_pause_us
 
 _SECONDS_OF = {"min": 60, "h": 3600, "day": 86_400, "week": 7 * 86_400, "month": 30 * 86_400, "year": 365 * 86_400}
 _AGE = LazyPattern(rf"(\d{{1,3}}) ?({'|'.join(_SECONDS_OF)})")
+
+_BEFORE_REQUEST_US = 30 * SECOND
+"""Whoever shuts a node down may stop something else just before."""
 
 
 class Episode(Struct):
@@ -80,6 +84,22 @@ def is_stopping(view: TimelineIndex, node: str, at: Instant | None) -> bool:
     return at is not None and bool(_shutdown_periods(view, node).around(at))
 
 
+def is_due_to_shutdown(view: TimelineIndex, node: str, at: Instant | None) -> bool:
+    """Return whether a clean shutdown explains an error. One that came before the request may be the reason for it."""
+    if at is None:
+        return False
+    requests = _shutdown_requests(view, node)
+    for start_us, end_us in _shutdown_periods(view, node).around(at):
+        is_request_logged = requests.any_between(start_us, end_us)
+        if not is_request_logged or requests.any_between(start_us, at.us + _BEFORE_REQUEST_US):
+            return True
+    return False
+
+
+def _shutdown_requests(view: TimelineIndex, node: str) -> SortedTimes:
+    return view.times_of(node, "clean_reboot_requested", "clean_poweroff_requested", "clean_kexec_requested")
+
+
 @remembered
 def _shutdown_periods(view: TimelineIndex, node: str) -> SpanIndex[Span]:
     """Return the start and end of each clean shutdown of a node, in microseconds.
@@ -87,7 +107,7 @@ def _shutdown_periods(view: TimelineIndex, node: str) -> SpanIndex[Span]:
     A shutdown lasts at least three minutes. It begins with its request if that is logged earlier, because guests and
     mounts can take long to stop.
     """
-    requests = view.times_of(node, "clean_reboot_requested", "clean_poweroff_requested", "clean_kexec_requested")
+    requests = _shutdown_requests(view, node)
     stops = []
     for boot in view.boots_of(node):
         if boot.manner == BootManner.CLEAN and boot.end is not None:
@@ -144,7 +164,7 @@ class NodeEpisodes(Struct):
     dropped.
 
     With `is_polled`, a daemon repeats the message while the problem lasts, so a much later end of the boot is not the
-    end of the episode.
+    end of the episode. With `marks_startup`, the field `phase` is `starting` for an episode that passed with the startup.
     """
 
     view: TimelineIndex
@@ -152,6 +172,7 @@ class NodeEpisodes(Struct):
     quiet_us: int
     outlives_boot: bool = False
     is_polled: bool = False
+    marks_startup: bool = False
     is_grave: Callable[[Episode], bool] = lambda _: True
     going_on: dict[tuple[str, ...], Episode] = field(default_factory=dict)
     over: list[Interval] = field(default_factory=list)
@@ -236,5 +257,20 @@ class NodeEpisodes(Struct):
     def _close(self, key: tuple[str, ...], at: Instant | None, why: ClosedBy) -> None:
         """End an episode, if it is open, and keep its interval unless `is_grave` rejects it."""
         episode = self.going_on.pop(key, None)
-        if episode is not None and self.is_grave(episode):
-            self.over.append(episode.as_interval(at, why))
+        if episode is None or not self.is_grave(episode):
+            return
+        if self.marks_startup:
+            episode.fields["phase"] = "starting" if self._has_passed_with_startup(episode, at, why) else ""
+        self.over.append(episode.as_interval(at, why))
+
+    def _has_passed_with_startup(self, episode: Episode, end: Instant | None, why: ClosedBy) -> bool:
+        """Return whether a problem began and ended while its node was starting. One that outlasts that is a failure."""
+        first, last = episode.start, episode.last
+        if first is None or last is None or not is_starting(self.view, self.node, first):
+            return False
+        if why not in (ClosedBy.NOTHING, ClosedBy.BOOT_END):
+            return is_starting(self.view, self.node, end or last)
+        would_log_recovery = episode.quiet_us == FOREVER_US
+        if would_log_recovery or not is_starting(self.view, self.node, last):
+            return False
+        return not is_still_repeating(first, last, end or self.view.last_sign(self.node) or last)

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
-from pveforensics.model import Event, Facts, Interval, working_things
+from pveforensics.model import BootManner, Event, Facts, Interval, working_things
 from pveforensics.model.findings import ErrorRelevance
 from pveforensics.model.outages import PROOFS, Aspect, Capability
-from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant, longest_pause_us
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant, is_still_repeating, longest_pause_us
 
 STARTUP_US = 3 * MINUTE
 """Services log errors about each other for this long after the start of a boot."""
@@ -95,6 +95,34 @@ class ErrorJudge:
             return True
         work = Capability(Aspect.WORK, error.program, error.node)
         return self._outages.first_success(work, silent_us, PROOFS) is not None
+
+
+class PersistentErrors:
+    """The errors that a node had not stopped logging when the log of its current boot ended."""
+
+    def __init__(self, facts: Facts) -> None:
+        self._log_ends = dict(sorted((span.node, span.end) for span in facts.coverage))
+        current = (boot for boot in facts.history.boots if boot.manner == BootManner.OPEN)
+        self._boots_us = {boot.node: boot.start.us for boot in current if boot.start}
+        # Each line of a recognized message is an event of its own.
+        recent = (event for event in facts.events if event.signature and self._is_of_current_boot(event))
+        self._series = group_by_key((_series_key(event), event) for event in recent)
+
+    def __contains__(self, error: Event) -> bool:
+        log_end = self._log_ends.get(error.node)
+        if log_end is None or error.at is None or not self._is_of_current_boot(error):
+            return False
+        series = self._series.get(_series_key(error), [error])
+        first, last = series[0].at, series[-1].last or series[-1].at
+        return first is not None and last is not None and is_still_repeating(first, last, log_end)
+
+    def _is_of_current_boot(self, event: Event) -> bool:
+        return event.at is not None and event.at.us >= self._boots_us.get(event.node, FOREVER_US)
+
+
+def _series_key(event: Event) -> tuple[str, str, str]:
+    """Return what the repeats of one error have in common. systemd logs the same words for every unit."""
+    return event.node, event.signature, event.fields.get("unit", "")
 
 
 def _times_found_working(intervals: Sequence[Interval]) -> dict[str, int]:

@@ -20,7 +20,7 @@ from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.findings.checks import overlapping_classes, withhold_contradicted_passes
 from pveforensics.findings.errors.error_parts import split_error
 from pveforensics.findings.errors.error_series import ErrorSeries, LoggedError, find_failing_series, report_series
-from pveforensics.findings.errors.relevance import LINES_PER_TRANSITION, STARTUP_US, ErrorJudge
+from pveforensics.findings.errors.relevance import LINES_PER_TRANSITION, STARTUP_US, ErrorJudge, PersistentErrors
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import (
     Benign,
@@ -130,7 +130,7 @@ def account_for_errors(
     is_excerpt = _is_excerpt_without_failure(lines, verdicts.findings)
     events = facts.events
     by_id = {signature.id: signature for signature in pack.signatures}
-    explained = _ExplainedTimes(verdicts, events, facts.history.boots)
+    explained = _ExplainedTimes(verdicts, facts)
     ledger = _ErrorLedger(verdicts.findings, explained, pack, cut)
 
     known: set[tuple[str, int]] = set()
@@ -541,7 +541,8 @@ def _lines_by_program(events: Iterable[Event]) -> dict[str, set[tuple[str, int]]
 class _ExplainedTimes:
     """The lines that findings and benign rules cite, and the periods in which errors are expected."""
 
-    def __init__(self, verdicts: Verdicts, events: Sequence[Event], boots: Sequence[Boot]) -> None:
+    def __init__(self, verdicts: Verdicts, facts: Facts) -> None:
+        events, boots = facts.events, facts.history.boots
         cited = [*_lines_of_findings(verdicts.findings), *(line for row in verdicts.benign for line in row.evidence)]
         self._lines = _places(cited)
         self._texts = group_by_key(((line.node, line.at.us // SECOND), line.text) for line in cited if line.at)
@@ -553,6 +554,9 @@ class _ExplainedTimes:
         self._signatures = {(event.signature, event.node) for event in cited_events}
         self._benign_signatures = {(event.signature, event.node) for event in events if self.is_benign(event)}
         self._spans = _spans_around_findings(verdicts.findings)
+        unplanned = (finding for finding in verdicts.findings if finding.class_ != "planned_shutdown")
+        self._unplanned_spans = _spans_around_findings(unplanned)
+        self._persistent = PersistentErrors(facts)
         self._spans_from_onsets = _spans_around_findings(verdicts.findings, before_s=0)
         self._disk_spans = _spans_around_disk_errors(filter(self._has_cited_signature, events))
         self._failing_since = _starts_of_open_failures(verdicts.findings)
@@ -588,7 +592,8 @@ class _ExplainedTimes:
         """Return whether a finding cites the line or was in progress around it, whatever the line says."""
         if event.at is None:
             return self._cites(event)
-        spans = self._spans.get(event.node, ())
+        # Planned work explains no error that outlasts it.
+        spans = (self._unplanned_spans if event in self._persistent else self._spans).get(event.node, ())
         return _is_in_one_span(spans, event.at, event.last or event.at) or self._cites(event)
 
     def covers(self, alarm: _Alarm) -> bool:
@@ -661,14 +666,14 @@ class _ExplainedTimes:
         """Return whether a startup or shutdown of the node explains a possibly repeated error message.
 
         Its `first` and its last line must each fall into a startup or shutdown. It must also not be repeated more often
-        than the number of these periods can account for.
+        than the number of these periods can account for, or still be logged at the end of the log.
         """
         if self.is_of_cluster_join(event):
             return True
         periods = self._transitions.get(event.node)
         if periods is None or not periods.around(first) or not periods.around(event.last or first):
             return False
-        return event.count <= LINES_PER_TRANSITION * len(periods)
+        return event.count <= LINES_PER_TRANSITION * len(periods) and event not in self._persistent
 
 
 class _CorosyncRestarts:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from pveforensics.history.episodes import is_stopping
+from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.nodes.services import HEALED, blocked_pmxcfs
 from pveforensics.index.by_node import boot_end_after, for_every_node
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
@@ -33,7 +33,7 @@ def _began_before(logged: Interval, listed: Interval) -> bool:
 
 def _logged_stop(view: TimelineIndex, node: str, at: Instant, event: Event) -> Interval | None:
     """Return the time from a stop of pmxcfs to its next start, if that took longer than a restart."""
-    if is_stopping(view, node, at):
+    if is_due_to_shutdown(view, node, at):
         return None
     boot_end = boot_end_after(view, node, at)
     until_us = boot_end.us if boot_end else FOREVER_US

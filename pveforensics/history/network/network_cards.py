@@ -8,7 +8,14 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, open_span
-from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.history.episodes import (
+    Episode,
+    NodeEpisodes,
+    events_of_kinds,
+    is_due_to_shutdown,
+    is_starting,
+    is_stopping,
+)
 from pveforensics.history.guests.bridges import bridges_without_uplink
 from pveforensics.history.undated_lines import uptime_us
 from pveforensics.index.by_node import (
@@ -46,6 +53,7 @@ _EFFECTS_OF_LOST_LINK = (
 
 CARDS_START_US = 4 * MINUTE
 """NICs are reconfigured repeatedly for this long after a boot, until the last service is running."""
+_RENEGOTIATION_S = 30
 
 _HANG_QUIET_US = 10 * MINUTE  # A NIC that hangs reports it again within minutes, until it is reset.
 _EXCERPT_GAP_US = DAY  # An excerpt may show only the first and the last message of a hang this long.
@@ -242,23 +250,34 @@ def explain_lost_link(view: TimelineIndex, node: str, event: Event) -> str:
     The reasons are `startup` (the node boots), `planned_stop` (it or its direct peer shuts down), `reload` (new network
     settings are applied) and `unused` (nothing uses the NIC).
     """
-    uptime, at = uptime_us(event), event.at
-    if uptime is not None and uptime <= CARDS_START_US:
+    at = event.at
+    if _is_loss_of_startup(view, node, event):
         return "startup"
     if _was_spare(view, node, event):
         return "unused"
     if at is None:
         return ""
-    if is_stopping(view, node, at) or _ends_at_restarted_node(view, node, event, at.us):
+    if is_due_to_shutdown(view, node, at) or _ends_at_restarted_node(view, node, event, at.us):
         return "planned_stop"
-    if view.starts_of_boots(node).any_between(at.us - CARDS_START_US, at.us + SECOND):
-        return "startup"
     if not any(begin <= at.us <= end for begin, end in _reloads(view, node)):
         return ""
     # A reload explains a lost carrier only if the link returns within a minute. Otherwise the fault outlasted it.
     card = _interface_of(event)
     ups = (_interface_of(line) for _, line in view.events_between(node, at.us, at.us + MINUTE, BACK))
     return "reload" if event.kind != LOST or card in ups else ""
+
+
+def _is_loss_of_startup(view: TimelineIndex, node: str, event: Event) -> bool:
+    """Return whether a link was lost soon after a boot, unless it had already worked in that boot and then stayed down."""
+    uptime, at = uptime_us(event), event.at
+    boot = view.starts_of_boots(node).after(at.us - CARDS_START_US - 1) if at else None
+    if at is None or boot is None or boot.us > at.us + SECOND:
+        return uptime is not None and uptime <= CARDS_START_US
+    returns = returns_by_card(view, node).get(_port_of(event))
+    if event.kind != LOST or returns is None or not returns.any_between(boot.us, at.us - 1):
+        return True
+    could_show_return = view.covered(node, at, at.plus(_RENEGOTIATION_S))
+    return not could_show_return or returns.any_between(at.us, at.us + CARDS_START_US)
 
 
 @remembered

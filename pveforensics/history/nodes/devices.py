@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.episodes import NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.history.episodes import NodeEpisodes, events_of_kinds, is_due_to_shutdown, is_starting, is_stopping
 from pveforensics.index.by_node import (
     boot_end_after,
     first_field,
@@ -62,24 +62,17 @@ def _failing_parts(view: TimelineIndex, node: str) -> Iterator[Interval]:
     Minor errors have `how` set to `few`. A serious error in the same period replaces that value. Otherwise, ten or more
     minor errors become `corrected` for a PCIe device and `complaints` for a controller.
     """
-    episodes = NodeEpisodes(view, node, HOUR)
+    episodes = NodeEpisodes(view, node, HOUR, marks_startup=True)
     first_name_by_kind: dict[str, str] = {}
     for at, event in events_of_kinds(view, node, *KINDS):
-        if is_stopping(view, node, at):
+        if is_due_to_shutdown(view, node, at):
             continue
         kind, how = KINDS[event.kind]
         name = first_field(event, "device", "device2", "device3", "port", "irq", "irq2", "controller")
         # QEMU does not name the device, but a nearby kernel message does.
         name = name or first_name_by_kind.get(kind, "")
         first_name_by_kind.setdefault(kind, name)
-        phase = "starting" if is_starting(view, node, at) else ""
-        fields = {
-            "device": name,
-            "kind": kind,
-            "how": how,
-            "driver": first_field(event, "driver", "driver2"),
-            "phase": phase,
-        }
+        fields = {"device": name, "kind": kind, "how": how, "driver": first_field(event, "driver", "driver2")}
         episode = episodes.add(at, event, f"device:{name or kind}@{node}", "failing", fields, kind)
         if episode.fields["how"] == "few":
             episode.fields["how"] = how

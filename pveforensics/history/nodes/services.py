@@ -10,7 +10,14 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.cluster.quorum import inquorate_spans
-from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping, newest_of
+from pveforensics.history.episodes import (
+    Episode,
+    NodeEpisodes,
+    events_of_kinds,
+    is_due_to_shutdown,
+    is_starting,
+    newest_of,
+)
 from pveforensics.index.by_node import boot_end_after, for_every_node, remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import corosync_runs
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
@@ -188,7 +195,7 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
         failure = _failure_of_event(event)
         if failure is None or not failure.unit:
             continue
-        if is_stopping(view, node, at) or _is_part_of_stop(failure, at, stop_requests):
+        if is_due_to_shutdown(view, node, at) or _is_part_of_stop(failure, at, stop_requests):
             continue
         unit = failure.unit
         if unit in outages and (
@@ -553,7 +560,7 @@ def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Eve
     """
     if event.kind in ALONE:
         return "stuck"
-    if is_stopping(view, node, at):
+    if is_due_to_shutdown(view, node, at):
         return ""
     if _is_ha_refused(event):
         return "refused"

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.episodes import NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.history.episodes import NodeEpisodes, events_of_kinds, is_due_to_shutdown
 from pveforensics.history.nodes.devices import losses_by_hub
 from pveforensics.history.storage.damaged_data import damage_of_all_copies
 from pveforensics.history.undated_lines import uptime_us
@@ -283,7 +283,7 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
     that time, which may explain the errors, and the disk reported no fault of its own. `together` is set if a USB hub
     lost several devices just before.
     """
-    episodes = NodeEpisodes(view, node, HOUR)
+    episodes = NodeEpisodes(view, node, HOUR, marks_startup=True)
     # The outages that can explain each kind of report. A SAN or RAID controller sends sense data for its volumes.
     explaining_outages = {
         "defect": SortedTimes.build(_offline_volumes(view, node)),
@@ -300,7 +300,6 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
             "remote": "",
             "pool": "",
             "together": "yes" if _has_time_near(hub_losses, at, before_us=10 * SECOND) else "",
-            "phase": "starting" if is_starting(view, node, at) else "",
         }
         fields = episodes.add(at, event, f"disk:{dev}@{node}", "failing", initial).fields
         if _has_time_near(_outages_that_can_affect(view, node, dev, at), at, before_us=NEAR_US, after_us=NEAR_US):
@@ -351,7 +350,8 @@ def _failure_events(view: TimelineIndex, node: str) -> Iterator[tuple[str, Event
     for at, event in events_of_kinds(view, node, *KINDS):
         dev = _failed_disk(event)
         dev = names.get(dev, dev)
-        is_planned = _is_loss(event) and (is_stopping(view, node, at) or _has_time_near(removals, at, before_us=HOUR))
+        is_expected = is_due_to_shutdown(view, node, at) or _has_time_near(removals, at, before_us=HOUR)
+        is_planned = _is_loss(event) and is_expected
         if dev and event.seq not in shared_damage and not is_planned:
             yield dev, event
 

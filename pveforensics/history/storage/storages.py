@@ -13,7 +13,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_starting, is_stopping
+from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_due_to_shutdown
 from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
@@ -158,14 +158,14 @@ def _confirm_degraded_pool(sign: StorageSign, lines: tuple[Evidence, ...], troub
 
 def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the storage problems that the logs of a node show, each from its first sign to its recovery."""
-    episodes = NodeEpisodes(view, node, QUIET_US, is_polled=True)
+    episodes = NodeEpisodes(view, node, QUIET_US, is_polled=True, marks_startup=True)
     repairs = PoolRepairs(episodes)
     runs = ScheduledRuns(episodes)
     describe = cache(partial(_describe_trouble, view, node))  # A storage that stays offline repeats one sign.
     for at, event in events_of_kinds(view, node, *STORAGE_EVENTS):
         repairs.read(event)
         sign = read_storage_sign(event)
-        if sign is None or not sign.name or is_stopping(view, node, at):
+        if sign is None or not sign.name or is_due_to_shutdown(view, node, at):
             continue
         sign = _with_smb_server(view, node, sign, at)
         fields = dict(describe(sign, setup_of(view).storages_since(at)))
@@ -174,11 +174,8 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
             _end_outage_when_reported_full(episodes, subject)
         # A sign without a state is a recovery. Undated signs get an episode of their own, apart from the dated one.
         if sign.state:
-            fields["phase"] = "starting" if is_starting(view, node, at) else ""
             runs.bridge_pause((subject, sign.state, "dated"), event)
             outage = episodes.add(at, event, subject, sign.state, fields, "dated" if at is not None else "")
-            # A problem that continues after the boot is not caused by the boot.
-            outage.fields["phase"] = outage.fields["phase"] and fields["phase"]
             _refine_with_sign(outage, sign)
             _start_with_stated_silence(outage, event)
             outage.fields["error"] = outage.fields["error"] or sign.error

@@ -35,7 +35,7 @@ per: node
 find:
   - {as: hang, state: mount.hung, on: same}
   - as: unexplained  # An outage that the logs show to be in progress has a finding of its own, which names the storage.
-    absence: {state: storage.offline, where: {closed_by: "", lapsed_at: "", source: {not: dump}}, on: same}
+    absence: {state: storage.offline, where: {closed_by: "", lapsed_at: "", phase: "", source: {not: dump}}, on: same}
     coverage: best_effort
 diagnose:
   - text: "Check which processes are still waiting, and whether the server process of a FUSE mount is stopped (state T)"
