@@ -15,6 +15,7 @@
 # - `blocks_io`: The cause is a storage failure. Without a logged end, it lasts until the end of the logs. If it names guests, the effect must
 #   involve one of them. Catastrophic command output without a time explains an effect that has no other link and no end.
 # - `lasted`: The minimum duration of the cause.
+# - `until_reset`: The cause began in the last 12 hours and ended with its boot, and the effect has no likely cause of its own.
 # - `logged_late`: The maximum time by which the first line of the cause may follow its effects. Unless the path is `standing`, a fault that
 #   ended over a minute before that line is not linked.
 # - `standing`: The cause is a setting that applies at all times. It is linked if the effect lists it among its own causes, or if both involve
@@ -594,6 +595,31 @@
   within: 1m
   logged_late: 2m
   because: during a backup without fleecing, guest writes wait for the backup server
+
+# Nothing logs a manual reset, so no cause is claimed.
+- causes: storage_failure
+  effects: unclean_boot
+  cause_rules: [nas-, storage-offline, share-mount, iscsi-lost, san-lost, pool-suspended]
+  effect_rules: boot-without
+  shared: same
+  within: 1m
+  while_it_lasts: true
+  lasted: 30s
+  until_reset: true
+  only_related: true
+  because: a node whose storage hangs often cannot shut down cleanly and is reset
+
+- causes: service_failure
+  effects: unclean_boot
+  cause_rules: [pmxcfs-blocked, services-blocked, daemon-waits]
+  effect_rules: boot-without
+  shared: same
+  within: 1m
+  while_it_lasts: true
+  lasted: 30s
+  until_reset: true
+  only_related: true
+  because: a node whose services hang often cannot shut down cleanly and is reset
 
 - causes: storage_failure
   effects: [service_failure, node_lost, unclean_boot]

@@ -25,6 +25,7 @@ from pveforensics.model.actions import HA_STACK, QUORUM, START_AT_BOOT, Action, 
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.setup.service_table import SERVICES
+from pveforensics.timebase import MINUTE
 
 _MOST_AT_EACH_END = 100
 """In a very long outage, the response is among its first and its last actions."""
@@ -56,6 +57,7 @@ _SETTINGS_OF_ASPECTS = {
     Aspect.OTHER: _GUEST_FIREWALL,
 }
 """What a function needs apart from the dependency model, as prefixes of resources."""
+_REMOUNT_US = 3 * MINUTE
 _WORDS_FOR_NO_SPACE = ("space", "nospace", "ENOSPC", "quota", "io-error")
 _GUEST_EDITS = (Verb.CHANGE, Verb.SET, Verb.UNLOCK, Verb.RESIZE, *_FREEING_VERBS)
 
@@ -123,7 +125,7 @@ class ActionReach:
         if disruption.is_side_effect or (own_node and action.resource and action.resource.node not in ("", own_node)):
             return Bearing.NONE
         if action.verb is Verb.BOOT and disruption.resource.kind is not ResourceKind.NODE:
-            return Bearing.NONE
+            return _bearing_of_boot(disruption, action)
         if self.touches(action) or _configures(action, disruption):
             return Bearing.NEEDED
         if disruption.is_of_job and action.trace is ActionTrace.EFFECT:
@@ -219,6 +221,12 @@ def _configures(action: Action, disruption: Disruption) -> bool:
     vmid = disruption.guest.partition(":")[2]
     prefixes = tuple(prefix.format(vmid=vmid) for prefix in _SETTINGS_OF_ASPECTS.get(disruption.aspect, ()))
     return action.resource is not None and str(action.resource).startswith(prefixes)
+
+
+def _bearing_of_boot(disruption: Disruption, boot: Action) -> Bearing:
+    """Return what a boot has to do with anything but its node. It mounts the storages of that node again."""
+    is_after_errors = disruption.aspect is Aspect.STORAGE and disruption.last_failure_us < boot.at.us
+    return Bearing.NEEDED if is_after_errors and disruption.end_us - boot.at.us <= _REMOUNT_US else Bearing.NONE
 
 
 def _bearing_on_itself(disruption: Disruption, action: Action) -> Bearing:

@@ -8,7 +8,13 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.fences import find_fence_facts
 from pveforensics.incidents.causes.revealing_edits import confirm_changes, find_revealing_edit
-from pveforensics.incidents.causes.root_cause import decide_cause, find_later_fault, find_node_loss, find_risks
+from pveforensics.incidents.causes.root_cause import (
+    decide_cause,
+    find_interrupted_fault,
+    find_later_fault,
+    find_node_loss,
+    find_risks,
+)
 from pveforensics.incidents.failures import failure_time, is_failure, is_risk, nodes_of
 from pveforensics.incidents.impact.downtime_rows import rows_of_other_stops
 from pveforensics.incidents.impact.exposed_guests import find_nodes_without_guests, find_storages_without_guests
@@ -112,6 +118,7 @@ def assess_incident(
         is_main_failure_over=index.has_recovered(view.head),
         ongoing=ongoing,
         node_loss=node_loss,
+        interrupted_fault=find_interrupted_fault(view),
         later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
         nodes_without_guests=() if impact else find_nodes_without_guests(index, view.findings),
         storages_without_guests=() if impact else find_storages_without_guests(index, view.findings),

@@ -88,6 +88,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     ongoing: Sequence[Finding]
     node_loss: Sequence[Finding]
     """The loss of nodes that took the guests down, if the main failure is that HA could not start them again."""
+    interrupted_fault: Finding | None
+    """A failure that came first, and lasted until its node went down for no known reason."""
     later_fault: Finding | None
     """A second fault that kept the node from returning to service."""
     nodes_without_guests: Collection[str]

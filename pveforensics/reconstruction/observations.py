@@ -8,6 +8,7 @@ from pveforensics.diagnosis.observations.output import observe_output
 from pveforensics.history.observations.logs import observe_backups, observe_ha, observe_tasks, observe_units
 from pveforensics.history.observations.pauses import observe_pauses
 from pveforensics.history.observations.states import observe_states
+from pveforensics.history.observations.storages import observe_storages
 from pveforensics.history.observations.views import close_failed_jobs, states_of_outages
 from pveforensics.history.outages import fold_outages
 from pveforensics.index.timeline_index import TimelineIndex
@@ -20,6 +21,7 @@ OBSERVERS = (
     observe_ha,
     observe_units,
     observe_backups,
+    observe_storages,
     observe_jobs,
     observe_pauses,
     observe_logins,

@@ -350,7 +350,7 @@ class CausalPath(Struct, frozen=True, omit_defaults=True):
     affect guests that are known to have their disks elsewhere.
 
     With `undated`, the effect may be a status without a time. With `only_related`, both findings become one incident,
-    but no link is claimed.
+    but no link is claimed. With `until_reset`, the cause must have ended with a boot whose end nothing else explains.
     """
 
     causes: tuple[str, ...]
@@ -364,6 +364,7 @@ class CausalPath(Struct, frozen=True, omit_defaults=True):
     standing: bool = False
     logged_late: float = 0.0
     lasted: float = 0.0
+    until_reset: bool = False
     blocks_io: bool = False
     except_rules: tuple[str, ...] = ()
     undated: bool = False

@@ -88,7 +88,9 @@ _CONSEQUENCE: Table = {
     "because": Required(fields.parse_text),
     **dict.fromkeys(("within", "logged_late", "lasted", "after_recovery"), fields.parse_duration),
     **dict.fromkeys(("cause_rules", "effect_rules", "except_rules", "cause_units", "effect_units"), _BEGINNINGS),
-    **dict.fromkeys(("while_it_lasts", "standing", "blocks_io", "undated", "only_related"), fields.parse_flag),
+    **dict.fromkeys(
+        ("while_it_lasts", "standing", "blocks_io", "undated", "only_related", "until_reset"), fields.parse_flag
+    ),
 }
 
 

@@ -25,7 +25,15 @@ from pveforensics.incidents.outages import return_of_service
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, Finding, ImpactRow, Phrase, join_names
-from pveforensics.model.wording import guest_label, list_guests, list_nodes, local_time, name_guests, zone_words
+from pveforensics.model.wording import (
+    guest_label,
+    list_guests,
+    list_nodes,
+    local_time,
+    name_guests,
+    without_parentheses,
+    zone_words,
+)
 from pveforensics.rulepack.reasons import is_shortened_command
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
@@ -230,8 +238,8 @@ def write_headline(
     do not fit, the second sentence is dropped. The reason is shortened or dropped instead if that makes room to say that
     guests are still down or lost data. The last resort is the failure alone.
     """
-    if after_loss := _after_node_loss(logs, incident, times):
-        return after_loss
+    if in_order := _after_node_loss(logs, incident, times) or _after_interrupted_fault(logs, incident, times):
+        return in_order
     view, impact = incident.view, incident.impact
     forms = _forms_of_failure(logs, incident, times)
     full = _first_that_fits(forms, most_words)
@@ -299,6 +307,21 @@ def _after_node_loss(logs: LogContext, incident: AssessedIncident, times: TimePh
     failure = as_sentence(describe(view.group, logs) + reason)
     headline = (*state_failure(logs, losses, times), Phrase("."), Phrase(f" {failure}", strong=True))
     return headline if count_headline_words(headline) <= MOST_WORDS else ()
+
+
+def _after_interrupted_fault(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> Sentence:
+    """Return a failure, followed by the end of its node; empty if there is none or something worse has followed."""
+    view, fault = incident.view, incident.interrupted_fault
+    if fault is None or incident.ongoing or doubt_about(view.head) or any(map(_is_grave, incident.impact)):
+        return ()
+    first = (*state_failure(logs, [fault], times), Phrase("."))
+    consequence = (Phrase(f" {as_sentence(fault.headline.consequence)}"),) if fault.headline.consequence else ()
+    node_end = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
+    second = (Phrase(f" Then {node_end}", strong=True), *_when(logs, view.group, times), Phrase("."))
+    on_guests = [*_impact_options(view, incident.impact), *_downtime_in_brief(incident.impact)]
+    endings = [(*second, sentence) for sentence in on_guests] or [second]
+    options = [(*first, *middle, *ending) for middle in (consequence, ()) for ending in endings]
+    return _first_that_fits([*options, ()], MOST_WORDS)
 
 
 def _is_grave(row: ImpactRow) -> bool:

@@ -6,6 +6,8 @@ table: {Storage: storage, Node: node, Server: server}
 cautions:
   - unless: has_no_disks
     text: Do not force an unmount while guests with disks on the storage are running, because their pending writes would be lost.
+  - when: hung_backup
+    text: Do not unlock {hung_backup} while its backup is running, because the task continues when the storage responds again.
 steps:
   - role: check
     text: Check that the server {server} is reachable.
@@ -50,6 +52,13 @@ steps:
     command: "timeout -k 5 20 pvesm status"
     expect: "Every enabled storage is `active`."
     unless: ids
+  - role: verify
+    text: Wait for the backup of {hung_backup} to end, which releases its lock.
+    on: "{node}"
+    command: "pvenode task list --source active --typefilter vzdump"
+    expect: No task is listed. Repeat the backup if it failed.
+    otherwise: If its task log shows no progress, stop the task in the web interface. Existing backups are kept.
+    when: hung_backup
   - role: change
     text: Check for read-only file systems inside {users}.
     when: users

@@ -9,7 +9,9 @@ sentences:
     text: "The log of {nodes} ends at {log_end.time} without a shutdown or a reason for stopping."
     link: without a shutdown
   - text: "A power loss, a hardware reset or a sudden kernel crash can stop a node before it logs anything."
-    unless: has_later_fault
+    unless: [has_later_fault, responder]
+  - text: "The node may have been reset manually, because {responder} had logged in during the failure. The logs do not confirm that."
+    link: logged in
   - role: recovery
     text: "{nodes} booted again {booted.at}[[ and rejoined the cluster {rejoined.at}]]."
     link: booted again

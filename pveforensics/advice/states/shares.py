@@ -93,11 +93,17 @@ def _unavailable_share(context: StateContext, outage: StepMatch, findings: tuple
         "server": server_of(context.view, storage.id, outage.node) if storage else _logged_server(outage),
         "mount": _own_mount_point(storage) if fields["state"] == "offline" else "",
         "users": fields.get("guests", "").split(),
+        "hung_backup": _guest_with_hung_backup(outage),
         "has_no_disks": len(ids) == 1 and not fields.get("guests") and not _may_hold_disks(storage),
     }
     return Need(
         "share-unavailable", subject=name_on_node(name or "a share", outage.node), facts=facts, findings=findings
     )
+
+
+def _guest_with_hung_backup(outage: StepMatch) -> list[str]:
+    is_waiting = outage.fields["state"] == "hung" or outage.fields.get("hung_backup") == "ongoing"
+    return outage.fields.get("backing_up", "").split() if is_waiting else []
 
 
 def _may_hold_disks(storage: Storage | None) -> bool:

@@ -9,8 +9,9 @@ from pveforensics.history.cluster.listed_members import member_rows
 from pveforensics.history.storage.storage_signs import is_healthy_pool
 from pveforensics.index.evidence import line_of_field, lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
+from pveforensics.index.storage_status import age_of_status, trusted_status
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Evidence, Interval, Snapshot
+from pveforensics.model import Evidence, Interval
 from pveforensics.model.outages import (
     Aspect,
     Capability,
@@ -40,14 +41,8 @@ _FAILED_STARTS = (
 )
 _SETTLED_HA_STATES = ("started", "stopped", "disabled", "ignored")
 
-_CACHE_EXPIRES_S = 300
-"""pmxcfs serves the last good status of a storage for this long (RRDEXPIRE in pve-cluster:src/pmxcfs/status.c)."""
-
 _QUIET_S = 60
 """`df` does not show a lack of inodes, so free space ends only write errors that had stopped this long before."""
-
-_POLL_S = 30
-"""A running pvestatd has checked every storage, and has logged each one that is offline, within this time."""
 
 
 class _OutputReading(NamedTuple):
@@ -120,25 +115,17 @@ def _pools(view: TimelineIndex) -> Iterator[_OutputReading]:
 def _storages(view: TimelineIndex) -> Iterator[_OutputReading]:
     """Yield `storage:<id>`, which works if it is active, and `space:<id>`, which also needs free space."""
     for dump in view.dumps("pvesm_status"):
-        age_s = _age_of_storage_status(view, dump)
+        age_s = age_of_status(view, dump)
         for row in dump.rows:
-            is_active = row.get("status") == "active"
+            status = trusted_status(view, dump, row)
+            if not status:
+                continue
+            is_active = status == "active"
             lines = lines_of_rows(dump, row)
             name = row.get("storage", "")
             yield _OutputReading(Capability(Aspect.STORAGE, name, dump.node), is_active, dump.at, lines, age_s)
             has_space = is_active and _has_space(row)
             yield _OutputReading(Capability(Aspect.SPACE, name, dump.node), has_space, dump.at, lines, age_s)
-
-
-def _age_of_storage_status(view: TimelineIndex, status: Snapshot) -> int:
-    """Return how old a status can be. `pvesm status` asks the storage, but the API repeats what pvestatd last sent."""
-    if not status.fields.get("is_cached") or status.at is None:
-        return 0
-    rows = (row for dump in view.dumps("metrics") for row in dump.rows if row["name"] == status.node)
-    sent = filter(None, (row_time(view, status.node, row["time"]) for row in rows))
-    # On a busy node, the last report of pvestatd is copied long before the status is asked for.
-    gap_s = min((math.ceil(abs(status.at.seconds_since(at))) for at in sent), default=_CACHE_EXPIRES_S)
-    return _POLL_S if gap_s <= _POLL_S else min(gap_s + _POLL_S, _CACHE_EXPIRES_S)
 
 
 def _storages_of_started_guests(

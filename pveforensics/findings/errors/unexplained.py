@@ -334,7 +334,7 @@ class _ErrorLedger:
 
     def _is_after_planned_reboot(self, event: Event, finding: Finding) -> bool:
         """Return whether the finding is a clean shutdown, which does not explain what fails in the next boot."""
-        if finding.class_ != "planned_shutdown" or finding.start is None or event.at is None:
+        if not _is_planned(finding) or finding.start is None or event.at is None:
             return False
         return not _is_cluster_service(event) and self._explained.has_booted(event.node, finding.start, event.at)
 
@@ -554,8 +554,7 @@ class _ExplainedTimes:
         self._signatures = {(event.signature, event.node) for event in cited_events}
         self._benign_signatures = {(event.signature, event.node) for event in events if self.is_benign(event)}
         self._spans = _spans_around_findings(verdicts.findings)
-        unplanned = (finding for finding in verdicts.findings if finding.class_ != "planned_shutdown")
-        self._unplanned_spans = _spans_around_findings(unplanned)
+        self._unplanned_spans = _spans_around_findings(filterfalse(_is_planned, verdicts.findings))
         self._persistent = PersistentErrors(facts)
         self._spans_from_onsets = _spans_around_findings(verdicts.findings, before_s=0)
         self._disk_spans = _spans_around_disk_errors(filter(self._has_cited_signature, events))
@@ -728,6 +727,10 @@ def _is_in_one_span(spans: Sequence[tuple[Instant, Instant]], first: Instant, la
     return begun_count > 0 and last.us <= spans[begun_count - 1][1].us
 
 
+def _is_planned(finding: Finding) -> bool:
+    return finding.class_ == "planned_shutdown"
+
+
 def _spans_around_findings(
     findings: Iterable[Finding], before_s: int = _BEFORE_S
 ) -> dict[str, Sequence[tuple[Instant, Instant]]]:
@@ -737,7 +740,7 @@ def _spans_around_findings(
         if finding.start is None or finding.class_ in _NO_NOISE:
             continue
         # Planned work is under way before its first line.
-        lead_s = _BEFORE_S if finding.class_ == "planned_shutdown" else before_s
+        lead_s = _BEFORE_S if _is_planned(finding) else before_s
         periods = list(_failed_runs(finding)) or [(finding.start, finding.end or finding.start)]
         for node in finding.nodes:
             spans[node] += ((start.plus(-lead_s), end.plus(_AFTER_S)) for start, end in periods)

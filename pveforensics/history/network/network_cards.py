@@ -251,7 +251,7 @@ def explain_lost_link(view: TimelineIndex, node: str, event: Event) -> str:
     settings are applied) and `unused` (nothing uses the NIC).
     """
     at = event.at
-    if _is_loss_of_startup(view, node, event):
+    if _is_loss_of_startup(view, node, event) and not is_due_to_shutdown(view, node, at):
         return "startup"
     if _was_spare(view, node, event):
         return "unused"

@@ -14,6 +14,7 @@ from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.by_node import for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.row_times import row_time
+from pveforensics.index.storage_status import timed_out_paths
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
 from pveforensics.setup.dated import setup_of
@@ -36,6 +37,14 @@ _SILENT_S = 60
 """pvestatd sends metrics every 10 s. If it has sent none for this long, it has not just begun to wait."""
 
 _Row = Mapping[str, str]
+
+
+class _HungMount(NamedTuple):
+    """A mount point, if known, with its kind of file system and the lines of the lookups that timed out on it."""
+
+    path: str
+    layer: str
+    lookups: tuple[Evidence, ...] = ()
 
 
 class _Collection(NamedTuple):
@@ -139,7 +148,7 @@ def _names(processes: Sequence[_Row], *, is_backup_running: bool = False) -> str
 
 
 def _hung_storage(view: TimelineIndex, node: str) -> Interval | None:
-    """Return the `hung` state of a storage on which a quick command timed out or pvestatd has long been waiting."""
+    """Return the `hung` state of a storage on which something quick timed out or pvestatd has long been waiting."""
     collection = _collection_of(view, node)
     # /etc/pve is a FUSE mount too, so its hang explains the waits for FUSE and a timeout of `df`.
     is_pmxcfs_hung = hung_pmxcfs(view, node) is not None
@@ -147,22 +156,39 @@ def _hung_storage(view: TimelineIndex, node: str) -> Interval | None:
     processes = [row for row in collection.processes if row["waits_for"] not in explained]
     timeouts = [row for row in collection.commands if _is_storage_timeout(row, is_pmxcfs_hung=is_pmxcfs_hung)]
     stuck = _stuck_processes(processes, is_pvestatd_silent=_is_pvestatd_silent(view, node, collection.at))
-    if not timeouts and not stuck:
-        return None
-    layer = _choose_layer(timeouts, stuck, processes)
+    mount = _find_silent_mount(view, node, processes)
+    if mount is None and (timeouts or stuck):
+        layer = _choose_layer(timeouts, stuck, processes)
+        mount = _HungMount(_only_mount(view, node, layer), layer)
+    return _describe_hang(view, node, mount, timeouts) if mount else None
+
+
+def _describe_hang(view: TimelineIndex, node: str, mount: _HungMount, timeouts: Sequence[_Row]) -> Interval:
+    collection = _collection_of(view, node)
+    layer = mount.layer
     waiting = _waiting_for(collection, layer)
     is_backup_waiting = any(row["name"] in _BACKUP_PROGRAMS for row in waiting)
     backing_up = guest_in_backup(view, node, collection.at) if is_backup_waiting and collection.at else ""
     fields = {
         "layer": layer,
-        "storage": _only_storage(view, node, layer, collection.at),
+        "storage": _storage_on(view, mount.path, collection.at),
         "waiting": _names(waiting, is_backup_running=bool(backing_up)),
         "backing_up": backing_up,
         "command": _program(timeouts[0]) if timeouts else "",
-        "signs": str(len(timeouts) + len(waiting)),
+        "signs": str(len(timeouts) + len(waiting) + len(mount.lookups)),
     }
-    lines = collection.lines(timeouts, waiting)
+    lines = (*mount.lookups, *collection.lines(timeouts, waiting))
     return Interval(f"mount:{layer or 'unknown'}@{node}", "hung", collection.at, None, fields, lines)
+
+
+def _find_silent_mount(view: TimelineIndex, node: str, processes: Sequence[_Row]) -> _HungMount | None:
+    """Return a share on which a lookup timed out while processes waited. A timeout alone may be a disk in standby."""
+    awaited = {row["waits_for"] for row in processes}
+    for dump, row in timed_out_paths(view, node):
+        layer = _LAYER_OF_MOUNT.get(row["fstype"].partition(".")[0], "")
+        if layer and layer in awaited and not _SYSTEM_MOUNT.match(row["mount"]):
+            return _HungMount(row["mount"], layer, lines_of_rows(dump, row))
+    return None
 
 
 def _stuck_processes(waiting: Sequence[_Row], *, is_pvestatd_silent: bool) -> list[_Row]:
@@ -195,14 +221,16 @@ def _is_pvestatd_silent(view: TimelineIndex, node: str, now: Instant | None) -> 
     return now is not None and last is not None and now.seconds_since(last) > _SILENT_S
 
 
-def _only_storage(view: TimelineIndex, node: str, layer: str, at: Instant | None) -> str:
-    """Return the ID of the storage on the node's only mount of a kind, or the empty text."""
+def _only_mount(view: TimelineIndex, node: str, layer: str) -> str:
+    """Return the node's only mount point of a kind, or the empty text."""
     rows = (row for dump in view.snapshots_of(node, "shared_mounts") for row in dump.rows)
     mounts = {row["mount"] for row in rows if _LAYER_OF_MOUNT[row["type"]] == layer}
-    paths = [mount for mount in mounts if not _SYSTEM_MOUNT.match(mount)]
-    if len(paths) != 1:
-        return ""
+    return only_name([mount for mount in mounts if not _SYSTEM_MOUNT.match(mount)])
+
+
+def _storage_on(view: TimelineIndex, mount: str, at: Instant | None) -> str:
+    """Return the ID of the storage at a mount point, or the empty text."""
     storages = setup_of(view).storages(at).or_else({})
     return next(
-        (name for name, storage in storages.items() if storage.options.get("path", f"/mnt/pve/{name}") == paths[0]), ""
+        (name for name, storage in storages.items() if storage.options.get("path", f"/mnt/pve/{name}") == mount), ""
     )

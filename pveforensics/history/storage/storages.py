@@ -15,6 +15,7 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_due_to_shutdown
 from pveforensics.history.guests.paused_guests import paused_guests
+from pveforensics.history.jobs.tasks import storage_of_backup_job
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
 from pveforensics.history.storage.storage_signs import (
@@ -48,6 +49,9 @@ TELLS_ITS_END = frozenset(
 SURE_SOURCES = frozenset({"kernel", "zed"})
 """The sources that report what failed. pvestatd reports only that a storage is unavailable."""
 
+
+_LONGEST_STALL_US = 30 * SECOND
+"""A guest's disk can stall for this long without an error, which is the SCSI command timeout of Linux."""
 
 _LONGEST_BACKUP_US = 12 * HOUR
 _BACKUP_EVENTS = ("backup.guest_start", "backup.guest_end", "backup.guest_failed", "backup.job_end")
@@ -347,6 +351,9 @@ def _describe_name(sign: StorageSign, ids: Sequence[str]) -> dict[str, str]:
 def _add_mount_error(outage: Interval) -> Interval:
     """Add the error that says that a storage is not mounted or its server is down. Others only repeat the outage."""
     errors = (found[0] for line in outage.evidence if (found := _NOT_MOUNTED.search(line.text)))
+    # The directory of a share is the first thing to time out when its server goes offline.
+    if any("' is not online" in line.text for line in outage.evidence):
+        errors = (error for error in errors if "is unreachable" not in error)
     return replace(outage, fields={**outage.fields, "mount_error": next(errors, "")})
 
 
@@ -414,13 +421,29 @@ def _add_what_waited(view: TimelineIndex, node: str, outage: Interval) -> Interv
     near = view.events_between(node, outage.start.us - 2 * MINUTE, until + 15 * SECOND, *WAITS, "task.end")
     # The first 200 events are enough, because they yield only a few distinct words.
     blocked = set(islice(filter(None, (_what_waited(event) for _, event in near)), 200))
-    # A guest's disk can stall for 30 s without an error, which is the SCSI command timeout of Linux.
-    brief = "yes" if outage.end is not None and outage.end.us - outage.start.us <= 30 * SECOND else "no"
+    brief = "yes" if outage.end is not None and outage.end.us - outage.start.us <= _LONGEST_STALL_US else "no"
     backing_up = guest_in_backup(view, node, outage.start)
     fields = {"blocked": ", ".join(sorted(blocked)), "brief": brief, "backing_up": backing_up}
+    if backing_up and _has_held_up_backup(view, node, outage):
+        fields["hung_backup"] = "ongoing" if outage.end is None else "interrupted"
     if outage.state == "offline" and outage.end is None and (paused := _guests_in_io_error(view, node)):
         fields |= {"paused": " ".join(paused), "paused_names": join_names(paused)}
     return replace(outage, fields={**outage.fields, **fields})
+
+
+def _has_held_up_backup(view: TimelineIndex, node: str, outage: Interval) -> bool:
+    """Return whether the backup that was running when a share went offline wrote to it, and never got any further."""
+    is_lost_share = outage.state == "offline" and outage.fields["kind"] in ("nfs", "cifs")
+    has_lasted = outage.fields["closed_by"] in (ClosedBy.NOTHING, ClosedBy.BOOT_END) and LAPSED_AT not in outage.fields
+    start, until = outage.start, outage.end or view.last_sign(node)
+    if not (is_lost_share and has_lasted) or start is None or until is None:
+        return False
+    jobs = view.events_between(node, start.us - _LONGEST_BACKUP_US, start.us, "backup.job_start")
+    is_target = any(storage_of_backup_job(job) in outage.fields["ids"].split() for _, job in jobs[-1:])
+    later = view.events_between(node, start.us, until.us, *_BACKUP_EVENTS, "task.end")
+    has_moved_on = any(event.kind != "task.end" or event.fields.get("type") == "vzdump" for _, event in later)
+    is_watched = until.us - start.us >= _LONGEST_STALL_US and view.covered(node, start, until)
+    return is_target and is_watched and not has_moved_on
 
 
 @remembered

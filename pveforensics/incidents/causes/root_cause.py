@@ -30,10 +30,13 @@ from pveforensics.model import (
     Finding,
     GuestOutage,
 )
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import MINUTE, SECOND
 
 _LEAD_UP_US = 30 * MINUTE
 """A failure that began at least this long before the main failure is not part of the same event."""
+
+_REACTION_US = 30 * SECOND
+"""What fails this shortly before a node goes down is more likely a part of its crash."""
 
 _EXCLUDING_RULES = ("corosync-address-missing", "corosync-setup-broken", "corosync-traffic-blocked")
 """A node cannot be a member in these states, so they explain its lack of quorum without further evidence."""
@@ -206,6 +209,19 @@ def find_node_loss(view: IncidentView) -> list[Finding]:
     if worst is None or doubt_about(worst):
         return []
     return [loss for loss in losses if is_same_failure(worst, loss)]
+
+
+def find_interrupted_fault(view: IncidentView) -> Finding | None:
+    """Return the failure that lasted until its node went down for no known reason. A manual reset looks like that."""
+    head = view.head
+    if head.class_ != "unclean_boot" or len(view.group) > 1 or find_ancestors(view) or claimed_causes(head):
+        return None
+    for problem in sorted(view.problems, key=time_order):
+        is_hang = problem.class_ in ("storage_failure", "service_failure") and problem.ending is Ending.INTERRUPTED
+        is_earlier = problem.start is not None and start_us(head) - problem.start.us >= _REACTION_US
+        if is_hang and is_earlier and problem.nodes == head.nodes and not doubt_about(problem):
+            return problem
+    return None
 
 
 def find_later_fault(view: IncidentView, outages: Sequence[GuestOutage]) -> Finding | None:

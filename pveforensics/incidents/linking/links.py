@@ -18,11 +18,11 @@ from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.guests.guest_changes import DOWN
 from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
-from pveforensics.model import POSSIBLE, Course, Criticality, Ending, Evidence, Finding, History, Interval, Link
+from pveforensics.model import LIKELY, POSSIBLE, Course, Criticality, Ending, Evidence, Finding, History, Interval, Link
 from pveforensics.model.dependencies import Dependencies
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import HOUR, SECOND, Instant
 
 CLASSES: dict[str, dict[str, Any]] = read_table(__file__, "classes.toml")
 
@@ -38,6 +38,7 @@ MOST_DOUBT_S = 60.0
 
 HA_CLASSES = ("ha_failure", "ha_replication_mismatch")
 _REJOIN_S = 180.0  # HA has recovered the guests of a lost node, or the node has rejoined, this long after its boot.
+_LONGEST_BEFORE_RESET_US = 12 * HOUR  # An older failure is a matter of its own.
 
 LOOKED_BACK = 64  # At most this many causes of one class, the latest ones, are considered for one effect.
 TASK_LOG_LINES = 20  # An undated failure explains a task's error only if it is logged at most this many lines earlier.
@@ -472,6 +473,8 @@ def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding, doubt_us: fl
     lasted_us = None if cause.end is None else cause.end.us - cause.start.us
     if lasted_us is not None and lasted_us < leads.lasted * SECOND:
         return False
+    if leads.until_reset and not _may_have_prompted_reset(cause, effect):
+        return False
     # If the cause blocks I/O until the logs end, a guest may begin to hang at any later time.
     is_still_blocking = leads.blocks_io and _is_unended(cause)
     longest_delay_us = math.inf if is_still_blocking else _latest_effect_us(leads, lasted_us)
@@ -479,6 +482,13 @@ def _is_in_time(leads: CausalPath, cause: Finding, effect: Finding, doubt_us: fl
     if lasted_us is None:
         longest_delay_us += _last_seen_us(cause, effect) - cause.start.us
     return -doubt_us - leads.logged_late * SECOND <= delay_us <= longest_delay_us + doubt_us
+
+
+def _may_have_prompted_reset(failure: Finding, reset: Finding) -> bool:
+    """Return whether a failure of the last hours lasted until a reset that has no likely cause."""
+    is_recent = start_us(reset) - start_us(failure) <= _LONGEST_BEFORE_RESET_US
+    is_explained = any(cause.confidence >= LIKELY and cause.cause != "unknown" for cause in reset.causes)
+    return failure.ending is Ending.INTERRUPTED and is_recent and not is_explained
 
 
 def _failed_us(effect: Finding) -> int:

@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Callable, Container, Iterable, Mapping
+from functools import partial
 from typing import TypeVar
 
 from msgspec.structs import replace
@@ -11,6 +12,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
 from pveforensics.index.copies_of_etc_pve import CopiesOfEtcPve
 from pveforensics.index.evidence import whole_number
+from pveforensics.index.storage_status import trusted_status
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
 from pveforensics.setup.collected.affinity import (
@@ -84,7 +86,7 @@ def configuration_of_view(view: TimelineIndex) -> Configuration:
         mappings=_resource_mappings(view),
         listings=_datasets_by_node(copies),
         volumes=_read_by_node(copies, "lvs", _logical_volumes),
-        status=_read_by_node(copies, "pvesm_status", _storage_status),
+        status=_read_by_node(copies, "pvesm_status", partial(_storage_status, view)),
         bridges=_bridges_by_node(view),
         devices=_read_by_node(copies, "lspci", _pci_devices),
         vnets=frozenset(row["_id"] for row, _ in _section_lines(copies, "sdn_vnets") or ()),
@@ -368,9 +370,12 @@ def _logical_volumes(rows: Iterable[Row]) -> dict[tuple[str, str], Evidence]:
     return {(row["vg"], row["lv"]): line for dump, row in rows if (line := dump.line_of_row(row))}
 
 
-def _storage_status(rows: Iterable[Row]) -> dict[str, tuple[str, str, Evidence | None]]:
+def _storage_status(view: TimelineIndex, rows: Iterable[Row]) -> dict[str, tuple[str, str, Evidence | None]]:
     """Return the status, total size and line of each storage in `pvesm status`. API lists have no size."""
-    return {row["storage"]: (row["status"], row.get("total", ""), dump.line_of_row(row)) for dump, row in rows}
+    return {
+        row["storage"]: (trusted_status(view, dump, row), row.get("total", ""), dump.line_of_row(row))
+        for dump, row in rows
+    }
 
 
 def _bridges_by_node(view: TimelineIndex) -> dict[str, frozenset[str]]:

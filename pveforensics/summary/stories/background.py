@@ -113,6 +113,10 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     if deciding and not texts:
         texts.append("The exact cause.")
     yield from (Statement(NarrativeRole.UNKNOWN, text) for text in (*texts, *deciding))
+    fault = incident.interrupted_fault
+    if fault is not None and not fault.headline.because:
+        clause = in_mid_sentence(describe([fault], logs), logs.nodes)
+        yield Statement(NarrativeRole.UNKNOWN, f"The logs do not show why {clause}.")
 
 
 def tell_open_end(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:

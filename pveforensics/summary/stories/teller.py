@@ -145,7 +145,11 @@ class _Narration:
         opening = self._tell(first)
         for obstacle in list(filter(role_of_requirement, view.findings))[:_MOST_OBSTACLES]:
             main += self._tell([obstacle])
-        return [opening, *between, main]
+        fault = self._incident.interrupted_fault
+        if fault is None:
+            return [opening, *between, main]
+        end = describe_end(self._index, [fault])
+        return [self._tell([fault]), opening, *between, main, [end] if end else []]
 
     def _tell(self, group: _Group) -> list[Statement]:
         """Return the story of equal findings, or else their general form. It is empty if they are already covered."""

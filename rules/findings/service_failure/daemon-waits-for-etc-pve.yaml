@@ -20,7 +20,7 @@ merge: 30m
 find:
   - {as: stuck, event: hung_task, where: {comm: [pveproxy, pveproxy worker, pvedaemon, pvedaemon worke, pvestatd, pvescheduler, pve-firewall, pve-ha-lrm, pve-ha-crm, pvesr, pvecm, pvesh, qm, pct, spiceproxy]}, on: same}
   - {as: trace, event: fuse_wait, on: same, between: [stuck.start, stuck.start + 1s]}
-  - {as: storages, absence: {state: [storage.slow, storage.offline], on: same, between: [stuck.start - 30m, stuck.end + 10m]}, coverage: best_effort}
+  - {as: storages, absence: {state: [storage.slow, storage.offline], where: {phase: ""}, on: same, between: [stuck.start - 30m, stuck.end + 10m]}, coverage: best_effort}
   - {as: first, event: [pmxcfs_cpg_failed, pmxcfs_cpg_retry], on: same, between: [stuck.start - 15m, stuck.start], pick: first, optional: true}
   - {as: send, event: [pmxcfs_cpg_failed, pmxcfs_cpg_retry], on: same, between: [stuck.start - 15m, stuck.start], pick: last, optional: true}
 proof: [stuck, trace, send]

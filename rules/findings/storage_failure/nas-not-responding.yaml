@@ -11,9 +11,13 @@ headline:
   recovered: "responded again"
   nodes_after: on
   because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]]"
-  consequence: "[[A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
+  consequence: "[[{store.fields.hung_backup}]]"
   reason: "storage {store.fields.storage} stopped responding"
 phrases:
+  store.fields.hung_backup:
+    "": "[[A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
+    ongoing: "The backup of {store.fields.backing_up} hangs on it and keeps the guest locked."
+    interrupted: "The backup of {store.fields.backing_up} hung."
   store.fields.dated_by:
     "": "[[The problem was detected at {store.start}.]]"
     timeout: "[[According to the timeout that the kernel logged, the server had not responded since {store.start}.]]"

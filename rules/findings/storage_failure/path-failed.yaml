@@ -21,7 +21,7 @@ merge: 10m
 find:
   # The count of remaining paths proves no failure, because it is also logged when a path returns.
   - {as: path, event: storage.path_failed, on: same}
-  - {as: known, absence: {any: [{state: [storage.offline, storage.degraded], on: same}, {event: storage.lun_deleted, on: any, between: [path.start - 5m, path.start + 1m]}]}, coverage: best_effort}
+  - {as: known, absence: {any: [{state: [storage.offline, storage.degraded], where: {phase: ""}, on: same}, {state: [storage.offline, storage.degraded], on: same, between: [path.start - 2m, path.end + 2m]}, {event: storage.lun_deleted, on: any, between: [path.start - 5m, path.start + 1m]}]}, coverage: best_effort}
 diagnose:
   - text: "Check the state of the multipath paths"
     on: "{node}"

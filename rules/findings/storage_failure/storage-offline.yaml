@@ -11,9 +11,13 @@ headline:
   recovered: "came online again"
   nodes_after: on
   because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]]"
-  consequence: "[[The outage includes storage {store.fields.other_storages} on the same server, {store.fields.lost_server}.]]"
+  consequence: "[[{store.fields.hung_backup}]]"
   reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} was offline"
 phrases:
+  store.fields.hung_backup:
+    "": "[[The outage includes storage {store.fields.other_storages} on the same server, {store.fields.lost_server}.]]"
+    ongoing: "The backup of {store.fields.backing_up} hangs on it and keeps the guest locked."
+    interrupted: "The backup of {store.fields.backing_up} hung."
   store.fields.lacks: {"": "was offline", vg: "was unavailable"}
   store.fields.named_by: {vg: "on volume group"}
   store.fields.storage: {a Windows share: "on an SMB server"}
@@ -66,6 +70,9 @@ diagnose:
     while: lasting
 avoid:
   - text: "Do not write to the mount point while the storage is unmounted, because the data would fill the root file system of {node}"
+    where: {hung_backup: ""}
+  - text: "Do not reset {node} because of the hung backup, as it resumes when the server responds again"
+    where: {hung_backup: ongoing}
 fix: []
 prevent:
   - text: "Before you power off {store.fields.host} again, shut down the guests that have disks on {store.fields.server}"

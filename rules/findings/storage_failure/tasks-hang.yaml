@@ -23,7 +23,7 @@ find:
       - {absence: {event: fuse_wait, on: same, between: [stuck.start, stuck.start + 1s]}, coverage: best_effort}
       - {absence: {event: hung_task, where: {comm: [pveproxy, pveproxy worker, pvedaemon, pvedaemon worke, pvestatd, pvescheduler, pve-firewall, pve-ha-lrm, pve-ha-crm, pvesr, pvecm, pvesh, qm, pct, spiceproxy]}, on: same, between: [stuck.start, stuck.start]}, coverage: best_effort}
   - as: calm
-    absence: {any: [{state: [storage.slow, storage.offline, storage.degraded, disk.failing, filesystem.damaged], on: same, between: [stuck.start - 30m, stuck.end + 10m]}, {event: [kernel_oops, zfs_panic, soft_lockup, hard_lockup], on: same, between: [stuck.start - 1d, stuck.end + 10m]}]}
+    absence: {any: [{state: [storage.slow, storage.offline, storage.degraded, disk.failing, filesystem.damaged], where: {phase: ""}, on: same, between: [stuck.start - 30m, stuck.end + 10m]}, {event: [kernel_oops, zfs_panic, soft_lockup, hard_lockup], on: same, between: [stuck.start - 1d, stuck.end + 10m]}]}
     coverage: best_effort
   - as: shortage  # The collected state says nothing about a hang long before the end of the log.
     all:
@@ -95,6 +95,15 @@ examples:
         Mar 14 02:13:07 alpha kernel: INFO: task vhost-40211:40215 blocked for more than 120 seconds.
         Mar 14 02:30:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
     expect: {fires: false}
+  - name: a storage that was merely late at boot explains nothing
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.8.12-4
+        Mar 14 02:00:20 alpha pvestatd[1820]: storage 'nas' is not online
+        Mar 14 02:05:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:13:07 alpha kernel: INFO: task vhost-40211:40215 blocked for more than 120 seconds.
+        Mar 14 02:30:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+    expect: {fires: {nodes: [alpha]}}
   - name: the log of one other daemon
     lines:
       alpha: |

@@ -8,6 +8,7 @@ from pveforensics.timebase import SECOND
 FACTS = {
     "log_end": "The last line of the only node, if a complete system log ends there without any part of a shutdown.",
     "has_hint": "The logs have a message or a known bug that may explain the reset.",
+    "responder": "The account that logged in during an earlier failure which lasted until the node went down.",
     "has_later_fault": "A second fault kept the node from returning to service.",
 }
 
@@ -19,8 +20,19 @@ def find_facts(context: StoryContext) -> StoryFacts:
     return {
         "log_end": _find_log_end(context, context.finding) if is_single else None,
         "has_hint": bool(headline.lead or headline.known or headline.detail),
+        "responder": _find_responder(context),
         "has_later_fault": context.incident.later_fault is not None,
     }
+
+
+def _find_responder(context: StoryContext) -> StoryFact | None:
+    fault = context.incident.interrupted_fault
+    if fault is None or fault.start is None or fault.end is None:
+        return None
+    logins = context.index.actions.logins.touching(fault.start.us, fault.end.us)
+    # A session that has been open for long shows nobody at work.
+    new = [login for login in logins if login.node in fault.nodes and login.start >= fault.start]
+    return StoryFact(new[-1].user, new[-1].evidence) if new else None
 
 
 def _find_log_end(context: StoryContext, finding: Finding) -> StoryFact | None:
