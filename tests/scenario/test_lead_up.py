@@ -79,6 +79,35 @@ def test_normal_load_is_stated_if_a_node_went_down_for_an_unknown_reason(tmp_pat
     assert "Before the failure, alpha had" in pveforensics.analyze(bundle).to_markdown()
 
 
+LOST_LINK = "corosync[800]:   [KNET  ] link: host: 2 link: 0 is down", "pmxcfs[900]: [status] notice: node lost quorum"
+FAILED_START = (
+    "qm[9]: <root@pam> end task UPID:alpha:00000D00:000070CA:69B4C120:qmstart:100:root@pam: bridge 'vmbr7' does not exist",
+)
+RISE = [0.1] * 8 + [0.99] * 4
+BURST = [0.1] * 8 + [0.99, 0.99, 0.1, 0.1]
+
+
+@pytest.mark.parametrize(
+    ("messages", "booted", "loads", "is_notable"),
+    [
+        (LOST_LINK, "01:00", RISE, True),
+        (LOST_LINK, "01:00", BURST, False),
+        (LOST_LINK, "01:57", RISE, False),
+        (FAILED_START, "01:00", RISE, False),
+    ],
+)
+def test_load_is_on_the_first_screen_only_where_it_can_matter(tmp_path, messages, booted, loads, is_notable):
+    lines = [f"{booted}:00+00:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"]
+    lines += (f"02:00:00+00:00 alpha {message}" for message in messages)
+    log = "".join(f"2026-03-14T{line}\n" for line in lines)
+    times = range(1_773_453_600 - 10 * len(loads), 1_773_453_600, 10)
+    samples = (journal_line("pve2-node/alpha", at, cpu=load).rstrip() for at, load in zip(times, loads, strict=True))
+    bundle = tmp_path / "node.tgz"
+    bundle.write_bytes(tarball({"alpha/syslog": log.encode(), f"alpha/{JOURNAL}": "\n".join([*samples, ""]).encode()}))
+    (lead_up,) = pveforensics.analyze(bundle).document.metrics
+    assert lead_up.notable is is_notable
+
+
 def test_a_backup_without_a_logged_end_gets_none():
     kinds = ("guest_start", "guest_start", "guest_failed", "job_end")
     events = [Event(f"backup.{kind}", "pve2", START.plus(second)) for second, kind in enumerate(kinds)]

@@ -33,6 +33,7 @@ from pveforensics.summary.lead_up.gauges import (
     read_gauge,
     usual_value,
 )
+from pveforensics.summary.lead_up.relevance import MetricRelevance
 from pveforensics.summary.lead_up.sentence import describe_courses
 from pveforensics.timebase import Instant, Meaning
 
@@ -114,7 +115,10 @@ class _LeadUpMaker:
         node, period, drafts = candidates[0]
         courses = [course for draft in drafts for course in draft.courses]
         failure = "reset" if head.rule == "self-fence" else "failure"
-        text, evidence = describe_courses(courses, at, failure, self._grown_guest(summary, node, courses))
+        fault = self._findings.get(summary.cause.finding or "", head)
+        relevance = MetricRelevance(fault, summary.cause.basis, node, self._boots.get(node, ()))
+        notable = _notable_courses(courses, relevance)
+        text, evidence = describe_courses(notable or courses, at, failure, self._grown_guest(summary, node, courses))
         start = max(period.start, min(course.drawn[0].sample.start for course in courses))
         # Even normal values help if a node went down for no known reason, because they speak against an overload.
         is_unexplained_loss = head.is_node_end and summary.cause.basis is CauseBasis.UNKNOWN
@@ -128,7 +132,7 @@ class _LeadUpMaker:
             backups=self._backups(node, start, period.end),
             charts=tuple(draft.finish() for draft in drafts),
             evidence=evidence,
-            notable=is_unexplained_loss or any(course.is_notable for course in courses),
+            notable=bool(notable) or (is_unexplained_loss and relevance.are_worth_stating(courses)),
         )
 
     def _draft_nodes(self, summary: IncidentSummary, head: Finding, at: Instant) -> Iterator[_NodeDraft]:
@@ -214,6 +218,10 @@ class _LeadUpMaker:
             if sizes := [sample.values[quantity] for sample in samples if sample.values.get(quantity)]:
                 return sizes[-1] - sizes[0]
         return 0.0
+
+
+def _notable_courses(courses: Sequence[GaugeCourse], relevance: MetricRelevance) -> list[GaugeCourse]:
+    return [course for course in courses if course.is_notable and relevance.can_matter(course)]
 
 
 def _describe_other_nodes(others: Sequence[_NodeDraft]) -> Iterator[str]:

@@ -12,7 +12,7 @@ _FEWEST_USUAL_VALUES = 6
 _RECENT_S = 600
 _JUMP_S = 60
 _JUMP_SHARE = 0.7
-_SIZES = (Quantity.MEMORY_USED, Quantity.SWAP_USED, Quantity.DISK_USED)
+SIZES = (Quantity.MEMORY_USED, Quantity.SWAP_USED, Quantity.DISK_USED)
 
 
 class Gauge(NamedTuple):
@@ -28,7 +28,7 @@ class Gauge(NamedTuple):
         """Return a percentage or a rate."""
         if self.quantity is Quantity.MEMORY_USED:
             return memory_usage(sample.values)
-        return sample.percent(self.quantity) if self.quantity in _SIZES else sample.values.get(self.quantity)
+        return sample.percent(self.quantity) if self.quantity in SIZES else sample.values.get(self.quantity)
 
     def format(self, value: float) -> str:
         """Return `61 %` or `110 MB/s`."""
@@ -92,7 +92,7 @@ class GaugeCourse(NamedTuple):
         """The last value before a rise began, or before a final jump that makes up most of it."""
         values = sorted(point.value for point in self.before)
         # Load fluctuates, and pvestatd's first sample has 0 % CPU, so its lowest quarter is no level to rise from.
-        floor = values[0 if self.gauge.quantity in _SIZES else len(values) // 4]
+        floor = values[0 if self.gauge.quantity in SIZES else len(values) // 4]
         # Averages spread a jump over two of their periods.
         jump_s = 2 * _JUMP_S if self.last.sample.is_average else _JUMP_S
         before_jump = min(point.value for point in self._latest(jump_s))
