@@ -46,13 +46,13 @@ VERBS_OF_JOBS = {
 }
 """The actions that try such work again. A guest can be started and stopped without any bearing on it."""
 _BACKUP_SETTINGS = ("file:/etc/pve/jobs.cfg", "file:/etc/vzdump.conf", "backup_job:")
-_SSH_SETTINGS = ("file:/etc/ssh/", "file:/root/.ssh/", "service:ssh")
+SSH_SETTINGS = ("file:/etc/ssh/", "file:/root/.ssh/", "service:ssh")
 _GUEST_FIREWALL = ("file:/etc/pve/firewall/{vmid}.fw",)
 _SETTINGS_OF_ASPECTS = {
     Aspect.BACKUP: _BACKUP_SETTINGS,
     Aspect.BACKUPS: _BACKUP_SETTINGS,
-    Aspect.JOB: _SSH_SETTINGS,
-    Aspect.MIGRATION: _SSH_SETTINGS,
+    Aspect.JOB: SSH_SETTINGS,
+    Aspect.MIGRATION: SSH_SETTINGS,
     Aspect.LOGIN: ("account:", "file:/etc/pve/user.cfg", "file:/etc/shadow", *PARTS["login"].settings),
     Aspect.OTHER: _GUEST_FIREWALL,
 }
@@ -126,12 +126,17 @@ class ActionReach:
             return Bearing.NONE
         if action.verb is Verb.BOOT and disruption.resource.kind is not ResourceKind.NODE:
             return _bearing_of_boot(disruption, action)
-        if self.touches(action) or _configures(action, disruption):
+        if self.touches(action) or _configures(action, disruption.aspect, disruption.guest):
             return Bearing.NEEDED
         if disruption.is_of_job and action.trace is ActionTrace.EFFECT:
             return Bearing.NONE
         is_of_node = action.resource is None or bool(action.resource.node)
         return Bearing.NEARBY if is_of_node and action.node in self.nodes else Bearing.NONE
+
+    def is_set_up_by(self, action: Action) -> bool:
+        """Return whether an action concerns the settings of a function that failed, such as the backup jobs."""
+        aspects = {seen.capability.aspect for failure in self._failures for seen in failure.observations}
+        return any(_configures(action, aspect) for aspect in aspects)
 
     def touches(self, action: Action) -> bool:
         """Return whether an action concerns something that the failures name or need, other than their guests."""
@@ -217,9 +222,9 @@ class ActionReach:
         return parts
 
 
-def _configures(action: Action, disruption: Disruption) -> bool:
-    vmid = disruption.guest.partition(":")[2]
-    prefixes = tuple(prefix.format(vmid=vmid) for prefix in _SETTINGS_OF_ASPECTS.get(disruption.aspect, ()))
+def _configures(action: Action, aspect: Aspect, guest: str = "") -> bool:
+    vmid = guest.partition(":")[2]
+    prefixes = tuple(prefix.format(vmid=vmid) for prefix in _SETTINGS_OF_ASPECTS.get(aspect, ()))
     return action.resource is not None and str(action.resource).startswith(prefixes)
 
 

@@ -102,6 +102,8 @@ class Action(Struct, frozen=True):
     """The record of the setting or package, with its old and new value."""
     is_routine: bool = False
     """Whether it can neither break nor repair anything, like a new tag."""
+    is_harmless: bool = False
+    """Whether it left the usual state, so that it can have repaired something but broken nothing."""
     is_inferred: bool = False
     """Whether the action itself is concluded from its effect."""
 

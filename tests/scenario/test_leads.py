@@ -5,6 +5,7 @@ import random
 
 import pytest
 from command_line import run
+from query_outputs import query_output
 
 from pveforensics.authoring.run_examples import MemoryBundle
 from pveforensics.case.document import make_document
@@ -94,6 +95,55 @@ def test_many_messages_do_not_displace_an_action_and_later_ones_are_no_leads():
     assert len(found) == 3
     assert "jlee" in found[0]
     assert "frobd" not in " ".join(found)
+
+
+def changed_file(path, seconds_before, **columns):
+    changed = SIX_O_CLOCK_S - seconds_before
+    row = {"changed": changed, "path": path, "type": "file", "mode": "0644", "uid": 0, "modified": changed} | columns
+    listing = query_output("alpha", "changed_files", [row], began="2026-03-14T06:30:05+0000")
+    return {"alpha/commands/changed-files.txt": listing}
+
+
+FAILED_BACKUP = (
+    "06:00:00 vzdump[9]: <root@pam> end task UPID:alpha:00000D00:000070CA:69B4F960:vzdump:100:root@pam: unable to find command 'frob'",
+)
+OLD = SIX_O_CLOCK_S - 10**6
+
+
+@pytest.mark.parametrize(
+    ("failure", "path", "columns", "is_lead"),
+    [
+        (RESET, "/etc/sysctl.d/tuning.conf", {}, True),
+        (RESET, "/etc/modprobe.d/vfio.conf", {}, True),
+        (RESET, "/etc/hosts", {}, False),
+        (RESET, "/etc", {"type": "directory", "mode": "0755", "modified": OLD}, False),
+        (LOST_LINK, "/etc/network/interfaces", {}, True),
+        (LOST_LINK, "/etc/network/interfaces", {"modified": OLD}, True),
+        (LOST_LINK, "/var/log/pveproxy", {"type": "directory", "modified": OLD}, False),
+        (LOST_LINK, "/etc/ssh/sshd_config", {}, False),
+        (LOST_LINK, "/etc/pve/user.cfg", {}, False),
+        (FAILED_BACKUP, "/etc/vzdump.conf", {}, True),
+        (FAILED_BACKUP, "/etc/pve/user.cfg", {}, False),
+    ],
+)
+def test_a_changed_file_is_a_lead_only_if_it_can_bear_on_that_failure(failure, path, columns, is_lead):
+    found = leads(analyze(log(*failure) | changed_file(path, 60, **columns)))
+    assert [path in text for text in found] == [True] * is_lead
+
+
+def test_an_attempt_at_a_repair_is_no_lead_of_the_same_incident():
+    errors = (
+        f"05:5{minute}:{tens}0 pvestatd[950]: storage 'nas' is not online" for minute in (7, 8, 9) for tens in range(6)
+    )
+    case = analyze(log(*errors, f"05:59:30 {SUDO}", *RESET))
+    told_twice = [
+        incident
+        for incident in case.summary.incidents
+        if any("jlee" in lead.text for lead in incident.leads)
+        and any("jlee" in step.text for step in incident.response)
+    ]
+    assert "jlee" in screen(case)
+    assert told_twice == []
 
 
 def test_a_known_cause_has_no_leads():

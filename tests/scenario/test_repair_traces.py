@@ -18,6 +18,7 @@ ROWS = {
         FILE | {"path": "/etc/written.conf"},
         FILE | {"path": "/etc/owned.conf", "modified": START, "user": "www-data"},
         FILE | {"path": "/etc/installed.conf", "changed": START - 9000},
+        FILE | {"path": "/etc/set-at-boot.conf", "changed": START + 2, "modified": START - 9000},
     ],
     "referenced_paths": [
         FILE | {"path": "/srv/media", "type": "directory", "modified": START},

@@ -8,7 +8,8 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.commands import interpret_command
-from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
+from pveforensics.history.actions.logins import logins_at
+from pveforensics.history.actions.resources import CONFIGURATION, METADATA, guest_resource, resource_on
 from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.changes.logged import changes_zfs_setup
 from pveforensics.history.changes.packages import find_package_changes
@@ -25,6 +26,7 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _LONGEST_COMMAND = 200
 _SAME_LINE_US = 2 * SECOND
+_EARLY_BOOT_US = 30 * SECOND
 _DENIED = "Permission denied"
 _PROXY_RETRY_US = 10 * SECOND
 """pveproxy replaces failed workers every 5 seconds, so a denial that persists is logged again within this time."""
@@ -72,7 +74,7 @@ def find_changed_files(view: TimelineIndex) -> Iterator[Action]:
         node: min((log.start.us for log in view.coverage_of(node)), default=FOREVER_US) for node in view.nodes
     }
     compared = {(edit.node, edit.file, edit.at.us) for edit in find_edits(view) if edit.at}
-    for listed in _dated_rows(view, "changed_files", "changed"):
+    for listed in _changes_apart_from_boots(view, "changed_files"):
         at, node, row, _ = listed
         if row["path"] == _WRITTEN_BY_PMXCFS or at.us < logs_begin_us.get(node, FOREVER_US):
             continue
@@ -83,7 +85,7 @@ def find_changed_files(view: TimelineIndex) -> Iterator[Action]:
 
 def find_changed_paths(view: TimelineIndex) -> Iterator[Action]:
     """Yield the changes of what guests and jobs refer to. They write to their directories and images themselves."""
-    for listed in _dated_rows(view, "referenced_paths", "changed"):
+    for listed in _changes_apart_from_boots(view, "referenced_paths"):
         row = listed.row
         is_script = row["type"] == "file" and (":snippets/" in row["volume"] or not row["volume"])
         if not row["path"].startswith("/dev/") and (is_script or not _was_written(row)):
@@ -123,6 +125,15 @@ def _was_written(row: Mapping[str, str]) -> bool:
     return abs(whole_number(row["changed"]) - whole_number(row["modified"])) <= 1
 
 
+def _changes_apart_from_boots(view: TimelineIndex, kind: str) -> Iterator[_DatedRow]:
+    """Yield the listed changes, except those of metadata during a boot. systemd-tmpfiles sets owners and modes then."""
+    for listed in _dated_rows(view, kind, "changed"):
+        at, node, row, _ = listed
+        is_booting = view.starts_of_boots(node).any_between(at.us - _EARLY_BOOT_US, at.us + _EARLY_BOOT_US)
+        if not is_booting or _was_written(row) or logins_at(view, node, at.us - SECOND, at.us + SECOND):
+            yield listed
+
+
 def _file_action(listed: _DatedRow, kind: ResourceKind) -> Action:
     at, node, row, lines = listed
     resource = resource_on(node, kind, row["path"])
@@ -130,8 +141,16 @@ def _file_action(listed: _DatedRow, kind: ResourceKind) -> Action:
     if _was_written(row):
         return action
     # The times cannot distinguish chown from chmod or mv.
-    owner = row.get("user") or f"UID {row['uid']}"
-    return replace(action, part="the metadata", detail=f"(now owner {owner}, mode {row['mode']})")
+    owner = row.get("user") or ("root" if row["uid"] == "0" else f"UID {row['uid']}")
+    detail = f"(now owner {owner}, mode {row['mode']})"
+    return replace(action, part=METADATA, detail=detail, is_harmless=_is_usual_directory(row))
+
+
+def _is_usual_directory(row: Mapping[str, str]) -> bool:
+    """Return whether a directory of the system has its normal owner and mode. Others may need another owner."""
+    usual_mode = "0700" if row["path"] in ("/root", "/root/.ssh") else "0755"
+    is_of_system = row["path"].startswith(("/etc", "/root", "/usr"))
+    return is_of_system and (row["type"], row["uid"], row["mode"]) == ("directory", "0", usual_mode)
 
 
 def find_network_runs(view: TimelineIndex) -> Iterator[Action]:

@@ -22,6 +22,8 @@ _KINDS_OF_CLUSTER = frozenset(
 
 CONFIGURATION = "the configuration"
 """The part of a guest that its file stands for."""
+METADATA = "the metadata"
+"""The part of a file that changes with its owner, its mode or its name."""
 
 _USER_OF_TASK = re.compile(r"UPID:[\w.-]+:(?:[0-9A-Fa-f]{8,9}:){3}[^:\s]+:[^:\s]*:(?P<user>[^:\s]+@[^:\s]+):")
 _USER_OF_REQUEST = re.compile(r"\]: <(?P<user>[^>\s]+@[^>\s]+)> ")

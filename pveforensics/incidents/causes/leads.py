@@ -9,8 +9,11 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
 from pveforensics.findings.errors.relevance import STARTUP_US
+from pveforensics.history.actions.resources import METADATA
+from pveforensics.incidents.action_reach import SSH_SETTINGS, ActionReach
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import claimed_causes
+from pveforensics.incidents.causes.change_reach import PARTS
 from pveforensics.incidents.failed_objects import find_objects, first_of_last_burst, is_stated_by
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, nodes_of
 from pveforensics.incidents.record import AssessedIncident
@@ -18,7 +21,7 @@ from pveforensics.incidents.selection import NEAR_US
 from pveforensics.model import LIKELY, CauseBasis, Finding
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Login, Verb
 from pveforensics.model.changes import REWRITTEN_FILES, ChangeRole
-from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.rulepack.alarms import TROUBLE
 from pveforensics.setup.service_table import unit_of_process
 from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant, Meaning
@@ -32,6 +35,15 @@ _LONGEST_DELAY_US = 7 * DAY
 """An edit takes effect with the next start or boot, which can be this much later."""
 _POWER_VERBS = (Verb.START, Verb.STOP, Verb.SHUT_DOWN, Verb.REBOOT, Verb.RESET)
 _HEAVY_VERBS = (Verb.BACK_UP, Verb.MIGRATE, Verb.MOVE, Verb.RESTORE)
+_MANAGEMENT_UNITS = ("pvedaemon", "pveproxy", "pvescheduler", "pvestatd", "spiceproxy", "ssh")
+_SETTINGS_OF_TASKS = ("/etc/pve/storage.cfg", "/etc/pve/datacenter.cfg", "/etc/pve/mapping/", "/etc/pve/sdn/")
+"""Any task can fail on these files without naming them."""
+_KNOWN_SETTINGS = (
+    *SSH_SETTINGS,
+    *(setting for name, part in PARTS.items() if name != "devices" for setting in part.settings),
+)
+"""What these set up is known. Those of drivers are left out, because they can affect anything."""
+_CLASSES_WITH_MANY_NEEDS = ("service_failure", "task_failure")
 _OBSERVERS = ("corosync", "pmxcfs", "pve", "systemd", "watchdog-mux")
 """The known errors of these programs describe a failure, not its origin."""
 
@@ -68,7 +80,7 @@ def is_deliberate(action: Action) -> bool:
     """Return whether somebody chose to do something that can break or repair anything."""
     if action.change is not None and action.change.subject in REWRITTEN_FILES:
         return False
-    return not action.is_routine and not action.is_automatic and action.verb is not Verb.BOOT
+    return not (action.is_routine or action.is_harmless or action.is_automatic or action.verb is Verb.BOOT)
 
 
 class LeadFinder:
@@ -88,7 +100,7 @@ class LeadFinder:
         onset = self._find_onset(incident) if has_open_cause(incident) else None
         if onset is None:
             return []
-        actions = self._actions_before(onset)
+        actions = self._actions_before(onset, incident)
         in_turns = chain.from_iterable(zip_longest(actions, self._messages_before(onset, incident)))
         leads: list[Occurrence] = [lead for lead in in_turns if lead is not None]
         return [*leads, *self._login_before(onset, actions)][:_MOST_LEADS]
@@ -119,11 +131,15 @@ class LeadFinder:
         since_us = max(at.us - (_SHORTLY_US if is_polled else HOUR), min(starts_us.values() or worked_us, default=0))
         return _Onset(fault, at, nodes, since_us, starts_us | dict(self._previous_boots(fault, at, since_us)))
 
-    def _actions_before(self, onset: _Onset) -> list[Action]:
+    def _actions_before(self, onset: _Onset, incident: AssessedIncident) -> list[Action]:
         """Return the last action on each resource: those on the failed one first, and then the newest."""
         since_us = min([onset.since_us, *onset.untested_since_us.values()])
         recent = self._actions.touching(max(since_us, onset.at.us - _LONGEST_DELAY_US), onset.at.us)
-        found = [action for action in recent if _can_bear_on(action, onset)]
+        # What was done about an earlier sign of the same incident is told with the response.
+        responses = {judged.action for judged in incident.response.actions} if incident.response else set()
+        reach = ActionReach([onset.fault], self._index.case.history)
+        close = (action for action in recent if action not in responses and _can_bear_on(action, onset))
+        found = [action for action in close if _is_plausible(action, onset, reach)]
         found.sort(key=lambda action: (onset.is_target_of(action), action.at.us), reverse=True)
         by_target = group_by_key((action.resource or action.command, action) for action in found)
         return [alike[0] for alike in by_target.values()]
@@ -137,7 +153,8 @@ class LeadFinder:
 
     def _previous_boots(self, fault: Finding, at: Instant, worked_us: int) -> Iterator[tuple[str, int]]:
         """Yield each node on which the fault came with a boot, with the boot before that."""
-        for node in fault.nodes:
+        is_unrelated_task = fault.class_ == "task_failure" and not is_failed_start(fault)
+        for node in () if is_unrelated_task else fault.nodes:
             boots = self._boots_us[node]
             begun = bisect_left(boots, at.us + SECOND)
             if begun and boots[begun - 1] >= max(at.us - STARTUP_US, worked_us):
@@ -187,6 +204,8 @@ class LeadFinder:
 
     def _login_before(self, onset: _Onset, actions: Sequence[Action]) -> list[Login]:
         """Return the last login that no action accounts for. What is typed in a root shell leaves no line."""
+        if onset.fault.class_ == "task_failure" and onset.fault.headline.detail:
+            return []  # The error says more, and whoever started the task had to log in.
         actors = {action.actor for action in actions if onset.at.us - action.at.us <= NEAR_US}
         logins = self._logins.touching(max(onset.since_us, onset.at.us - NEAR_US), onset.at.us)
         silent = (login for login in logins if login.node in onset.nodes and login.user not in actors)
@@ -206,6 +225,31 @@ def _can_bear_on(action: Action, onset: _Onset) -> bool:
     if onset.is_target_of(action):
         return action.has_succeeded is not False  # Otherwise, it is the failure itself.
     return is_untested or onset.at.us - action.last_us <= _reach_us(action)
+
+
+def _is_plausible(action: Action, onset: _Onset, reach: ActionReach) -> bool:
+    """Return False for an action on something whose purpose is known, and has nothing to do with the failure."""
+    resource = action.resource
+    if resource is None or action.guest or onset.is_target_of(action):
+        return True
+    if resource.kind is ResourceKind.NODE:
+        # A failure during a shutdown is told with that shutdown.
+        return action.last_us < onset.at.us or resource.name in onset.untested_since_us
+    if reach.touches(action) or reach.is_set_up_by(action):
+        return True
+    return action.part != METADATA and _can_reach_unnoticed(resource, onset.fault, onset.at.us - action.last_us)
+
+
+def _can_reach_unnoticed(resource: Resource, fault: Finding, age_us: int) -> bool:
+    """Return whether a failure can rest on a changed resource, although nothing shows that it does."""
+    has_many_needs = fault.class_ in _CLASSES_WITH_MANY_NEEDS
+    if resource.kind is ResourceKind.SERVICE:
+        return has_many_needs or resource.name not in _MANAGEMENT_UNITS
+    if not resource.node:
+        is_task_setting = resource.kind is ResourceKind.STORAGE or resource.name.startswith(_SETTINGS_OF_TASKS)
+        return is_task_setting and fault.class_ == "task_failure"
+    is_old_program = age_us > HOUR and resource.kind is ResourceKind.FILE and not resource.name.startswith("/etc/")
+    return has_many_needs or not (is_old_program or str(resource).startswith(_KNOWN_SETTINGS))
 
 
 def _reach_us(action: Action) -> int:
