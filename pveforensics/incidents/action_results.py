@@ -98,13 +98,23 @@ class ActionJudge:
         """Return the time after which nothing counts. If the end is unknown, the work of later days does not."""
         if disruption.end is None and self._is_ongoing:
             return FOREVER_US
-        if disruption.end and (disruption.is_lasting or disruption.end.meaning is not Meaning.OUTPUT):
+        if disruption.end and disruption.is_lasting:
             return disruption.end.us + disruption.end.error_us
         # Errors that were logged continually stop with the repair.
         is_repeated = disruption.last_failure_us > disruption.start_us
         is_continual = is_repeated and not (disruption.guest or disruption.is_of_job)
-        reach_us = _LONGEST_REACTION_US if is_continual else _SAME_SITTING_US
-        return min(disruption.end_us, disruption.last_failure_us + reach_us)
+        if disruption.end and disruption.end.meaning is not Meaning.OUTPUT:
+            last_us = disruption.end.us + disruption.end.error_us
+        else:
+            reach_us = _LONGEST_REACTION_US if is_continual else _SAME_SITTING_US
+            last_us = min(disruption.end_us, disruption.last_failure_us + reach_us)
+        return min(last_us, self._next_boot_us(disruption)) if disruption.aspect is Aspect.STORAGE else last_us
+
+    def _next_boot_us(self, disruption: Disruption) -> int:
+        """Return the boot since which a storage has not failed. pvestatd would have reported it again within seconds."""
+        returns = self._index.returns_of(disruption.resource.node)
+        boot = returns.after(disruption.last_failure_us)
+        return boot.us if boot and disruption.end else FOREVER_US
 
     def _is_boot_after_reset(self, action: Action) -> bool:
         """Return whether a node booted by itself after its watchdog or a panic had reset it."""
@@ -133,13 +143,20 @@ def _result_before(
     action = judged.action
     can_prepare = ending is not None and judged.bearing >= Bearing.NEEDED
     has_failed_since = action.last_us + ROUNDING_US < last_failure_us
-    is_outlasted = action.at.us <= tried_until_us or (has_failed_since and not can_prepare)
+    is_outlasted = action.at.us <= tried_until_us or (not can_prepare and (has_failed_since or _has_lasted(judged)))
     # Forced votes are known only from their effect, so they always had one.
     if action.has_succeeded is False or (is_outlasted and action.verb is not Verb.FORCE):
         return ActionResult.NO_EFFECT
     if can_prepare and ending and ending.at.us - action.last_us <= _SAME_SITTING_US:
         return ActionResult.PREPARED
     return ActionResult.UNKNOWN
+
+
+def _has_lasted(judged: JudgedAction) -> bool:
+    """Return whether a state outlasted a restart. A guest stays down until it is started, even after a repair."""
+    action, disruption = judged.action, judged.disruption
+    is_observed = disruption.is_watched and not disruption.guest
+    return is_observed and action.verb in ATTEMPTS and disruption.end_us > _takes_effect_by_us(action)
 
 
 def is_first_failure(action: Action, first_sign: Instant) -> bool:

@@ -18,8 +18,9 @@ from pveforensics.incidents.action_results import (
 )
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption, find_disruptions
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.unlogged_changes import UnloggedChange, infer_change
 from pveforensics.model import Finding, ImpactRow, Status
 from pveforensics.model.actions import (
     AUTOMATIC_ACTORS,
@@ -31,7 +32,7 @@ from pveforensics.model.actions import (
     Notification,
     Verb,
 )
-from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Outage
 from pveforensics.model.response import ActionResult, ResponseMilestones
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
@@ -42,6 +43,7 @@ _POLLING_US = 15 * SECOND
 _FENCE_US = 5 * MINUTE
 _DELIVERY_US = 2 * MINUTE
 """A mail server that does not respond delays the result by this much."""
+_HA_VERBS = (Verb.ADD, Verb.REMOVE, Verb.DISABLE, Verb.ENABLE)
 _HA_MANAGER = "pve-ha-crm"
 _JOB_RUNNERS = ("pvescheduler", "pvedaemon", "vzdump", "pvesr")
 _REPORTED_ASPECTS = (Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB, Aspect.POOL)
@@ -56,7 +58,9 @@ class UnloggedRepair(Struct, frozen=True):
     disruption: Disruption
     logins: Sequence[Login]
     is_after_retry: bool = False
-    """Whether a mere retry succeeded, although an earlier one had not."""
+    """Whether a mere retry succeeded, although an earlier attempt had not."""
+    change: UnloggedChange | None = None
+    """What the bundle shows to have been different at that retry."""
 
 
 class IncidentResponse(Struct, frozen=True):
@@ -95,7 +99,8 @@ def find_response(
     judge = ActionJudge(index, reach, first_sign, is_ongoing=status is Status.ONGOING)
     by_disruption = _without_coincidences({disruption: judge.judge(disruption) for disruption in disruptions})
     every = chain.from_iterable(by_disruption.values())
-    actions = _one_result_each([judged for judged in every if _is_worth_listing(judged, status)])
+    bound_us = _bound_of_recovery_us(failures, disruptions) if status is Status.RECOVERED else 0
+    actions = _one_result_each([judged for judged in every if _is_worth_listing(judged, status, bound_us)])
     notification = find_notification(index, failures, first_sign)
     return IncidentResponse(
         milestones=_find_milestones(first_sign, notification, actions),
@@ -103,7 +108,7 @@ def find_response(
         disruptions=disruptions,
         trigger=_find_trigger(index.actions, disruptions, first_sign),
         notification=notification,
-        unlogged=_find_unlogged_repair(index, reach, by_disruption),
+        unlogged=_find_unlogged_repair(index, reach, failures, by_disruption),
     )
 
 
@@ -118,14 +123,24 @@ def _find_milestones(
     )
 
 
-def _is_worth_listing(judged: JudgedAction, status: Status) -> bool:
+def _bound_of_recovery_us(failures: Sequence[Finding], disruptions: Sequence[Disruption]) -> int:
+    """Return by when the failures were over if none of their disruptions has an end, and otherwise 0."""
+    if any(disruption.end for disruption in disruptions):
+        return 0
+    ends = (failure.recovered_by or failure.end for failure in failures)
+    return max((end.us for end in ends if end), default=0)
+
+
+def _is_worth_listing(judged: JudgedAction, status: Status, bound_us: int) -> bool:
     """Return False for what may be no action at all, or may have come after a failure whose end is not known."""
     action = judged.action
     if judged.result.is_credited:
         return True
-    if action.guest and action.trace is ActionTrace.FILE_TIME and not action.actor:
+    if action.is_harmless or (action.guest and action.trace is ActionTrace.FILE_TIME and not action.actor):
         return False
     if judged.result is ActionResult.NO_EFFECT or judged.disruption.end or status is Status.ONGOING:
+        return True
+    if action.at.us < bound_us and judged.is_by_person and not action.guest:
         return True
     return status is Status.UNKNOWN and judged.bearing >= Bearing.NEEDED
 
@@ -177,7 +192,9 @@ def _find_trigger(actions: ActionIndex, disruptions: Sequence[Disruption], first
     for disruption in disruptions:
         recent = actions.on_resource(disruption.resource, first_sign.us - HOUR, first_sign.us + ROUNDING_US)
         for action in recent[-1:]:
-            if action.actor and not action.is_automatic and is_first_failure(action, first_sign):
+            # A long task that was merely running at the time, and failed later, brought nothing to light.
+            is_close = min(first_sign.us - action.at.us, action.last_us - first_sign.us) <= _POLLING_US
+            if action.actor and not action.is_automatic and is_close and is_first_failure(action, first_sign):
                 return action
     return None
 
@@ -196,25 +213,57 @@ def _needs_explanation(index: CaseIndex, disruption: Disruption) -> bool:
 
 
 def _find_unlogged_repair(
-    index: CaseIndex, reach: ActionReach, results: Mapping[Disruption, Sequence[JudgedAction]]
+    index: CaseIndex,
+    reach: ActionReach,
+    failures: Sequence[Finding],
+    results: Mapping[Disruption, Sequence[JudgedAction]],
 ) -> UnloggedRepair | None:
     """Return the first recovery that had no action, or for which an attempt was merely repeated."""
     has_known_change = any(map(_has_changed_something, chain.from_iterable(results.values())))
     last_of_each = {disruption.resource: disruption for disruption in results}.values()
     for disruption in last_of_each:
-        is_credited = any(judged.result.is_credited for judged in results[disruption])
-        if (is_credited and has_known_change) or not _needs_explanation(index, disruption):
+        if not _needs_explanation(index, disruption):
             continue
-        if period := _between_attempts(results[disruption]) if is_credited else _around_recovery(disruption):
-            logins = [login for login in index.actions.logins.touching(*period) if login.node in reach.nodes]
-            return UnloggedRepair(disruption, logins, is_after_retry=is_credited)
+        own = results[disruption]
+        is_credited = any(judged.result.is_credited for judged in own)
+        refusal = _find_overcome_refusal(failures, own) if is_credited else None
+        change = infer_change(index, refusal, own[-1].action) if refusal else None
+        if is_credited and has_known_change and refusal is None:
+            continue
+        if period := _between_attempts(own, refusal) if is_credited else _around_recovery(disruption):
+            nodes = reach.nodes | {change.attempt.node} if change else reach.nodes
+            logins = [login for login in index.actions.logins.touching(*period) if login.node in nodes]
+            return UnloggedRepair(disruption, logins, is_after_retry=is_credited, change=change)
     return None
 
 
-def _between_attempts(own: Sequence[JudgedAction]) -> Span | None:
-    """Return the time from a person's last attempt without effect to the one that worked, which is the last action."""
+def _find_overcome_refusal(failures: Sequence[Finding], own: Sequence[JudgedAction]) -> Finding | None:
+    """Return the error with which a guest or service had not worked, if a person then did no more than start it."""
+    ending = own[-1]
+    resource = ending.disruption.resource
+    credited = (judged for judged in own if judged.result.is_credited)
+    is_mere_start = all(
+        judged.action.resource == resource and not _has_changed_something(judged) for judged in credited
+    )
+    if not is_mere_start or not ending.is_by_person:
+        return None
+    return next((failure for failure in failures if _is_refusal_of(failure, resource)), None)
+
+
+def _is_refusal_of(failure: Finding, resource: Resource) -> bool:
+    """Return whether a failure is the failed start of a guest, or an error of a service that states its reason."""
+    if resource.kind is ResourceKind.GUEST:
+        return is_failed_start(failure) and resource.name in failure.guests
+    return bool(failure.headline.because) and any(seen.resource == resource for seen in failure.observations)
+
+
+def _between_attempts(own: Sequence[JudgedAction], refusal: Finding | None) -> Span | None:
+    """Return the time from the last failed attempt to the one that worked, which is the last action."""
     vain = [judged.action for judged in own if judged.result is ActionResult.NO_EFFECT and judged.is_by_person]
-    return (vain[-1].last_us + ROUNDING_US, own[-1].action.at.us) if vain else None
+    ending = own[-1]
+    if vain:
+        return vain[-1].last_us + ROUNDING_US, ending.action.at.us
+    return (ending.disruption.last_failure_us, ending.action.at.us) if refusal else None
 
 
 def _around_recovery(disruption: Disruption) -> Span | None:
@@ -228,7 +277,11 @@ def _around_recovery(disruption: Disruption) -> Span | None:
 
 
 def _has_changed_something(judged: JudgedAction) -> bool:
-    return judged.result.is_credited and judged.action.verb not in (Verb.START, Verb.RESTART, Verb.REBOOT, *STOPS)
+    """Return False for a new attempt, and for a request that only takes a guest out of the HA error state."""
+    action = judged.action
+    is_ha_request = bool(action.guest) and action.verb in _HA_VERBS and not action.part
+    is_retry = is_ha_request or action.verb in (Verb.START, Verb.RESTART, Verb.REBOOT, Verb.BOOT, *STOPS)
+    return judged.result.is_credited and not is_retry
 
 
 def find_notification(index: CaseIndex, failures: Sequence[Finding], first_sign: Instant) -> Notification | None:

@@ -9,13 +9,14 @@ from pveforensics.incidents.action_reach import Bearing
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.response import IncidentResponse, UnloggedRepair
+from pveforensics.incidents.unlogged_changes import Difference, UnloggedChange
 from pveforensics.model import IncidentSummary, join_names
 from pveforensics.model.action_wording import describe_actions, describe_login, name_resource
 from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
-from pveforensics.model.wording import count_words, list_guests
+from pveforensics.model.wording import count_words, guest_label, list_guests
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, duration_words
 
 _MOST_SINGLE_STEPS = 12
@@ -28,6 +29,16 @@ _DELIVERIES = {
     Delivery.MAIL_SENT: "{node} sent a mail at {at}. Its subject is not logged.",
     Delivery.MAIL_UNDELIVERED: "A mail from {node} was deferred or bounced at {at}, so the alert may have reached nobody.",
     Delivery.NO_TARGET: "No notification could be sent, because no usable target was configured.",
+}
+_UNLOGGED_CHANGES = {
+    Difference.MOVED: (
+        "By this time, the configuration of {guest} had likely been moved manually from {name} to {node}."
+        " No successful migration is logged."
+    ),
+    Difference.RESTORED: "By this time, {name} had likely been restored.",
+    Difference.UNREFERENCED: (
+        "By this time, the configuration of {guest} had likely been changed. It no longer refers to {name}."
+    ),
 }
 _AUTOMATIC_ACTORS = {HA: "HA", START_AT_BOOT: "the “Start at boot” option"}
 _ASPECTS_OF_MEMBERS = (Aspect.QUORUM, Aspect.MEMBER, Aspect.ONLINE, Aspect.PRESENT)
@@ -60,6 +71,8 @@ def _write_steps(response: IncidentResponse) -> tuple[ResponseStep, ...]:
         groups = _group_actions(response.actions, FOREVER_US)
     ranked = sorted(groups, key=lambda group: (not group[0].result.is_credited, -group[0].bearing))
     steps = list(map(_write_step, ranked[:_MOST_STEPS]))
+    if response.unlogged and response.unlogged.change:
+        steps.insert(0, _write_inferred_step(response.unlogged.change))
     if omitted := [judged.action for group in ranked[_MOST_STEPS:] for judged in group]:
         first = min(omitted, key=lambda action: action.at.us)
         text = f"From this time on, the list leaves out {count_words(len(omitted), 'other action')}."
@@ -121,6 +134,17 @@ def _write_step(group: _Group) -> ResponseStep:
         evidence=tuple(dict.fromkeys(lines))[:_LINES_PER_STEP],
         automatic=first.is_automatic,
     )
+
+
+def _write_inferred_step(change: UnloggedChange) -> ResponseStep:
+    """Return a step whose own time is unknown. It has that of the attempt which it preceded."""
+    attempt = change.attempt
+    text = _UNLOGGED_CHANGES[change.difference].format(
+        guest=guest_label(attempt.guest) if attempt.guest else "",
+        name=name_resource(change.resource),
+        node=attempt.node,
+    )
+    return ResponseStep(attempt.at, attempt.node, None, text, ActionResult.PREPARED, "inferred", change.evidence)
 
 
 def _what_followed(group: _Group) -> str:
@@ -234,7 +258,9 @@ def _describe_automatic_recovery(response: IncidentResponse) -> Iterator[str]:
 def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:
     disruption = repair.disruption
     logins = join_names(sorted(set(map(describe_login, repair.logins))))
-    if repair.is_after_retry:
+    if repair.change:
+        yield "The change before the last attempt is not logged."
+    elif repair.is_after_retry:
         yield "The logs do not show whether anything was changed before the last attempt."
     elif disruption.is_of_job:
         yield "No repair is logged before the next successful run."
@@ -243,5 +269,5 @@ def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:
         yield f"No logged action explains the recovery of {_name_disrupted(disruption)}{when}."
         if not disruption.guest:
             yield "The fault may have ended by itself, or through work that leaves no log line."
-    if logins:
+    if logins and not (repair.change and repair.change.attempt.login):
         yield f"Around that time, {logins}."

@@ -88,6 +88,14 @@ def test_nobody_had_to_act_if_systemd_restarted_the_service():
     assert incident.milestones.first_action is None
 
 
+def test_a_restart_that_the_loss_of_quorum_outlasted_had_no_effect():
+    log = RepairLog()
+    log.say(600, "pmxcfs[900]: [status] notice: node lost quorum")
+    log.restart(700, "pveproxy")
+    log.say(900, "pmxcfs[900]: [status] notice: node has quorum")
+    assert results(leading(log.analyze())) == [(700, "no_effect")]
+
+
 SENT = "pvescheduler[800]: notified via target `mail-to-root`"
 DEFERRED = "postfix/smtp[90]: 4B: to=<a@example.com>, relay=none, dsn=4.4.1, status=deferred (Connection timed out)"
 

@@ -41,7 +41,7 @@ def find_tasks(view: TimelineIndex) -> Iterator[Action]:
         form = _FORMS.get(request.type)
         if form and form.kind is ResourceKind.GUEST and not _repeats_update(view, request):
             for guest in request.guest.split():
-                action = _action_of(request, request.at, form, guest_resource(guest))
+                action = _action_of(request, _start_of(view, request), form, guest_resource(guest))
                 yield replace(action, actor=_requester(view, request, form.verb))
     for task in all_tasks(view):
         form = _FORMS.get(task.type)
@@ -49,6 +49,17 @@ def find_tasks(view: TimelineIndex) -> Iterator[Action]:
             # The ID of a task on a volume is `VMID@STORAGE`.
             name = task.tid.rpartition("@")[2] if form.name is None else form.name
             yield _action_of(task, task.start, form, resource_on(task.node, form.kind, name))
+
+
+def _start_of(view: TimelineIndex, request: GuestRequest) -> Instant:
+    """Return when a task began. Most sources have only the second, in which an edit of its guest came first."""
+    last_us = request.at.us + SECOND - 1
+    if request.end and request.end.us > request.at.us:
+        last_us = min(last_us, request.end.us - 1)
+    vmid = request.guest.partition(":")[2]
+    updates = view.events_between(request.node, request.at.us, last_us, "guest.updated")
+    own = [at for at, update in updates if update.fields["vmid"] == vmid]
+    return replace(request.at, us=own[-1].us + 1) if own and request.type != "qmconfig" else request.at
 
 
 def _requester(view: TimelineIndex, request: GuestRequest, verb: Verb) -> str:

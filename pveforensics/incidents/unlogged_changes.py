@@ -1,0 +1,107 @@
+"""Infers the step of a repair that left no trace, by comparing an error with what is known after the recovery."""
+
+from enum import Enum, auto
+from typing import NamedTuple
+
+from pveforensics.diagnosis.guests.task_errors import TaskError
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.model import Evidence, Finding
+from pveforensics.model.actions import Action, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.rulepack.errors import look_up_error
+from pveforensics.timebase import FOREVER_US
+
+_NO_SUCH_FILE = "No such file or directory"
+_KINDS_OF_MISSING = {
+    "bridge-missing": (ResourceKind.BRIDGE, ResourceKind.VNET),
+    "device-node-missing": (ResourceKind.DEVICE,),
+    "hook-script": (ResourceKind.VOLUME,),
+    "mapping-missing": (ResourceKind.MAPPING,),
+    "mount-source-missing": (ResourceKind.PATH, ResourceKind.DEVICE),
+    "pci-missing": (ResourceKind.PCI_DEVICE,),
+    "storage-undefined": (ResourceKind.STORAGE,),
+    "volume-missing": (ResourceKind.VOLUME,),
+}
+"""The entries of rules/errors.yaml that name something that a guest refers to, with what that can be."""
+
+
+class Difference(Enum):
+    """What distinguishes the attempt that worked from the one that failed."""
+
+    MOVED = auto()
+    """The guest was on another node."""
+    RESTORED = auto()
+    """What had been missing was there."""
+    UNREFERENCED = auto()
+    """The guest no longer referred to what had been missing."""
+
+
+class UnloggedChange(NamedTuple):
+    """A change that likely preceded the successful `attempt`. `resource` is what was missing, or the earlier node."""
+
+    attempt: Action
+    difference: Difference
+    resource: Resource
+    evidence: tuple[Evidence, ...]
+
+
+def infer_change(index: CaseIndex, failure: Finding, attempt: Action) -> UnloggedChange | None:
+    """Return what was different when an attempt on a guest or a service worked, if the bundle shows that."""
+    if not attempt.guest:
+        return _find_restored_file(failure, attempt)
+    return _find_move(index, failure, attempt) or _compare_references(index, failure, attempt)
+
+
+def _find_restored_file(failure: Finding, attempt: Action) -> UnloggedChange | None:
+    for step in (match.first for match in failure.facts[-1:]):
+        path = step.fields.get("file", "")
+        if path.startswith("/") and _NO_SUCH_FILE in step.fields.values():
+            return UnloggedChange(attempt, Difference.RESTORED, Resource(ResourceKind.PATH, path), step.evidence[:1])
+    return None
+
+
+def _find_move(index: CaseIndex, failure: Finding, start: Action) -> UnloggedChange | None:
+    """Return the move of a guest that started on another node than the one of its last failed start."""
+    since_us = failure.start.us if failure.start else start.at.us
+    earlier = index.actions.on_resource(start.resource, since_us, start.at.us)
+    failed = [action for action in earlier if action.verb is Verb.START and action.has_succeeded is False]
+    if not failed or not start.node or failed[-1].node in ("", start.node):
+        return None
+    source = Resource(ResourceKind.NODE, failed[-1].node)
+    return UnloggedChange(start, Difference.MOVED, source, (*failed[-1].evidence[:1], *start.evidence[-1:]))
+
+
+def _compare_references(index: CaseIndex, failure: Finding, start: Action) -> UnloggedChange | None:
+    """Return what became of the thing that a failed start reported as missing."""
+    error = TaskError(failure.facts[-1].first.fields.get("reason", "") if failure.facts else "", failure.proof[:1])
+    candidates = _missing_resources(error)
+    dependencies = index.case.history.dependencies
+    guest = dependencies.guest(start.guest)
+    if not candidates or not dependencies.state_of(guest).is_seen or guest.node != start.node:
+        return None
+    # The error can also name something that a volume stands for, such as the device of a zvol.
+    kinds = {ResourceKind.VOLUME, *(candidate.kind for candidate in candidates)}
+    named = [need for need in dependencies.needs_of(guest) if need.kind in kinds and error.names(need)]
+    if not named:
+        return _find_later_edit(index, start, candidates[0], error)
+    state = dependencies.state_of(named[0])
+    is_present = state.is_seen and state.defect is None
+    return UnloggedChange(start, Difference.RESTORED, named[0], error.lines) if is_present else None
+
+
+def _missing_resources(error: TaskError) -> list[Resource]:
+    """Return the thing that an error reports as missing, once for each kind that it can be."""
+    known = look_up_error(error.reason)
+    if known is None:
+        return []
+    name = next((value for key, value in known.fields.items() if value and key != "bus"), "")
+    return [Resource(kind, name) for kind in _KINDS_OF_MISSING.get(known.meaning.id, ())]
+
+
+def _find_later_edit(index: CaseIndex, start: Action, missing: Resource, error: TaskError) -> UnloggedChange | None:
+    """Return the removal of a reference if a later edit hides its time. An unedited file never had the reference."""
+    later = index.actions.on_resource(start.resource, start.at.us, FOREVER_US)
+    edit = next((action for action in later if action.verb in (Verb.CHANGE, Verb.SET)), None)
+    if edit is None:
+        return None
+    return UnloggedChange(start, Difference.UNREFERENCED, missing, (*error.lines, *edit.evidence[:1]))
