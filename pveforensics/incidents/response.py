@@ -261,7 +261,8 @@ def _between_attempts(own: Sequence[JudgedAction], refusal: Finding | None) -> S
     """Return the time from the last failed attempt to the one that worked, which is the last action."""
     vain = [judged.action for judged in own if judged.result is ActionResult.NO_EFFECT and judged.is_by_person]
     ending = own[-1]
-    if vain:
+    # If only something else had been tried before, the last attempt can itself have been the repair.
+    if any(action.resource == ending.action.resource for action in vain):
         return vain[-1].last_us + ROUNDING_US, ending.action.at.us
     return (ending.disruption.last_failure_us, ending.action.at.us) if refusal else None
 

@@ -77,6 +77,17 @@ def test_a_single_start_after_a_failed_one_names_the_open_login():
     assert "before the last attempt" not in leading(log.analyze()).resolution
 
 
+def test_the_first_start_of_a_crashed_service_needs_no_other_explanation():
+    log = RepairLog()
+    log.say(700, "systemd[1]: pvestatd.service: Main process exited, code=exited, status=1/FAILURE")
+    log.say(700, "systemd[1]: pvestatd.service: Failed with result 'exit-code'.")
+    log.restart(800, "pveproxy")
+    log.say(900, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")
+    incident = leading(log.analyze())
+    assert [step.result for step in incident.response] == ["no_effect", "ended"]
+    assert "before the last attempt" not in incident.resolution
+
+
 @pytest.mark.parametrize("is_migrated", [False, True])
 def test_a_start_on_another_node_without_a_migration_shows_a_moved_configuration(is_migrated):
     log = RepairLog()
