@@ -279,6 +279,9 @@ def find_stated_facts(
         (_absent_nodes(incident), StatedFacts(nodes=frozenset(incident.absent_nodes))),
         (_remaining_failure(logs, incident), stated_by_failures(_remaining_group(incident))),
     ]
+    of_ha = _worst_ha_failures(view)
+    if of_ha and (clause := write_clause(of_ha, "present", logs)):
+        parts.append(([Phrase(f" {as_sentence(clause)}", strong=True)], stated_by_failures(of_ha)))
     groups = [view.group, [incident.later_fault]] if incident.later_fault else [view.group]
     parts += [(_state_open_failure(logs, group, times)[:1], stated_by_failures(group)) for group in groups]
     stated = StatedFacts()
@@ -533,15 +536,18 @@ def _failed_start(logs: LogContext, view: IncidentView) -> Iterator[Phrase]:
 
 def _ha_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[Phrase]:
     """Yield the worst serious thing that HA did, or failed to do, after the main failure."""
-    view = incident.view
+    if group := _worst_ha_failures(incident.view):
+        persists = all(_persists(incident, finding) for finding in group)
+        yield Phrase(f" {as_sentence(describe(group, logs, is_state=persists))}", strong=True)
+
+
+def _worst_ha_failures(view: IncidentView) -> list[Finding]:
     effects = {link.effect for link in view.incident.links}
     followed = (finding for finding in view.problems if finding.id in effects and finding not in view.group)
     serious = (finding for finding in followed if finding.criticality.rank >= Criticality.HIGH.rank)
     failures = (finding for finding in serious if finding.class_ == "ha_failure" and not _restates(finding, view.head))
-    if worst := max(failures, key=weigh_finding, default=None):
-        group = [finding for finding in view.problems if is_same_failure(worst, finding)]
-        persists = all(_persists(incident, finding) for finding in group)
-        yield Phrase(f" {as_sentence(describe(group, logs, is_state=persists))}", strong=True)
+    worst = max(failures, key=weigh_finding, default=None)
+    return [finding for finding in view.problems if is_same_failure(worst, finding)] if worst else []
 
 
 def _persists(incident: AssessedIncident, failure: Finding) -> bool:
