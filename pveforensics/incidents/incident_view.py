@@ -89,6 +89,19 @@ class IncidentView:
         reports = (each for each in self.problems if _is_dated_by_log(each) and _reports_same_loss(each, head))
         return min(reports, key=start_us, default=None)
 
+    @cached_property
+    def passing_failures(self) -> frozenset[str]:
+        """The IDs of the failures that were over before one of them came back and lasted until a node went down."""
+        ended = self.head.start
+        if not self.head.is_node_end or ended is None:
+            return frozenset()
+        before = [each for each in self.findings if each.start and each.start.us < ended.us and not each.is_node_end]
+        over = {each.id: each for each in before if _has_recovered_by(each, ended.us)}
+        kinds = {(each.rule, each.nodes) for each in over.values()}
+        relapses = (each for each in before if each.id not in over and (each.rule, each.nodes) in kinds)
+        since_us = min(map(start_us, relapses), default=0)
+        return frozenset(each.id for each in over.values() if _has_recovered_by(each, since_us))
+
     def is_earlier_shutdown(self, finding: Finding) -> bool:
         """Return whether a shutdown was long before the failure and played no part. Only the boot after it matters."""
         start, end = finding.start, finding.end
@@ -154,6 +167,11 @@ class IncidentView:
         # A service that stays down matters less than the other nodes that its failure took down.
         ended_others = finding.class_ == "service_failure" and any(end.id in effects for end in self._node_ends)
         return (bool(finding.nodes) and ended_nodes.issuperset(finding.nodes)) or ended_others
+
+
+def _has_recovered_by(failure: Finding, at_us: int) -> bool:
+    is_recovery = failure.course is not Course.EVENT and failure.ending is Ending.RECOVERY
+    return is_recovery and failure.end is not None and failure.end.us <= at_us
 
 
 def _is_dated_by_log(finding: Finding) -> bool:

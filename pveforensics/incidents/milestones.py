@@ -110,7 +110,8 @@ class _NodeSteps:
 
     def fence(self) -> Iterator[Milestone]:
         """Yield the lost lock, the watchdog's messages and the HA manager's confirmation."""
-        for lost in self.index.series(f"ha:{self.node}", "lost_agent_lock").starts.around(self.ended, _FENCE_WINDOW_US):
+        losses = self.index.series(f"ha:{self.node}", "lost_agent_lock").starts.around(self.ended, _FENCE_WINDOW_US)
+        for lost in [loss for loss in losses if loss.fields.get("regained") != "yes"] or losses:
             yield from self._near_reset(lost.start, _LOST_LOCK, lost.evidence)
         for kind, sentences in _WATCHDOG_EVENTS.items():
             for event in self.index.event_series(self.node, kind).by_time.around(self.ended, _FENCE_WINDOW_US):

@@ -52,10 +52,14 @@ def first_seen(logs: LogContext, finding: Finding) -> Instant | None:
 
 
 def first_seen_in(logs: LogContext, view: IncidentView, findings: Sequence[Finding]) -> Instant | None:
-    """Return when the first of some findings of an incident showed. Another finding may date its main failure."""
+    """Return when the first of some findings of an incident showed.
+
+    Another finding may date its main failure. Of a failure that came and went, the episode that lasted counts.
+    """
     if view.first_report is not None and view.head in findings:
         return view.first_report.start
-    return min(filter(None, (first_seen(logs, finding) for finding in findings)), default=None)
+    lasting = [finding for finding in findings if finding.id not in view.passing_failures]
+    return min(filter(None, (first_seen(logs, finding) for finding in lasting or findings)), default=None)
 
 
 def _meaning_of_fence(index: CaseIndex, finding: Finding, start: Instant) -> Meaning:

@@ -8,6 +8,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.durations import bound_of
@@ -236,6 +237,7 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
         findings = [each for each in findings if each is not view.head]
         leading.add(view.first_report.id)
     findings = _without_mirrors(findings, (root.id, view.head.id))
+    passing = view.passing_failures - leading
     rules_seen: set[tuple[str, tuple[str, ...]]] = set()
     starts = [(at, each) for each in findings if (at := first_seen(index, each))]
     for at, group in _group_simultaneous(starts, is_same_failure):
@@ -243,11 +245,15 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
         priority = _REPEATED if kind in rules_seen else _IMPORTANT
         if _is_wait_after_boot(index, group[0]) or _is_told_by_cause(view, group[0]):
             priority = _ROUTINE
+        if group[0].id in passing:
+            priority = _ROUTINE
+        elif group[0].id not in view.passing_failures:
+            rules_seen.add(kind)
         if any(each.id in leading for each in group):
             priority = _ESSENTIAL
-        rules_seen.add(kind)
         yield _start_entry(index, at, group, priority)
-    yield from _end_entries(index, view, findings)
+    for end in _end_entries(index, view, findings):
+        yield replace(end, priority=_ROUTINE) if end.finding.id in passing else end
 
 
 def _is_told_by_cause(view: IncidentView, task: Finding) -> bool:
@@ -290,6 +296,8 @@ def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Findin
     logged = [finding for finding in findings if finding.start and finding.end != finding.recovered_by]
     for at, group in _group_simultaneous([(each.end, each) for each in logged if each.end], is_same_failure):
         priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
+        if _is_wait_after_boot(index, group[0]) and at.us - start_us(group[0]) >= MINUTE:
+            priority = min(priority, _IMPORTANT)  # The node was back in service only then.
         if entry := _end_entry(index, at, group, priority):
             yield entry
     shown_by_output = ((finding.recovered_by, finding) for finding in findings if finding.recovered_by)
