@@ -262,7 +262,7 @@ def _between_attempts(own: Sequence[JudgedAction], refusal: Finding | None) -> S
     vain = [judged.action for judged in own if judged.result is ActionResult.NO_EFFECT and judged.is_by_person]
     ending = own[-1]
     # If only something else had been tried before, the last attempt can itself have been the repair.
-    if any(action.resource == ending.action.resource for action in vain):
+    if any(action.resource in (ending.action.resource, ending.disruption.resource) for action in vain):
         return vain[-1].last_us + ROUNDING_US, ending.action.at.us
     return (ending.disruption.last_failure_us, ending.action.at.us) if refusal else None
 

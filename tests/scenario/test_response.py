@@ -155,6 +155,7 @@ def test_a_repair_without_a_trace_is_not_invented():
     resolution = leading(recorded_case("shutdown-holds-lock")).resolution
     assert "do not show whether anything was changed" in resolution
     assert "root was logged in from 10.170.0.1" in resolution
+    assert "do not show whether anything was changed" in leading(recorded_case("config-db-duplicate")).resolution
 
 
 def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
