@@ -14,6 +14,7 @@ from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.changes.logged import changes_zfs_setup
 from pveforensics.history.changes.packages import find_package_changes
 from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes
@@ -22,7 +23,7 @@ from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Event, Evidence
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _LONGEST_COMMAND = 200
 _SAME_LINE_US = 2 * SECOND
@@ -30,6 +31,7 @@ _EARLY_BOOT_US = 30 * SECOND
 _DENIED = "Permission denied"
 _PROXY_RETRY_US = 10 * SECOND
 """pveproxy replaces failed workers every 5 seconds, so a denial that persists is logged again within this time."""
+_RETRY_US = 10 * MINUTE
 _WRITTEN_BY_PMXCFS = "/etc/corosync/corosync.conf"
 _GUEST_VOLUME = LazyPattern(r"(?<![a-z])(?:vm|base|subvol)-(?P<vmid>\d+)-")
 _GUEST_UPDATE = LazyPattern(r"update (?P<type>VM|CT) (?P<vmid>\d+):")
@@ -88,8 +90,23 @@ def find_changed_paths(view: TimelineIndex) -> Iterator[Action]:
     for listed in _changes_apart_from_boots(view, "referenced_paths"):
         row = listed.row
         is_script = row["type"] == "file" and (":snippets/" in row["volume"] or not row["volume"])
-        if not row["path"].startswith("/dev/") and (is_script or not _was_written(row)):
+        is_manual = is_script or not _was_written(row) or _is_made_for_failed_start(view, listed)
+        if is_manual and not row["path"].startswith("/dev/"):
             yield _file_action(listed, ResourceKind.PATH)
+
+
+def _is_made_for_failed_start(view: TimelineIndex, listed: _DatedRow) -> bool:
+    """Return whether a directory was created or filled in a login, right before the start that followed a failed one."""
+    at, node, row, _ = listed
+    if row["type"] != "directory" or row["volume"] or not logins_at(view, node, at.us - SECOND, at.us + SECOND):
+        return False
+    starts = [task for task in tasks_of_node(view, node) if task.type == "vzstart" and task.start]
+    failed = {task.tid for task in starts if not task.has_succeeded and _began_within(task, at.us - HOUR, at.us)}
+    return any(task.tid in failed and _began_within(task, at.us, at.us + _RETRY_US) for task in starts)
+
+
+def _began_within(task: NodeTask, first_us: int, last_us: int) -> bool:
+    return task.start is not None and first_us <= task.start.us <= last_us
 
 
 def find_granted_permissions(view: TimelineIndex) -> Iterator[Action]:

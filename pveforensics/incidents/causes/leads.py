@@ -6,7 +6,7 @@ from itertools import chain, zip_longest
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import SpanIndex
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
 from pveforensics.findings.errors.relevance import STARTUP_US
 from pveforensics.history.actions.resources import METADATA
@@ -92,6 +92,8 @@ class LeadFinder:
         self._messages = messages
         self._actions = SpanIndex(filter(is_deliberate, history.actions), lambda action: (action.at.us, action.last_us))
         self._logins = SpanIndex(history.logins, lambda login: (login.start.us, login.end.us))
+        shutdowns = (finding for finding in index.case.findings if finding.class_ == "planned_shutdown")
+        self._shutdowns = SpanIndex(shutdowns, lambda stop: span_of_times(stop.start, stop.end))
         self._boots_us = group_by_key(sorted((boot.node, boot.start.us) for boot in history.boots if boot.start))
         self._first_lines_us = {node.name: min(node.coverage)[0].us for node in index.case.nodes if node.coverage}
 
@@ -183,6 +185,8 @@ class LeadFinder:
 
     def _is_news(self, message: ErrorMessage, onset: _Onset) -> bool:
         """Return False for a symptom, and for a mild line that looks new only because the log has nothing to compare."""
+        if self._is_of_earlier_shutdown(message, onset):
+            return False
         lead_time_us = onset.at.us - message.at.us
         is_of_observer = message.program.startswith(_OBSERVERS)
         if is_of_observer and (message.signature or lead_time_us < 0):
@@ -193,6 +197,11 @@ class LeadFinder:
         if self._count_startups(message) == 1:
             return lead_time_us <= MINUTE and is_grave
         return lead_time_us <= MINUTE or message.at.us - self._first_lines_us.get(message.node, 0) > STARTUP_US
+
+    def _is_of_earlier_shutdown(self, message: ErrorMessage, onset: _Onset) -> bool:
+        """Return whether a mild line belongs to a clean shutdown that was over before the failure."""
+        shutdowns = (stop for stop in self._shutdowns.around(message.at) if message.node in stop.nodes)
+        return message.weight <= TROUBLE + 1 and any(stop.end and stop.end <= onset.at for stop in shutdowns)
 
     def _count_startups(self, message: ErrorMessage) -> int:
         """Return the number of logged startups up to the one that has a message, or 0 if it is of no startup."""

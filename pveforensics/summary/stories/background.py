@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.fences import describe_earlier_fault
 from pveforensics.incidents.causes.root_cause import cause_name, find_lead_up
-from pveforensics.incidents.failures import confidence_word, failure_time, is_failure
+from pveforensics.incidents.failures import confidence_word, failure_time, is_failed_start, is_failure
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -132,7 +132,10 @@ def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Itera
     """Yield sentences on why the first fault happened, if its rule weighs several causes and none is certain."""
     root = incident.cause.finding
     is_explained = root in incident.view.group and incident.cause.reason is not None
-    if is_explained or not root.causes or not is_failure(root) or _has_cause_elsewhere(incident.view, root):
+    is_bare_start = is_failed_start(root) and not incident.ongoing and not incident.changes
+    if is_explained or not (root.causes or is_bare_start) or not is_failure(root):
+        return
+    if _has_cause_elsewhere(incident.view, root):
         return
     clause = describe(with_equals(incident.view, root), logs)
     yield f"Why {in_mid_sentence(without_parentheses(clause), logs.nodes)}."

@@ -128,8 +128,9 @@ class GuestPart:
     def _tell_second_start(self, row: ImpactRow) -> Statement:
         failure = self.failed_starts[row.guest][0]
         at = _time_of_return([row])
+        reason = stated_reason(failure) or ("" if failure.headline.detail else " for a reason that is not in the logs")
         text = (
-            f"{_label([row])} first failed to start{stated_reason(failure)}. "
+            f"{_label([row])} first failed to start{reason}. "
             f"It came up{self._destination([row])} {sentence_time(at)}{_describe_downtime([row])}."
             f"{_describe_data([row])}"
         )
