@@ -1,9 +1,9 @@
 """Decides whose view of /etc/pve is outdated, because the node had no quorum or its pmxcfs received no updates."""
 
+from pveforensics.history.cluster.blocked_pmxcfs import blocked_pmxcfs
 from pveforensics.history.cluster.membership import losses_of_node
 from pveforensics.history.cluster.quorum import windows_without_quorum
 from pveforensics.history.nodes.hangs import hung_pmxcfs
-from pveforensics.history.nodes.services import blocked_pmxcfs
 from pveforensics.index.by_node import remembered
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
+from pveforensics.history.cluster.blocked_pmxcfs import HEALED, blocked_pmxcfs
 from pveforensics.history.episodes import is_due_to_shutdown
-from pveforensics.history.nodes.services import HEALED, blocked_pmxcfs
 from pveforensics.index.by_node import boot_end_after, for_every_node
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.row_times import row_time

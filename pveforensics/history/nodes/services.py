@@ -1,4 +1,4 @@
-"""Finds the services that were down through a fault, and the times when pmxcfs was running but blocked.
+"""Finds the services that were down through a fault.
 
 The sources are systemd, the kernel and the services' own messages.
 """
@@ -9,7 +9,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.cluster.quorum import inquorate_spans
+from pveforensics.history.cluster.blocked_pmxcfs import PMXCFS, REFUSED, RESTART_US, blocked_pmxcfs
 from pveforensics.history.episodes import (
     Episode,
     NodeEpisodes,
@@ -18,8 +18,7 @@ from pveforensics.history.episodes import (
     is_starting,
     newest_of,
 )
-from pveforensics.index.by_node import boot_end_after, for_every_node, remembered, sort_times_by_name
-from pveforensics.index.corosync_runs import corosync_runs
+from pveforensics.index.by_node import boot_end_after, for_every_node, sort_times_by_name
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
@@ -29,10 +28,6 @@ from pveforensics.sources.documents.dumps.unit_status import LISTS_FAILED
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _PROGRAM = LazyPattern(r"^/usr/s?bin/([\w-]+)$")
-
-_PMXCFS = "pve-cluster"
-_RESTART_US = 20 * SECOND
-"""A restart of pmxcfs takes less than this."""
 
 _FAILURE_OF_KIND = {
     "service.restart_gave_up": "start_limit",
@@ -98,14 +93,14 @@ def _boots_without_pmxcfs(view: TimelineIndex, node: str) -> Iterator[Interval]:
             continue
         start = next(iter(signs.between(boot.start.us, boot.end.us if boot.end else FOREVER_US)), None)
         until = (start.at if start else boot.end) or view.last_sign(node) or boot.start
-        refusals = view.events_between(node, boot.start.us, until.us - _RESTART_US, REFUSED)
+        refusals = view.events_between(node, boot.start.us, until.us - RESTART_US, REFUSED)
         if len({event.program for _, event in refusals}) > 1 and is_starting(view, node, refusals[0][0]):
             yield _missing_pmxcfs(node, refusals, start, boot.end)
 
 
 def _signs_of_pmxcfs(view: TimelineIndex, node: str) -> TimeSequence[Event]:
     """Return the lines of pmxcfs, and those of systemd on the starts and failures of its unit."""
-    of_systemd = (event for event in view.events_of(node, *FAILURES, *RETURNS) if _unit_named_by(event) == _PMXCFS)
+    of_systemd = (event for event in view.events_of(node, *FAILURES, *RETURNS) if _unit_named_by(event) == PMXCFS)
     return TimeSequence((*view.events_of_program(node, "pmxcfs"), *of_systemd), lambda event: event.at)
 
 
@@ -113,7 +108,7 @@ def _missing_pmxcfs(
     node: str, refusals: Sequence[tuple[Instant, Event]], start: Event | None, boot_end: Instant | None
 ) -> Interval:
     """Return the outage from the first refused client until pmxcfs was started, or else until the end of the boot."""
-    outage = _new_outage(node, _UnitFailure(_PMXCFS, "silent"), refusals[0][0])
+    outage = _new_outage(node, _UnitFailure(PMXCFS, "silent"), refusals[0][0])
     outage.fields["further_reason"] = ""
     for at, refusal in refusals:
         outage.add(at, refusal)
@@ -126,7 +121,7 @@ def _missing_pmxcfs(
 
 def _with_pmxcfs_error(view: TimelineIndex, outage: Interval) -> Interval:
     """Add the error with which pmxcfs gave up on its database or its start just before its unit failed."""
-    if outage.fields["unit"] != _PMXCFS or outage.fields["reason"] or outage.start is None:
+    if outage.fields["unit"] != PMXCFS or outage.fields["reason"] or outage.start is None:
         return outage
     span = outage.start.us - 5 * SECOND, outage.start.us
     errors = view.events_between(outage.node, *span, "pmxcfs_db_error", "pmxcfs_start_failed")
@@ -242,7 +237,7 @@ def _note_restart(
     if event.kind == "service.started":
         unit = _unit_named_by(event)
     else:
-        unit = _PMXCFS if event.kind.startswith("pmxcfs") else unit_of(event.program.lower())
+        unit = PMXCFS if event.kind.startswith("pmxcfs") else unit_of(event.program.lower())
     outage = outages.get(unit)
     if outage is None or unit in restarts:
         return
@@ -345,7 +340,7 @@ def _boot_ended_between(view: TimelineIndex, node: str, outage: Episode, at: Ins
 def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     """End an outage without a logged restart: at the service's next log line, or else at the end of its boot."""
     end, unit, last = boot_end_after(view, node, outage.last), outage.fields["unit"], outage.last
-    program = "pmxcfs" if unit == _PMXCFS else unit
+    program = "pmxcfs" if unit == PMXCFS else unit
     logged_at = (event.at for event in view.events_of_program(node, program) if event.at and event.kind not in FAILURES)
     # A failing process still logs for a moment, so only a line more than two seconds later shows it running again.
     later = (at for at in logged_at if last is not None and at.us > last.us + 2 * SECOND)
@@ -390,9 +385,9 @@ def _failure_of_event(event: Event) -> _UnitFailure | None:
             return _failure_of_exit(unit, fields.get("code", ""), fields.get("status", ""), fields.get("name", ""))
         case "service_failed" if event.signature.endswith("pmxcfs.unit_killed"):
             if not fields.get("code"):
-                return _UnitFailure(_PMXCFS, "hang")
+                return _UnitFailure(PMXCFS, "hang")
             number, _, name = fields.get("status", "").partition("/")
-            return _failure_of_exit(_PMXCFS, fields["code"], number, name)
+            return _failure_of_exit(PMXCFS, fields["code"], number, name)
         case "service_state":
             return _failure_of_watchdog_mux(fields.get("result", ""), text)
         case "service.failed":
@@ -405,7 +400,7 @@ def _failure_of_event(event: Event) -> _UnitFailure | None:
         case "pmxcfs_start_failed" if "pmxcfs lock" in text:
             return None  # pmxcfs was started twice, and the first instance is running.
         case "pmxcfs_start_failed" if "crit:" in text or "mountpoint" in text:
-            return _UnitFailure(_PMXCFS, "failed")
+            return _UnitFailure(PMXCFS, "failed")
     return None
 
 
@@ -428,159 +423,3 @@ def _failure_of_exit(unit: str, code: str, number: str, name: str) -> _UnitFailu
     if name in {"TERM", "HUP", "INT", "PIPE"}:
         return None
     return _UnitFailure(unit, "crash" if name in _CRASHES or code == "dumped" else "unknown", soft=name == "KILL")
-
-
-SIGNS = (
-    "pmxcfs_cpg_failed",
-    "pmxcfs_internal_error",
-    "pmxcfs_version_error",
-    "pmxcfs_data_divergence",
-    "pmxcfs_db_error",
-    "ha_cluster_fs_unavailable",
-    "ha_round_skipped",
-)
-ALONE = frozenset({"pmxcfs_internal_error", "pmxcfs_version_error", "pmxcfs_data_divergence", "pmxcfs_db_error"})
-"""One of these messages proves a blockage. The other signs also occur once with every membership change."""
-
-REFUSED = "pmxcfs_ipc_failed"
-_WRITE_FAILED = "lrm_status_write_failed"
-_HA_ERRORS = ("crm_state_read_failed", "lrm_state_read_failed", "ha_unexpected_error")
-"""These are signs only if their reason is one of `_NO_PMXCFS`."""
-_NO_PMXCFS = ("Connection refused", "Transport endpoint is not connected")
-HEALED = frozenset({"pmxcfs_sync_done", "pmxcfs_started", "pmxcfs_cluster_connect"})
-SETTLES_US = 3 * SECOND
-
-
-@remembered
-def blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
-    """Return the times when pmxcfs did not serve its clients, as `service:pve-cluster@<n>` blocked intervals.
-
-    The field `how` is `stuck` if pmxcfs ran but did not work, or `refused` if clients could not connect to it. Each has
-    its own episodes, which end after two minutes without an error. A `stuck` one also ends when pmxcfs has synchronized
-    or restarted. `sign` is the kind of the most significant event.
-    """
-
-    def is_grave(episode: Episode) -> bool:
-        """Return whether an episode is worth reporting.
-
-        That takes three errors, or one that proves a blockage. Refusals must also outlast a restart of pmxcfs, as
-        during an upgrade. In a brief excerpt, any refusal counts.
-        """
-        if episode.fields["how"] == "stuck":
-            return episode.count >= 3 or episode.fields["sign"] in ALONE
-        return (episode.count >= 3 and _outlasts_restart(episode)) or view.is_glimpse(node)
-
-    # The HA services work in rounds of 5 to 10 s, and those of the simulator in rounds of 20 s.
-    episodes = NodeEpisodes(view, node, 2 * MINUTE, is_grave=is_grave)
-    subject = f"service:pve-cluster@{node}"
-    for at, event in events_of_kinds(view, node, *SIGNS, *_HA_ERRORS, REFUSED, _WRITE_FAILED, *HEALED):
-        if event.kind in HEALED:
-            # pmxcfs synchronizes its status data separately, which does not show that /etc/pve works again.
-            if at is not None and event.fields.get("domain") != "status":
-                episodes.end((subject, "blocked", "stuck"), at, ClosedBy.SYNCED)
-        elif event.kind == _WRITE_FAILED:
-            _prolong_database_error(episodes, (subject, "blocked", "stuck"), at, event)
-        elif how := _how_it_fails(view, node, at, event):
-            episode = episodes.add(
-                at, event, subject, "blocked", {"unit": _PMXCFS, "how": how, "sign": event.kind}, how
-            )
-            if event.kind in ALONE:
-                episode.fields["sign"] = event.kind
-            # After these errors, pmxcfs rejoins its peers only when it is restarted (pve-cluster:src/pmxcfs/dfsm.c,
-            # dfsm_restartable).
-            if event.kind in ("pmxcfs_internal_error", "pmxcfs_version_error"):
-                episode.quiet_us = FOREVER_US
-    _lapse_brief_refusals(episodes)
-    _end_blockage_when_crm_acts(episodes, (subject, "blocked", "stuck"))
-    return [_without_false_recovery(interval) for interval in episodes.close()]
-
-
-def _prolong_database_error(episodes: NodeEpisodes, key: tuple[str, ...], at: Instant | None, write: Event) -> None:
-    """Add a failed write to the open database error. pmxcfs logs that error once, and then refuses every write."""
-    episodes.close_if_over(key, at)
-    episode = episodes.going_on.get(key)
-    is_io_error = write.fields.get("error", "").endswith("Input/output error")
-    if episode and is_io_error and episode.fields["sign"] == "pmxcfs_db_error":
-        episode.add(at, write)
-
-
-def _end_blockage_when_crm_acts(episodes: NodeEpisodes, key: tuple[str, ...]) -> None:
-    """End the open blockage of pmxcfs under `key` if the CRM changed the state of a service soon afterward.
-
-    The CRM cannot do that without pmxcfs, so it shows a recovery. This applies only to a blockage that an HA service
-    reported, which its field `sign` shows.
-    """
-    episode = episodes.going_on.get(key)
-    if episode is None or episode.last is None or not episode.fields["sign"].startswith("ha_"):
-        return
-    span = episode.last.us + SECOND, episode.last.us + episode.quiet_us
-    for _, event in episodes.view.events_between(episodes.node, *span, "crm_service_state_changed"):
-        episodes.recover(key, event)
-        return
-
-
-def _outlasts_restart(episode: Episode) -> bool:
-    """Return whether the errors lasted longer than a restart of pmxcfs takes, or for an unknown time."""
-    return episode.start is None or episode.last is None or episode.last.us - episode.start.us >= _RESTART_US
-
-
-def _lapse_brief_refusals(episodes: NodeEpisodes) -> None:
-    """Mark brief episodes in which pmxcfs refused connections as possibly over after their last message.
-
-    An ordinary restart of pmxcfs causes such errors, so they do not show that it stayed down. An episode that is
-    followed by the end of its boot is not marked.
-    """
-    for episode in episodes.going_on.values():
-        is_brief = episode.fields["how"] == "refused" and not _outlasts_restart(episode)
-        if is_brief and boot_end_after(episodes.view, episodes.node, episode.last) is None:
-            episode.note_lapse()
-
-
-def _without_false_recovery(blocked: Interval) -> Interval:
-    """Return a blockage of pmxcfs with `closed_by` changed from `quiet` to `last_message` if silence proves nothing.
-
-    pmxcfs does not repeat the errors in `ALONE`, such as a database error, while the fault lasts. A quiet log after one
-    of them therefore does not show a recovery.
-    """
-    if blocked.fields["closed_by"] != ClosedBy.QUIET or blocked.fields["sign"] not in ALONE:
-        return blocked
-    return replace(blocked, fields={**blocked.fields, "closed_by": ClosedBy.LAST_MESSAGE})
-
-
-def _is_ha_refused(event: Event) -> bool:
-    """Return whether an HA service found no pmxcfs. That is no part of a boot, because HA starts after pmxcfs."""
-    is_ha_error = event.kind == "ha_cluster_fs_unavailable" or event.kind in _HA_ERRORS
-    return is_ha_error and event.fields.get("error", "").endswith(_NO_PMXCFS)
-
-
-def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Event) -> str:
-    """Return whether an error shows pmxcfs as `stuck` or its clients as `refused`.
-
-    The result is empty if a boot, a shutdown, a loss of quorum or a stopped corosync explains the error.
-    """
-    if event.kind in ALONE:
-        return "stuck"
-    if is_due_to_shutdown(view, node, at):
-        return ""
-    if _is_ha_refused(event):
-        return "refused"
-    if event.kind in _HA_ERRORS or is_starting(view, node, at):
-        return ""
-    if event.kind == REFUSED:
-        # Clients get these errors if pmxcfs is not running (pve-cluster:src/PVE/IPCC.xs).
-        return "refused" if event.fields.get("error") in _NO_PMXCFS else ""
-    return "stuck" if at is not None and _had_working_cluster(view, node, at) else ""
-
-
-def _had_working_cluster(view: TimelineIndex, node: str, at: Instant) -> bool:
-    """Return whether neither a loss of quorum nor a stopped corosync explains an error of pmxcfs."""
-    windows = inquorate_spans(view, node)
-    if windows.at(at.us) is not None or windows.at(at.us - SETTLES_US) is not None:
-        return False
-    runs = corosync_runs(view, node)
-    ran = any(
-        (run.start is None or run.start.us + SETTLES_US <= at.us) and (run.end is None or at.us < run.end.us)
-        for run in runs
-    )
-    # Without any run of corosync in the logs, nothing suggests that it was stopped.
-    return ran or not runs
