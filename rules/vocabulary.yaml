@@ -215,7 +215,7 @@ states:
     wait_for_quorum: {fields: armed regained to closed_by}
 
   guest:
-    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to unseen_on actor request unrequested stays_down removed removed_by, seen_by: any, start_is_bound: true}
+    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to moved unseen_on actor request unrequested stays_down removed removed_by, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}
     outbound_only: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
     disconnected: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
@@ -236,7 +236,7 @@ states:
     excluded: {fields: guest how rule is_group nodes why, seen_by: any}
     unplaced: {fields: sid node source, seen_by: any}
     incomplete_snapshot: {fields: guest snapshot lock, shown_by: guest_config}
-    restored: {fields: guest vmid name node_before node_after jobid age age_s last disks data allowed returned overwritten migrated_at blocked saved saved_in volumes_listed job_basis closed_by, seen_by: any}
+    restored: {fields: guest vmid name node_before node_after by jobid age age_s last disks data allowed returned overwritten migrated_at blocked saved saved_in volumes_listed job_basis closed_by, seen_by: any}
     on_unused_replica: {fields: guest node_before node_after jobid, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
     kept_apart: {fields: guest other rule, shown_by: ha_rules}
@@ -245,7 +245,7 @@ states:
     unresponsive: {fields: guest sporadic backing_up count closed_by}
     stuck: {fields: guest waiting missing closed_by ha mode node lacks_quorum watchdog, seen_by: any}
     unreplicated: {fields: guest basis may_be_shared, shown_by: pvesm_status}
-    placement: {fields: guest vmid name home nodes suitable row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}
+    placement: {fields: guest vmid name home nodes unfit suitable row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}
 
   need:
     unreached: {fields: user needs purpose chain defect expected actual, shown_by: ip_addresses}

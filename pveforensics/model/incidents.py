@@ -86,6 +86,11 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
         """The node to which HA recovered the guest, or an empty string."""
         return self.interval.fields.get("recovered_to", "")
 
+    @property
+    def was_moved_by_hand(self) -> bool:
+        """Whether somebody moved its configuration to another node, which HA would otherwise have done."""
+        return self.interval.fields.get("moved") == "by_hand"
+
 
 class Incident(Struct, frozen=True, dict=True):
     """Findings that belong together, with the root cause first. `findings` and `links` hold finding ids.

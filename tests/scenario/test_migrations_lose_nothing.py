@@ -4,6 +4,7 @@ import random
 
 import pytest
 from changing_cluster import FAULT, PEERS, ChangingCluster
+from random_histories import log_task
 
 VMID = 100
 
@@ -80,3 +81,32 @@ def test_the_task_list_rules_out_a_migration_unless_it_has_an_attempt(kind, has_
     )
 
     assert bool(losses_of(cluster.analyze(rules=False))) is has_lost_data
+
+
+@pytest.mark.parametrize(
+    ("result", "has_lost_data"),
+    [("migration aborted", True), ("could not get migration ip", True), ("migration problems", False)],
+)
+def test_an_earlier_migration_that_failed_does_not_hide_a_rollback(result, has_lost_data):
+    cluster = replicated_guest()
+    log_task(cluster, "gamma", FAULT - 300, "qmigrate", VMID, result)
+    cluster.lose((PEERS,), FAULT, quorate=PEERS)
+    cluster.move_file(VMID, "alpha", FAULT + 100)
+    cluster.task("alpha", FAULT + 120, "qmstart", VMID)
+    cluster.rejoin("gamma", FAULT + 240, dirty=True)
+
+    assert bool(losses_of(cluster.analyze(rules=False))) is has_lost_data
+
+
+def test_runs_after_a_manual_return_do_not_show_that_the_old_node_was_overwritten():
+    cluster = replicated_guest()
+    cluster.say("gamma", 300, "pvescheduler", "100-0: got unexpected replication job error - got timeout")
+    for source, target, at in (("gamma", "alpha", 600), ("alpha", "gamma", 700)):
+        cluster.task(source, at, "qmshutdown", VMID)
+        cluster.move_file(VMID, target, at + 10)
+        cluster.task(target, at + 20, "qmstart", VMID)
+    cluster.replicate(VMID, "gamma", 1500)
+
+    states = {state.subject: state for state in losses_of(cluster.analyze(rules=False))}
+    assert states["guest:vm:100@alpha"].fields["overwritten"] == "possibly"
+    assert states["guest:vm:100@alpha"].end == states["guest:vm:100@gamma"].start

@@ -12,6 +12,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.replication_states import runs_copied_to
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Disk, NodeDatasets, copied_runs
 from pveforensics.timebase import SECOND, Instant
 
@@ -38,6 +39,9 @@ def was_replicated_back(view: TimelineIndex, configuration: Configuration, found
     """
     if found.left_by is None:
         return False
+    if found.back_at is not None:  # The runs after its return went in the original direction.
+        runs = setup_of(view).successful_runs(found.job.id)
+        return any(found.left_by.us < run.us < found.back_at.us for run in runs)
     if any(run.us > found.left_by.us for run in runs_copied_to(configuration, found.before, found.job.id)):
         return True
     since = found.lost or found.left_by
@@ -93,7 +97,7 @@ def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found
     run would show, so it is enough that another log continues for a few minutes.
     """
     job = found.job
-    if has_no_job_left(configuration, found) and _has_lost_volumes(configuration, found):
+    if found.back_at or (has_no_job_left(configuration, found) and _has_lost_volumes(configuration, found)):
         return True
     if found.returned is None or job.disabled or configuration.sync(job.vmid, found.after, found.before).last_known:
         return False

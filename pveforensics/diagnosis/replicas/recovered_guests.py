@@ -2,6 +2,7 @@
 
 import math
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.diagnosis.replicas.data_on_old_node import (
@@ -35,10 +36,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
     """
     diverged_jobs = _jobs_without_common_snapshot(intervals)
-    for down in intervals:
-        found = find_recovery(view, down)
-        if found is None:
-            continue
+    for down, found in _recoveries(view, intervals):
         subject = f"guest:{found.sid}@{found.after}"
         end = next((restore.end for restore in tasks_since(view, found.job.vmid, down.end, *RESTORES)), None)
         fields = _recovery_fields(view, configuration, found)
@@ -50,7 +48,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         is_intact = fields["overwritten"] == "no"
         fields["blocked"] = _is_job_blocked(configuration, found, diverged_jobs) if is_intact else "unknown"
         if fields["overwritten"] == "possibly" and end is None:
-            end = max(filter(None, (found.returned, down.end)))
+            end = found.back_at or max(filter(None, (found.returned, down.end)))
             fields["closed_by"] = ClosedBy.QUIET
         synced = (sync.evidence for sync in configuration.syncs_of(found.job.vmid) if sync.last is not None)
         of_job = distinct_lines(next(synced, None), found.job.evidence or next(iter(found.evidence), None))
@@ -60,6 +58,16 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             fields["migrated_at"] = migrated_at.utc_words()
             lines += event.evidence[:1]
         yield Interval(subject, "restored", down.end, end, fields, lines)
+
+
+def _recoveries(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[Interval, RecoveredGuest]]:
+    """Yield each downtime that ended on older local data, with the time of a manual return to the old node."""
+    recoveries = [(down, found) for down in intervals if (found := find_recovery(view, down))]
+    for own in group_by_key((found.sid, (down, found)) for down, found in recoveries).values():
+        for (down, found), (_, later) in pairwise(own):
+            is_return = later.is_by_hand and (later.before, later.after) == (found.after, found.before)
+            yield down, found._replace(back_at=later.left_by) if is_return else found
+        yield own[-1]
 
 
 def _is_back_on_own_disks(configuration: Configuration, found: RecoveredGuest) -> bool:
@@ -93,6 +101,7 @@ def _recovery_fields(view: TimelineIndex, configuration: Configuration, found: R
         "name": name_of_guest(view, sid),
         "node_before": found.before,
         "node_after": found.after,
+        "by": "hand" if found.is_by_hand else "ha",
         "jobid": job.id,
         "age": age_text,
         "age_s": f"{age:.0f}" if age is not None else "",

@@ -36,6 +36,9 @@ class RecoveredGuest(NamedTuple):
     unseen_s: float = 0.0
     basis: Basis = Basis.SHOWN
     evidence: tuple[Evidence, ...] = ()
+    is_by_hand: bool = False
+    back_at: Instant | None = None
+    """When it ran on `before` again, if it got there without a migration and so without its disks."""
 
     @property
     def age(self) -> float | None:
@@ -48,10 +51,12 @@ class RecoveredGuest(NamedTuple):
 
 
 def find_data_ages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield the index of each guest outage with the `name` of its guest, and `data_age_s` if it lost data."""
+    """Yield the index of each guest outage with its guest's `name`, how it `moved`, and `data_age_s` if it lost data."""
     for index, down in enumerate(intervals):
         if sid := _guest_of_downtime(down):
             yield index, {"name": name_of_guest(view, sid)}
+            if move := moves_of(view, sid).during(down):
+                yield index, {"moved": move.kind.value}
             recovered = find_recovery(view, down)
             if recovered is not None and recovered.age is not None:
                 yield index, {"data_age_s": str(math.ceil(recovered.age))}
@@ -78,7 +83,10 @@ def find_recovery(view: TimelineIndex, down: Interval) -> RecoveredGuest | None:
     if not has_job and (move.kind is not MoveKind.HA_RECOVERY or down.fields["end_basis"] != "start_logged"):
         return None
     found = recovered_by(move, replica)._replace(
-        left_by=down.end, basis=move.replica.basis, evidence=move.replica.evidence
+        left_by=down.end,
+        basis=move.replica.basis,
+        evidence=move.replica.evidence,
+        is_by_hand=move.kind is MoveKind.BY_HAND,
     )
     return _with_times(view, found, replica, down)
 

@@ -19,7 +19,15 @@ from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
 from pveforensics.setup.dated import setup_of
-from pveforensics.sources.task_types import CONSOLE_TASKS, MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS, is_task_success
+from pveforensics.sources.task_types import (
+    CONSOLE_TASKS,
+    MOVING_TASKS,
+    NO_FAILURE,
+    NO_RESULT,
+    STARTING_TASKS,
+    STOPPING_TASKS,
+    is_task_success,
+)
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 DOWN = frozenset({"fence", "recovery", "error"})
@@ -48,6 +56,11 @@ SAME_END_US = 30 * SECOND
 ORDER_HOLDS_US = {"stop": 15 * MINUTE, "move": HOUR, "backup": 6 * HOUR}
 """The end of a guest's process is attributed to a request for this long after it."""
 
+_UNDECIDED_MOVES = ("migration problems", "unable to read tail", *NO_FAILURE)
+"""After these results, the guest may be on either node. Any other error comes before its configuration is moved."""
+_STARTERS = {"pve-guests": "boot", **dict.fromkeys(("qm", "pct", "pvesh", "pvedaemon"), "user")}
+"""Who starts a guest through each program. These programs pass the start of an HA guest on to the LRM."""
+
 _SAME_START_S = 60
 """A process whose age differs more than this from a logged start has only reused its PID."""
 
@@ -58,7 +71,7 @@ class GuestChangeKind(enum.StrEnum):
     STATE = "state"  # Its HA service went from `was` to `to`.
     RECOVERED = "recovered"  # HA took it from a fenced node.
     PLACED = "placed"  # HA began to manage it.
-    STARTED = "started"  # `to` is `boot` if it started with its node, and `ha` if the LRM started it.
+    STARTED = "started"  # `to` is `boot` if it started with its node, `ha` for the LRM, and `user` for a request.
     FAILED = "failed"  # HA could not start it.
     ORDER = "order"  # `to` says whether a `stop`, a `move` or a `backup` was requested.
     STOPPED = "stopped"  # A requested stop finished.
@@ -212,7 +225,7 @@ def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestChan
         what = GuestChangeKind.ORDER if to else None
     else:
         what = outcome_of_task(kind, event.fields.get("status", ""))
-        to = "boot" if what == GuestChangeKind.STARTED and event.program == "pve-guests" else ""
+        to = _STARTERS.get(event.program, "") if what == GuestChangeKind.STARTED else ""
     if not what or not _NUMBER.fullmatch(number):
         return None
     return GuestChange(at, name_guest(view, number, kind), what, event.node, to=to, evidence=event.evidence[:1])
@@ -228,8 +241,8 @@ def _order_of_task(kind: str) -> str:
 def outcome_of_task(kind: str, status: str) -> GuestChangeKind | None:
     """Return what a finished task did to its guest, or None if it changed nothing for certain."""
     if not is_task_success(status):
-        # After "migration problems" the guest may be on either node.
-        return GuestChangeKind.MOVE_ABORTED if kind in MOVING_TASKS and status.startswith("migration aborted") else None
+        is_undecided = not status or status.startswith(_UNDECIDED_MOVES) or status.endswith(NO_RESULT)
+        return GuestChangeKind.MOVE_ABORTED if kind in MOVING_TASKS and not is_undecided else None
     if kind in STARTING_TASKS:
         return GuestChangeKind.STARTED
     if kind in MOVING_TASKS:

@@ -38,6 +38,8 @@ _BOOT_AND_MIGRATION_S = 90
 """A failed node needs longer than this to boot, regain its HA lock and migrate a guest."""
 _TASK_END_S = 60
 """A migration task has ended this long after its guest began to run on the target."""
+_START_TASK_S = 10
+"""A start task has ended this long after the process of its guest was started."""
 _FILE_MOVE_S = 5
 """A recovery has rewritten the file of its guest this long after it was logged."""
 
@@ -340,8 +342,12 @@ class GuestMoves:
         return None
 
     def _was_unmanaged(self, at: Instant) -> bool:
+        """Return whether HA did not manage the guest at a start. It would have carried out a user's request itself."""
         resource = setup_of(self._view).ha_resource(self._guest, at)
-        return resource.is_shown and resource.value is None
+        if resource.is_shown:
+            return resource.value is None
+        starts = self._changes.between(at.us, at.plus(_START_TASK_S).us)
+        return any(start.what is GuestChangeKind.STARTED and start.to == "user" for start in starts)
 
     def _with_replica(self, move: Move, noticed: Instant | None) -> Move:
         lost = when_node_was_lost(self._view, move.source, noticed) if noticed else None

@@ -8,7 +8,6 @@ from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.jobs.good_backups import good_backups_of
 from pveforensics.history.jobs.tasks import (
-    NO_RESULT,
     NodeTask,
     is_outside_window,
     killed_at,
@@ -24,6 +23,7 @@ from pveforensics.model.wording import count_words, list_guests
 from pveforensics.setup.backup_scopes import BackupJob, BackupScope, scope_of_command
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.schedules import next_scheduled
+from pveforensics.sources.task_types import NO_RESULT
 from pveforensics.timebase import DAY, SECOND, Instant, Meaning, load_zone
 
 START_DELAY_S = 50

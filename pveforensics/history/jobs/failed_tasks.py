@@ -16,8 +16,6 @@ from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.jobs.lock_refusals import blocking_locks
 from pveforensics.history.jobs.tasks import (
-    NO_FAILURE,
-    NO_RESULT,
     PURPOSES,
     TASK_TABLE,
     NodeTask,
@@ -39,7 +37,7 @@ from pveforensics.rulepack.errors import look_up_error, what_error_means
 from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
 from pveforensics.sources.documents.dumps.tasks.task_text import step_after_backup
 from pveforensics.sources.identity import UNKNOWN
-from pveforensics.sources.task_types import CONSOLE_TASKS, STOPPING_TASKS
+from pveforensics.sources.task_types import CONSOLE_TASKS, NO_FAILURE, NO_RESULT, STOPPING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning, TimeBasis
 
 _EXCERPT_S = 30 * 60

@@ -19,21 +19,8 @@ from pveforensics.model import Event, Evidence, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.rulepack.reasons import is_vague, unwrap_reason
 from pveforensics.sources.documents.dumps.tasks.task_text import START_DETAILS
-from pveforensics.sources.task_types import is_task_success
+from pveforensics.sources.task_types import NO_RESULT, is_task_success
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
-
-NO_FAILURE = (
-    "OK",
-    "WARNINGS",
-    "interrupted by signal",
-    "received interrupt",
-    "unexpected status",
-    "stopped: unexpected status",
-)
-"""The results that are not failures: success, warnings, an abort by the user, and an unknown outcome."""
-
-NO_RESULT = ("unexpected status", "got unexpected control message:")
-"""What a daemon and a command record for a task whose process has died."""
 
 _DETAILS = (
     "started_by",

@@ -119,6 +119,8 @@ class GuestPart:
         if "latest" not in bounds and all(map(self._was_recovered_by_ha, rows)):
             return f"HA restarted {self._with_destinations(rows)}", "restarted"
         was = "was" if len(rows) == 1 else "were"
+        if all(row.guest in self._outages and self._outages[row.guest].was_moved_by_hand for row in rows):
+            return f"{_label(rows)} {was} recovered manually{self._destination(rows)}", "recovered manually"
         was_node_lost = self._incident.view.head.is_node_end
         are_manual = was_node_lost and all(row.guest in self._settings.manual for row in rows)
         remark = f", which {was} not set to start at boot," if are_manual else ""
@@ -146,7 +148,7 @@ class GuestPart:
 
     def _was_recovered_by_ha(self, row: ImpactRow) -> bool:
         outage = self._outages.get(row.guest)
-        return outage is not None and bool(outage.recovered_to)
+        return outage is not None and bool(outage.recovered_to) and not outage.was_moved_by_hand
 
     def _destination(self, rows: _Rows) -> str:
         """Return words such as ` on beta` if all of these guests came back on other nodes."""

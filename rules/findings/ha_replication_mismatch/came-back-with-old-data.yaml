@@ -1,14 +1,16 @@
 id: came-back-with-old-data
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fields.node_after} with {back.fields.data}"
-summary: "HA recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]] {back.fields.overwritten}"
+summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]] {back.fields.overwritten}"
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
   since: "has been missing its newest data"
   now: "{newest.fields.blocked}"
-  because: "HA recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
+  because: "{newest.fields.by} recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
 phrases:
+  back.fields.by: {ha: "HA", hand: "An administrator"}
+  newest.fields.by: {ha: "HA", hand: "an administrator"}
   back.fields.blocked:
     "yes": ". The job fails for lack of a common snapshot, but deleting or recreating it destroys that data"
     "*": ", and the first replication in the reverse direction overwrites it"

@@ -2,12 +2,13 @@ id: newer-data-set-aside
 split_from: [came-back-with-old-data, newer-data-was-overwritten]
 class: ha_replication_mismatch
 title: "The data that {back.fields.guest}[[ ({back.fields.name})]] last wrote on {back.fields.node_before} is {back.fields.saved} in {back.fields.saved_in}"
-summary: "HA recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}, with {back.fields.data}. The data written after the last sync[[ at {back.fields.last}]] is {back.fields.saved} in {back.fields.saved_in} on {back.fields.node_before}. The disks that the guest uses now do not contain that data."
+summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} using its replica on {back.fields.node_after}, with {back.fields.data}. The data written after the last sync[[ at {back.fields.last}]] is {back.fields.saved} in {back.fields.saved_in} on {back.fields.node_before}. The disks that the guest uses now do not contain that data."
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
   consequence: "The newer data is {back.fields.saved} on {back.fields.node_before}."
 phrases:
+  back.fields.by: {ha: "HA", hand: "An administrator"}
   back.fields.saved: {"yes": "preserved", likely: "likely preserved"}
 check: "Data set aside after HA recovery"
 component: replication

@@ -1,12 +1,13 @@
 id: newer-data-was-overwritten
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] lost the data last written on {back.fields.node_before}"
-summary: "HA recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis} on {back.fields.node_after}, with {back.fields.data}[[ (by disk: {back.fields.disks})]]. Replication has since run from {back.fields.node_after} to {back.fields.node_before}[[, first as part of a migration at {back.fields.migrated_at}]]. {back.fields.volumes_listed} the data written after the last sync[[ at {back.fields.last}]].[[ Of the former disks, only {back.fields.saved_in} remained under another name.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]]"
+summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis} on {back.fields.node_after}, with {back.fields.data}[[ (by disk: {back.fields.disks})]]. Replication has since run from {back.fields.node_after} to {back.fields.node_before}[[, first as part of a migration at {back.fields.migrated_at}]]. {back.fields.volumes_listed} the data written after the last sync[[ at {back.fields.last}]].[[ Of the former disks, only {back.fields.saved_in} remained under another name.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]]"
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
   consequence: "Replication has since overwritten the newer data."
 phrases:
+  back.fields.by: {ha: "HA", hand: "An administrator"}
   back.fields.job_basis:
     shown: "using its replica"
     assumed: "using what was likely a replica"
