@@ -32,6 +32,11 @@ per: node
 merge: 2m
 find:
   - {as: svc, state: service.down, where: {own: "yes", ended: [crash, failed, hang, unknown, silent]}, on: same}
+  # systemd has to kill a pmxcfs that has long been blocked, which is part of the repair.
+  - as: own
+    any:
+      - {absence: {state: service.down, where: {unit: "{svc.fields.unit}", result: timeout}, on: same, between: [svc.start, svc.start]}, coverage: best_effort}
+      - {absence: {state: service.blocked, where: {unit: "{svc.fields.unit}", how: stuck}, on: same, between: [svc.start - 61s, svc.start - 61s]}, coverage: best_effort}
   - {as: killed, event: service.kill_requested, where: {unit: "{svc.fields.unit}"}, on: same, between: [svc.start - 5s, svc.start + 1s], pick: first, optional: true}
 causes:
   - name: killed-on-request

@@ -39,8 +39,9 @@ per: node
 merge: 30m
 find:
   - {as: trouble, state: service.blocked, where: {unit: pve-cluster, how: stuck}, on: same}
+  # A blocked pmxcfs often has to be killed for its restart, which does not explain the time before that.
   - as: alive
-    absence: {state: service.down, where: {unit: pve-cluster}, on: same, between: [trouble.start, trouble.end + 1m]}
+    absence: {state: service.down, where: {unit: pve-cluster}, on: same, between: [trouble.start, trouble.start + 1m]}
     coverage: best_effort
   - as: loaded
     absence: {event: pmxcfs_db_error, where: {path: {not: ""}}, on: same, between: [trouble.start - 5s, trouble.start + 5s]}
@@ -101,6 +102,15 @@ examples:
         Mar 14 02:13:08 alpha pmxcfs[1411]: [database] crit: commit transaction failed: database or disk is full#010
         Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: serious internal error - stop cluster connection
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {nodes: [alpha], cause: disk_full}}
+  - name: it has to be killed for the restart that repairs it
+    lines:
+      alpha: |
+        Mar 14 02:13:08 alpha pmxcfs[1411]: [database] crit: commit transaction failed: database or disk is full#010
+        Mar 14 02:13:08 alpha pmxcfs[1411]: [dcdb] crit: serious internal error - stop cluster connection
+        Mar 14 02:19:00 alpha systemd[1]: pve-cluster.service: Failed with result 'timeout'.
+        Mar 14 02:19:01 alpha pmxcfs[2411]: [dcdb] notice: all data is up to date
+        Mar 14 02:19:01 alpha systemd[1]: Started pve-cluster.service - The Proxmox VE cluster filesystem.
     expect: {fires: {nodes: [alpha], cause: disk_full}}
   - name: one skipped round
     lines:
