@@ -256,6 +256,7 @@
   except_rules: [quorum-forced, both-halves, quorate-apart]
   shared: same
   within: 1m
+  logged_late: 2s  # A node waits for quorum from the start of corosync, which exits a moment later if it cannot run.
   because: a node cannot be quorate without a working corosync
 
 - causes: service_failure
@@ -304,13 +305,13 @@
   because: a node that stops corosync has no quorum until it rejoins the other nodes
 
 # A restart does not explain why the node finds no peers afterward.
-- causes: planned_shutdown
+- causes: [planned_shutdown, unclean_boot, kernel_crash]
   effects: quorum_loss
   effect_rules: start-without
   shared: same
   within: 1m
   only_related: true
-  because: the node has to rejoin the cluster after a planned stop
+  because: the node has to rejoin the cluster after a restart
 
 - causes: [planned_shutdown, unclean_boot, kernel_crash]
   effects: network_failure

@@ -24,6 +24,7 @@ ATTEMPTS = frozenset(
 STOPS = (Verb.STOP, Verb.SHUT_DOWN)
 ROUNDING_US = 2 * SECOND
 _START_REPORT_US = 5 * SECOND
+_STATUS_INTERVAL_US = 10 * SECOND
 _LONGEST_BOOT_US = 10 * MINUTE
 _LONGEST_RESTART_US = 15 * SECOND
 _LONGEST_REACTION_US = 2 * MINUTE
@@ -85,14 +86,23 @@ class ActionJudge:
         during = []
         for action in sorted(dict.fromkeys((*others, *own)), key=lambda action: action.at.us):
             # The action that brought the failure to light is no response to it.
-            is_onset = action.at.us == self._first_sign.us and not action.is_automatic
-            if is_onset or is_first_failure(action, self._first_sign) or self._is_boot_after_reset(action):
+            if (
+                self._is_onset(action)
+                or is_first_failure(action, self._first_sign)
+                or self._is_boot_after_reset(action)
+            ):
                 continue
             bearing = self._reach.bearing_on(disruption, action)
             is_in_sitting = min(action.at.us - first_us, last_us - action.at.us) <= _SAME_SITTING_US
             if bearing >= Bearing.NEEDED or (bearing is Bearing.NEARBY and is_in_sitting):
                 during.append(JudgedAction(action, ActionResult.UNKNOWN, disruption, bearing))
         return during
+
+    def _is_onset(self, action: Action) -> bool:
+        """Return whether a failure began with an action. A service that is stopped is missed since its last status."""
+        is_of_service = action.resource is not None and action.resource.kind is ResourceKind.SERVICE
+        lag_us = _STATUS_INTERVAL_US if is_of_service and action.verb is Verb.STOP else 0
+        return not action.is_automatic and 0 <= action.at.us - self._first_sign.us <= lag_us
 
     def _end_of_response_us(self, disruption: Disruption) -> int:
         """Return the time after which nothing counts. If the end is unknown, the work of later days does not."""

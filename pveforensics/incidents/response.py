@@ -21,7 +21,7 @@ from pveforensics.incidents.disruptions import Disruption, find_disruptions
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.unlogged_changes import UnloggedChange, infer_change
-from pveforensics.model import Finding, ImpactRow, Status
+from pveforensics.model import LIKELY, Finding, ImpactRow, Status
 from pveforensics.model.actions import (
     AUTOMATIC_ACTORS,
     START_AT_BOOT,
@@ -44,6 +44,8 @@ _FENCE_US = 5 * MINUTE
 _DELIVERY_US = 2 * MINUTE
 """A mail server that does not respond delays the result by this much."""
 _HA_VERBS = (Verb.ADD, Verb.REMOVE, Verb.DISABLE, Verb.ENABLE)
+_KILLS = ("operator", "out_of_memory")
+"""A service that was ended by one of these causes needs no more than a start."""
 _HA_MANAGER = "pve-ha-crm"
 _JOB_RUNNERS = ("pvescheduler", "pvedaemon", "vzdump", "pvesr")
 _REPORTED_ASPECTS = (Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB, Aspect.POOL)
@@ -138,6 +140,8 @@ def _is_worth_listing(judged: JudgedAction, status: Status, bound_us: int) -> bo
         return True
     if action.is_harmless or (action.guest and action.trace is ActionTrace.FILE_TIME and not action.actor):
         return False
+    if _is_file_nearby(judged) and judged.disruption.is_of_job:
+        return False  # Any file of its node can change between two runs of a job.
     if judged.result is ActionResult.NO_EFFECT or judged.disruption.end or status is Status.ONGOING:
         return True
     if action.at.us < bound_us and judged.is_by_person and not action.guest:
@@ -254,7 +258,12 @@ def _is_refusal_of(failure: Finding, resource: Resource) -> bool:
     """Return whether a failure is the failed start of a guest, or an error of a service that states its reason."""
     if resource.kind is ResourceKind.GUEST:
         return is_failed_start(failure) and resource.name in failure.guests
-    return bool(failure.headline.because) and any(seen.resource == resource for seen in failure.observations)
+    was_killed = any(cause.cause in _KILLS and cause.confidence >= LIKELY for cause in failure.causes)
+    return (
+        not was_killed
+        and bool(failure.headline.because)
+        and any(seen.resource == resource for seen in failure.observations)
+    )
 
 
 def _between_attempts(own: Sequence[JudgedAction], refusal: Finding | None) -> Span | None:

@@ -14,6 +14,9 @@ from pveforensics.timebase import HOUR
 
 MOST_DATES = 4
 
+_DOUBTS = ("Likely", "Not confirmed")
+"""The words that can open a title. Within a sentence, they follow the claim."""
+
 
 class ListedOutage(NamedTuple):
     """A row of the overview with its incidents, the newest first."""
@@ -104,8 +107,10 @@ def describe_other_outage(report: ReportContent, outage: ListedOutage) -> str:
         return outage_sentences(clock, outage)
     day = f"on {clock.date(start)} " if clock.date_if_different(start) else ""
     when = f"{day}at about {clock.time(start)}{clock.zone_if_different(start)}"
-    title = in_mid_sentence(outage.row.title, outage.incidents[0].nodes)
-    opening = as_sentence(f"{'Earlier' if start < lead_start else 'Later'}, {when}, {title}")
+    doubt = next((word for word in _DOUBTS if outage.row.title.startswith(f"{word}: ")), "")
+    title = outage.row.title.removeprefix(f"{doubt}: ")
+    clause = in_mid_sentence(title, outage.incidents[0].nodes) + (f" ({doubt.lower()})" if doubt else "")
+    opening = as_sentence(f"{'Earlier' if start < lead_start else 'Later'}, {when}, {clause}")
     return f"{opening} {_describe_outcome(outage)}".rstrip()
 
 

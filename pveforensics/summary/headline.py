@@ -639,7 +639,9 @@ def _failed_operation(logs: LogContext, incident: AssessedIncident) -> Iterator[
 def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[Phrase]:
     """Yield the reason that a service stated for its failure, where the first sentence names only that failure."""
     cause = explanation.finding
-    if cause is None or cause.class_ != "service_failure" or explanation.clause == cause.headline.because:
+    if cause is None or cause.class_ != "service_failure":
+        return
+    if cause.headline.because and explanation.clause.startswith(cause.headline.because):
         return
     if cause.headline.because:
         yield Phrase(f" The service failed because {name_guests(cause.headline.because)}.")

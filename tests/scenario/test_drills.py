@@ -31,9 +31,9 @@ def test_the_first_screen_explains_the_drill(name):
     assert find_contradictions(case) == []
 
 
-def test_only_what_persists_of_an_earlier_incident_is_also_wrong_now():
+def test_refused_connections_end_with_the_restart_of_pmxcfs():
     problems = shared_case(archive_of("collected-before-fence")).summary.other_problems
-    assert [problem.text for problem in problems] == ["pvestatd on pve3 reports status update errors."]
+    assert [problem.text for problem in problems] == []
 
 
 def test_a_node_is_guarded_once_by_a_repair_that_the_others_require():
@@ -47,3 +47,24 @@ def test_the_chain_is_checked_before_a_firewall_rule_is_added():
     (repair,) = shared_case(archive_of("nftables-without-web-port")).repairs
     commands = [(step.role, step.command.split()[:3]) for step in repair.steps if step.command]
     assert commands == [("check", ["nft", "list", "chain"]), ("change", ["nft", "insert", "rule"])]
+
+
+def test_a_repair_ends_its_incident_although_the_node_soon_failed_again():
+    incidents = make_document(shared_case(archive_of("restart-without-authkey"))).summary.incidents
+    (fence,) = (incident for incident in incidents if "reset by its watchdog" in incident.headline)
+    assert "authkey was missing" in fence.cause.text
+    assert fence.response[-1].at.startswith("2026-12-29T10:45:3")
+
+
+def test_only_the_guest_that_ha_recovered_is_credited_to_ha():
+    case = shared_case(archive_of("manual-recovery"))
+    moved = {outage.guest: outage.was_moved_by_hand for outage in case.guest_outages if outage.node_before == "pve3"}
+    assert moved == {"ct:200": False, "ct:202": True, "vm:101": True}
+    (rollback,) = (finding for finding in case.findings if finding.rule == "newer-data-set-aside")
+    assert rollback.summary.startswith("An administrator recovered CT 202")
+
+
+def test_services_that_were_killed_together_are_one_incident():
+    case = shared_case(archive_of("manual-recovery"))
+    crashes = {finding.id for finding in case.findings if finding.rule == "daemon-crashed"}
+    assert [len(own) for incident in case.incidents if (own := crashes.intersection(incident.findings))] == [2]

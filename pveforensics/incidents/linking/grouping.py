@@ -54,6 +54,7 @@ def group_findings(
         *_of_moved_jobs(failures),
         *_on_same_disk(failures),
         *_of_sibling_daemons(failures),
+        *_of_daemons_of_one_node(failures),
         *pair_attempts(failures, periods),
     )
     return join_findings(findings, related, periods.outages, continuations)
@@ -191,6 +192,13 @@ def _of_sibling_daemons(failures: Sequence[Finding]) -> Iterator[tuple[str, str]
         if before.subject != finding.subject and abs(start_us(finding) - start_us(before)) <= OUTAGE_S * SECOND:
             yield before.id, finding.id
         latest[finding.rule, family] = finding
+
+
+def _of_daemons_of_one_node(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids of the services of a node that failed alike at the same moment."""
+    of_services = (failure for failure in failures if failure.start and failure.is_about("service"))
+    for alike in group_by_key(((failure.rule, failure.nodes), failure) for failure in of_services).values():
+        yield from ((one.id, other.id) for one, other in pairwise(alike) if _began_together(one, other))
 
 
 def daemon_family(finding: Finding) -> str:

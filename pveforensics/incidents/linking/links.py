@@ -16,7 +16,7 @@ from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.resources import are_unrelated, share_a_server
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.guests.guest_changes import DOWN
-from pveforensics.incidents.failures import is_risk
+from pveforensics.incidents.failures import is_failed_start, is_risk
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
 from pveforensics.model import LIKELY, POSSIBLE, Course, Criticality, Ending, Evidence, Finding, History, Interval, Link
 from pveforensics.model.dependencies import Dependencies
@@ -96,6 +96,7 @@ def without_disproved(links: Iterable[Link], findings: Sequence[Finding], histor
             or (cause.rule == "even-number-of-votes" and not _overlapping(ties, effect, _REJOIN_S))
             or (cause.rule == "one-node-decides" and not _overlapping(outvoted, effect, _REJOIN_S))
             or _predicts_other_failure(cause, effect, downtimes)
+            or _predicts_other_nodes(cause, effect)
             or _was_edited_since(cause, effect, history.settings_since)
         )
 
@@ -122,6 +123,14 @@ def _predicts_other_failure(risk: Finding, failure: Finding, downtimes: _Downtim
     downs = [down for guest in failure.guests for down in downtimes.of_guest(guest, failure)]
     is_over = failure.recovered_by is not None or (bool(downs) and all(down.end for down in downs))
     return is_over and not any(down.fields["state"] in DOWN for down in downs)
+
+
+def _predicts_other_nodes(risk: Finding, failure: Finding) -> bool:
+    """Return whether a guest failed to start only on nodes to which the risk of its placement does not apply."""
+    if risk.traits.predicts != "start_fails" or not is_failed_start(failure):
+        return False
+    unfit = {node for match in risk.facts for node in match.first.fields.get("unfit", "").split()}
+    return bool(unfit) and unfit.isdisjoint(failure.nodes)
 
 
 def _was_edited_since(risk: Finding, failure: Finding, settings_since: Mapping[str, Instant]) -> bool:

@@ -35,7 +35,14 @@ causes:
     cause: storage_stall
     prior: -0.5
     for:
-      - {weight: 3.0, because: "hung tasks, slow HA loops or write failures were logged around that time", event: [hung_task, ha_loop_too_long, lrm_status_write_failed, zfs_pool_suspended], on: same, between: [dead.start - 10m, dead.start + 5m]}
+      - weight: 3.0
+        because: "hung tasks, slow HA loops or write failures were logged around that time"
+        any:
+          - {event: [hung_task, zfs_pool_suspended], on: same, between: [dead.start - 10m, dead.start + 5m]}
+          # Without quorum, /etc/pve is read-only and HA waits for it, whatever the storage does.
+          - all:
+              - {event: [ha_loop_too_long, lrm_status_write_failed], on: same, between: [dead.start - 10m, dead.start + 5m]}
+              - {absence: {state: node.inquorate, on: same, between: [dead.start - 10m, dead.start + 5m]}, coverage: best_effort}
     asks_for: node_log
     decided_by: "the kernel log of the node and `ps -o stat,wchan,cmd -C pve-ha-lrm`"
   - name: daemon-crash

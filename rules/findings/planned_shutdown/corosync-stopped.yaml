@@ -3,10 +3,10 @@ class: planned_shutdown
 title: "corosync was stopped cleanly on {node}"
 summary: "corosync was stopped cleanly on {node}[[ at {stop.start}]]. Link and membership messages on the other nodes at that time are expected."
 headline:
-  says: "{outside.fields.state}"
+  says: "left the cluster in a planned corosync stop[[ when it was {outside.fields.state}]]"
   reason: "corosync was stopped[[ on {elsewhere}]]"
 phrases:
-  outside.fields.state: {"": "left the cluster in a planned corosync stop", inquorate: "was already without quorum when corosync was stopped"}
+  outside.fields.state: {inquorate: "already without quorum"}
 course: event
 criticality: info
 severity_reason: "the stop was requested"
