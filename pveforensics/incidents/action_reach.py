@@ -189,7 +189,8 @@ class ActionReach:
     @cached_property
     def _paths(self) -> set[str]:
         """The files that the errors name, and their directories."""
-        paths = {term for term in self._terms if term.startswith("/")}
+        quoted = (term for failure in self._failures for term in terms_in(failure.headline.detail))
+        paths = {term for term in (*self._terms, *quoted) if term.startswith("/")}
         return paths | {path.rpartition("/")[0] for path in paths}
 
     @cached_property

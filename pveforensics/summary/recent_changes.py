@@ -135,7 +135,10 @@ def name_revealed_cause(logs: LogContext, incident: AssessedIncident) -> str:
     if any(candidate.role is ChangeRole.CAUSE for candidate in incident.changes):
         return name_candidate_cause(logs, incident)
     # The edit of a guest can also work around a cause that is known, such as a missing device.
-    if edit.fix.guest and incident.cause.finding.headline.because:
+    # A file that was missing had no fault of its own.
+    headline = incident.cause.finding.headline
+    was_missing = edit.fix.resource is not None and f"{edit.fix.resource.name}: No such file" in headline.detail
+    if (edit.fix.guest or was_missing) and headline.because:
         return ""
     change = edit.fix.change
     before = f" Its value had been {change.old}." if change and change.old else ""

@@ -53,6 +53,8 @@ def test_a_repair_ends_its_incident_although_the_node_soon_failed_again():
     incidents = make_document(shared_case(archive_of("restart-without-authkey"))).summary.incidents
     (fence,) = (incident for incident in incidents if "reset by its watchdog" in incident.headline)
     assert "authkey was missing" in fence.cause.text
+    assert [step.result for step in fence.response if "authkey" in step.text] == ["prepared"]
+    assert "The fault was likely in" not in str(fence)
     assert fence.response[-1].at.startswith("2026-12-29T10:45:3")
 
 
