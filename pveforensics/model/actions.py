@@ -19,6 +19,7 @@ AUTOMATIC_ACTORS = frozenset({HA, SCHEDULER, START_AT_BOOT, SYSTEMD})
 class Verb(StrEnum):
     """What was done to a resource. The value is the infinitive."""
 
+    ABORT = "abort"
     ADD = "add"
     ATTACH = "attach"
     BACK_UP = "back up"
@@ -116,6 +117,12 @@ class Action(Struct, frozen=True):
     def guest(self) -> str:
         """The guest that was acted on, such as `vm:100`, or an empty string."""
         return self.resource.name if self.resource and self.resource.kind is ResourceKind.GUEST else ""
+
+    @property
+    def is_ha_request(self) -> bool:
+        """Whether it only changed how HA manages a guest."""
+        is_whole_guest = bool(self.guest) and not self.part
+        return is_whole_guest and self.verb in (Verb.ADD, Verb.REMOVE, Verb.DISABLE, Verb.ENABLE)
 
     @property
     def last_us(self) -> int:

@@ -28,14 +28,10 @@ _OTHERS = "hamigrate hastart hastop move_volume qmconfig qmigrate qmmove qmreset
 GUEST_TASKS = frozenset((*_OTHERS.split(), *(f"{tool}{verb}" for tool in ("qm", "vz") for verb in _OF_BOTH.split())))
 """These tasks act on a guest. People often name a copy of a task log after the task type."""
 
-NO_FAILURE = (
-    "OK",
-    "WARNINGS",
-    "interrupted by signal",
-    "received interrupt",
-    "unexpected status",
-    "stopped: unexpected status",
-)
+ABORTED = ("interrupted by signal", "received interrupt")
+"""The errors with which a task ends when it is stopped."""
+
+NO_FAILURE = ("OK", "WARNINGS", *ABORTED, "unexpected status", "stopped: unexpected status")
 """The results that are not failures: success, warnings, an abort by the user, and an unknown outcome."""
 
 NO_RESULT = ("unexpected status", "got unexpected control message:")

@@ -17,6 +17,9 @@ ROWS = {
     "changed_files": [
         FILE | {"path": "/etc/written.conf"},
         FILE | {"path": "/etc/owned.conf", "modified": START, "user": "www-data"},
+        FILE | {"path": "/etc/written.conf.bak", "modified": START},
+        FILE | {"path": "/root/101.conf.~1~"},
+        FILE | {"path": "/etc/renamed.conf.bak", "modified": START},
         FILE | {"path": "/etc/installed.conf", "changed": START - 9000},
         FILE | {"path": "/etc/set-at-boot.conf", "changed": START + 2, "modified": START - 9000},
     ],
@@ -31,7 +34,10 @@ ROWS = {
         REQUEST | {"path": "cluster/ha/resources/vm%3A102", "method": "DELETE"},
     ],
     "network_runs": [{"time": AT, "program": "ifreload", "exit": 1}, {"time": AT + 50, "program": "ifup", "exit": 0}],
-    "lvm_commands": [{"time": AT, "vg": "pve", "program": "lvextend", "arguments": "-L+5G pve/data"}],
+    "lvm_commands": [
+        {"time": AT, "vg": "pve", "program": "lvextend", "arguments": "-L+5G pve/data"},
+        {"time": AT, "vg": "pve", "program": "vgs", "arguments": "--noheadings"},
+    ],
     "zpool_history": [
         {"at": stamp(AT), "action": "zfs destroy", "arguments": "tank@old"},
         {"at": stamp(AT), "action": "zfs destroy", "arguments": "tank@vzdump", "of_job": "yes"},
@@ -57,9 +63,14 @@ def test_each_trace_becomes_one_action_and_routine_work_becomes_none(tmp_path):
         for action in case.history.actions
         if action.guest not in ("vm:101", "vm:102", "vm:103") or action.at.us >= AT * 10**6
     )
-    assert sorted(describe_actions([action], names_node=False) for action in actions if action.verb != "boot") == [
+    assert sorted(
+        describe_actions([action], names_node=False)
+        for action in actions
+        if action.verb != "boot" and not action.is_routine
+    ) == [
         "/etc/written.conf was changed",
         "The metadata of /etc/owned.conf was changed (now owner www-data, mode 0644)",
+        "The metadata of /etc/renamed.conf.bak was changed (now owner UID 33, mode 0644)",
         "The metadata of path /srv/media was changed (now owner UID 33, mode 0644)",
         "The network was reloaded",
         "`lvextend -L+5G pve/data` was run",

@@ -1,13 +1,13 @@
 """The actions that no system log has, and whose traces `collect` takes from other places."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.actions.commands import interpret_command
+from pveforensics.history.actions.commands import interpret_command, is_read_only
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.actions.resources import CONFIGURATION, METADATA, guest_resource, resource_on
 from pveforensics.history.changes.edits import find_edits
@@ -33,6 +33,8 @@ _PROXY_RETRY_US = 10 * SECOND
 """pveproxy replaces failed workers every 5 seconds, so a denial that persists is logged again within this time."""
 _RETRY_US = 10 * MINUTE
 _WRITTEN_BY_PMXCFS = "/etc/corosync/corosync.conf"
+_SUFFIX_OF_COPY = LazyPattern(r"(?:\.~\d+)?~$|[._-](?:bak|backup|old|orig|save)(?:[._-]?\d[\d._-]*)?$")
+_SAVED_GUEST_FILE = LazyPattern(r"/root/\d+\.conf")
 _GUEST_VOLUME = LazyPattern(r"(?<![a-z])(?:vm|base|subvol)-(?P<vmid>\d+)-")
 _GUEST_UPDATE = LazyPattern(r"update (?P<type>VM|CT) (?P<vmid>\d+):")
 _HA_GUEST = r"cluster/ha/resources/((?:vm|ct):\d+)"
@@ -76,13 +78,24 @@ def find_changed_files(view: TimelineIndex) -> Iterator[Action]:
         node: min((log.start.us for log in view.coverage_of(node)), default=FOREVER_US) for node in view.nodes
     }
     compared = {(edit.node, edit.file, edit.at.us) for edit in find_edits(view) if edit.at}
-    for listed in _changes_apart_from_boots(view, "changed_files"):
+    for listed in _without_saved_copies(list(_changes_apart_from_boots(view, "changed_files"))):
         at, node, row, _ = listed
         if row["path"] == _WRITTEN_BY_PMXCFS or at.us < logs_begin_us.get(node, FOREVER_US):
             continue
         is_unpacked = not _was_written(row) and upgrades[node].any_between(at.us - MINUTE, at.us + MINUTE)
         if not is_unpacked and (node, row["path"], at.us) not in compared:
             yield _file_action(listed, ResourceKind.FILE)
+
+
+def _without_saved_copies(changes: Sequence[_DatedRow]) -> Iterator[_DatedRow]:
+    """Yield the changes, except for the copies made before an edit. A file that was only renamed has no original left."""
+    edited_us = {(listed.node, listed.row["path"]): listed.at.us for listed in changes}
+    for listed in changes:
+        path = listed.row["path"]
+        original = _SUFFIX_OF_COPY.sub("", path)
+        precedes_edit = original != path and edited_us.get((listed.node, original), 0) >= listed.at.us - SECOND
+        if not (precedes_edit or _SAVED_GUEST_FILE.fullmatch(original)):
+            yield listed
 
 
 def find_changed_paths(view: TimelineIndex) -> Iterator[Action]:
@@ -204,7 +217,8 @@ def _storage_action(view: TimelineIndex, listed: _DatedRow, program: str, kind: 
     else:
         resource = resource_on(node, kind, name)
     command = f"{program} {row['arguments']}".strip()[:_LONGEST_COMMAND]
-    is_routine = program.startswith("zfs snap") or "_vzdump" in command
+    # LVM also archives its metadata for a query, such as that of pvestatd, if its last copy is out of date.
+    is_routine = program.startswith("zfs snap") or "_vzdump" in command or is_read_only(command)
     return Action(at, node, Verb.RUN, resource, ActionTrace.EFFECT, lines, command=command, is_routine=is_routine)
 
 

@@ -41,9 +41,14 @@ def find_commands(view: TimelineIndex) -> Iterator[Action]:
         if event.at is None or typed is None:
             continue
         command = shorten_command(typed["command"])[:_LONGEST_COMMAND]
-        if event.kind != "sudo.command" or not _READ_ONLY.fullmatch(command):
+        if event.kind != "sudo.command" or not is_read_only(command):
             action = Action(event.at, event.node, Verb.RUN, None, ActionTrace.REQUEST, event.evidence[:1])
             yield from interpret_command(view, replace(action, actor=typed["user"], command=command))
+
+
+def is_read_only(command: str) -> bool:
+    """Return whether a command line changes nothing."""
+    return _READ_ONLY.fullmatch(command) is not None
 
 
 def interpret_command(view: TimelineIndex, action: Action) -> Iterator[Action]:

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.resources import resource_on
+from pveforensics.history.storage.named_storages import storages_mounted_by
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Boot, BootManner, Event
@@ -83,6 +84,18 @@ def find_unmounts(view: TimelineIndex) -> Iterator[Action]:
         for at, event in _lines_before_shutdown(view, boot, "storage.unmounted"):
             storage = resource_on(boot.node, ResourceKind.STORAGE, event.fields["mount"].replace("\\x2d", "-"))
             yield Action(at, boot.node, Verb.UNMOUNT, storage, ActionTrace.EFFECT, event.evidence[:1])
+
+
+def find_mounts(view: TimelineIndex) -> Iterator[Action]:
+    """Yield each time that systemd mounted the directory of a storage after the startup of its node."""
+    for boot in view.boots:
+        booted_us = _end_of_startup_us(view, boot)
+        for at, event in _lines_before_shutdown(view, boot, "storage.mount_changed"):
+            for name in storages_mounted_by(view, event) if at.us > booted_us else ():
+                storage = resource_on(boot.node, ResourceKind.STORAGE, name)
+                yield Action(
+                    at, boot.node, Verb.MOUNT, storage, ActionTrace.EFFECT, event.evidence[:1], is_harmless=True
+                )
 
 
 def find_power_actions(view: TimelineIndex) -> Iterator[Action]:

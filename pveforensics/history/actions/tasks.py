@@ -6,12 +6,17 @@ from msgspec import Struct, convert
 from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import actor_of, guest_resource, resource_on
+from pveforensics.history.episodes import is_due_to_shutdown
+from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
+from pveforensics.history.guests.lock_holders import TASK_NOUNS
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Evidence
 from pveforensics.model.actions import START_AT_BOOT, SYSTEMD, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.resources import read_table
+from pveforensics.sources.task_types import ABORTED
 from pveforensics.timebase import SECOND, Instant
 
 
@@ -49,6 +54,27 @@ def find_tasks(view: TimelineIndex) -> Iterator[Action]:
             # The ID of a task on a volume is `VMID@STORAGE`.
             name = task.tid.rpartition("@")[2] if form.name is None else form.name
             yield _action_of(task, task.start, form, resource_on(task.node, form.kind, name))
+
+
+def find_aborts(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the tasks of guests that somebody stopped. A backup reports that only for the guest that it was at."""
+    for task in all_tasks(view):
+        is_known_work = task.type in _FORMS and task.type != "vzdump"
+        if is_known_work and task.end and task.guest and task.status.endswith(ABORTED):
+            part = f"the {TASK_NOUNS.get(task.type, task.type)} task"
+            yield from _abort_of(view, task.node, task.end, task.guest, part, task.evidence[:1])
+    for at, event in view.events_of_all("backup.guest_failed"):
+        if event.program and event.text.rstrip().endswith(ABORTED):
+            guest = name_guest(view, event.fields["vmid"])
+            yield from _abort_of(view, event.node, at, guest, "the backup", event.evidence[:1])
+
+
+def _abort_of(
+    view: TimelineIndex, node: str, at: Instant, guest: str, part: str, lines: tuple[Evidence, ...]
+) -> Iterator[Action]:
+    """Yield an abort, unless the shutdown of the node stopped the task."""
+    if not is_due_to_shutdown(view, node, at):
+        yield Action(at, node, Verb.ABORT, guest_resource(guest), ActionTrace.EFFECT, lines, part=part)
 
 
 def _start_of(view: TimelineIndex, request: GuestRequest) -> Instant:

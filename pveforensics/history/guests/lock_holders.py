@@ -24,8 +24,8 @@ _POWER_ACTIONS = {
     "reboot": "rebooted",
 }
 _PARTICIPLES = {prefix + action: word for action, word in _POWER_ACTIONS.items() for prefix in ("qm", "vz")}
-_TASK_NOUNS = {prefix + action: action for action in _POWER_ACTIONS for prefix in ("qm", "vz")}
-_TASK_NOUNS |= {task: lock for lock, tasks in reversed(SETTERS.items()) for task in tasks}
+TASK_NOUNS = {prefix + action: action for action in _POWER_ACTIONS for prefix in ("qm", "vz")}
+TASK_NOUNS |= {task: lock for lock, tasks in reversed(SETTERS.items()) for task in tasks}
 _LOCK_FILE = "file"
 """A task that starts or stops a guest holds its lock file throughout. Others write a lock into its configuration."""
 _GUEST_LOCK_FILES = ("/qemu-server/lock-", "/lxc/pve-config-")
@@ -117,7 +117,7 @@ def _describe_hold(
     fields = {
         "guest": guest,
         "why": why,
-        "task": _TASK_NOUNS.get(holder.type, holder.type),
+        "task": TASK_NOUNS.get(holder.type, holder.type),
         "type": holder.type,
         "upid": f"UPID:{holder.upid}:{holder.user}:" if holder.user else "",
         "user": holder.user,

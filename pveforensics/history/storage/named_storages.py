@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from pveforensics.history.storage.storage_signs import WINDOWS_SHARE, StorageSign
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage, without_port
@@ -19,6 +20,15 @@ def storages_of_sign(view: TimelineIndex, node: str, sign: StorageSign, at: Inst
     if sign.by == "id":
         return [sign.name]
     return _find_storages(view, node, sign.by, sign.name, sign.kind, at)
+
+
+def storages_mounted_by(view: TimelineIndex, event: Event) -> list[str]:
+    """Return the IDs of the storages whose directory a `storage.mount_changed` line shows to be mounted."""
+    if event.fields["done"] != "Mounted":
+        return []
+    path = event.fields["path"]
+    storages = setup_of(view).storages_on(event.node, event.at)
+    return [storage.id for storage in storages if path in (storage.required_mount_point, storage.options.get("path"))]
 
 
 @remembered

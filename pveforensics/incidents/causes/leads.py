@@ -275,8 +275,7 @@ def _can_guest_task_bear_on(action: Action, onset: _Onset) -> bool:
     if action.has_succeeded is False:
         return False
     if action.guest in fault.guests and not fault.is_node_end:
-        is_completed = action.has_succeeded and action.last_us <= onset.at.us
-        return action.verb is not Verb.START and not (is_completed and action.verb in _POWER_VERBS)
+        return _can_bear_on_own_guest(action, onset)
     if action.node not in onset.nodes or fault.class_ == "task_failure":
         return False
     # Another guest matters only through its load, or through a device that it takes from the node at its start.
@@ -285,6 +284,13 @@ def _can_guest_task_bear_on(action: Action, onset: _Onset) -> bool:
         return is_just_before and fault.is_node_end
     is_in_progress = action.last_us >= onset.at.us or action.has_succeeded is None
     return is_in_progress and action.verb in _HEAVY_VERBS
+
+
+def _can_bear_on_own_guest(action: Action, onset: _Onset) -> bool:
+    if onset.fault.traits.interrupts == "backups" and (action.is_ha_request or action.verb is Verb.CREATE):
+        return False
+    is_completed = action.has_succeeded and action.last_us <= onset.at.us
+    return action.verb is not Verb.START and not (is_completed and action.verb in _POWER_VERBS)
 
 
 def _first_of_each_program(messages: Iterable[ErrorMessage]) -> list[ErrorMessage]:
