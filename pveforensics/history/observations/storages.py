@@ -1,13 +1,17 @@
-"""What shows that a storage worked again after a boot. Nothing logs that, and its status may be collected much later."""
+"""What shows that a storage worked again. Nothing logs that, and its status may be collected much later."""
 
 from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.jobs.good_backups import find_good_backups
+from pveforensics.history.storage.named_storages import storages_mounted_by
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
-from pveforensics.model import ClosedBy, Interval, cite_sample
+from pveforensics.model import LAPSED_AT, ClosedBy, Interval, cite_sample
 from pveforensics.model.outages import Aspect, Capability, Observation, SeenIn
 from pveforensics.setup.service_table import unit_of
 from pveforensics.timebase import FOREVER_US, Instant
@@ -17,7 +21,7 @@ _STARTUP_S = 600
 
 
 def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
-    """Yield the first signs of life of each storage that was offline until a boot of its node ended."""
+    """Yield the first signs of life of each storage after its errors stopped, or after the boot that ended them."""
     offline = (state for state in intervals if state.is_about("storage") and state.state == "offline")
     by_storage = group_by_key(
         (Capability(Aspect.STORAGE, name, outage.node), outage)
@@ -28,6 +32,28 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
         for outage in outages:
             if outage.end and _has_lasted_until_boot_end(view, outage, outage.end):
                 yield from _after_boot(view, storage, outage.end, outages)
+            elif last_error := _last_failed_poll(outage):
+                # A sample has the time at which its poll began, and that poll may still have waited for the storage.
+                yield from islice(_samples(view, storage, last_error), 1, 2)
+                yield from _next_mount(view, storage, last_error)
+
+
+def _last_failed_poll(outage: Interval) -> Instant | None:
+    """Return when pvestatd last reported a storage, if it then fell silent. A job can fail while its polls succeed."""
+    is_polled = outage.fields["source"] == "daemon" and any("pvestatd" in line.text for line in outage.evidence[-1:])
+    if not is_polled or outage.start is None:
+        return None
+    if LAPSED_AT in outage.fields:
+        return replace(outage.start, us=int(outage.fields[LAPSED_AT]))
+    return outage.end if outage.fields["closed_by"] == ClosedBy.QUIET else None
+
+
+def _next_mount(view: TimelineIndex, storage: Capability, last_error: Instant) -> Iterator[Observation]:
+    """Yield a mount of the storage with which its errors stopped."""
+    until = last_error.plus(_POLL_S)
+    for at, event in view.events_between(storage.node, last_error.us, until.us, "storage.mount_changed"):
+        if storage.name in storages_mounted_by(view, event):
+            yield Observation(storage, at, None, event.evidence[:1])
 
 
 def _has_lasted_until_boot_end(view: TimelineIndex, outage: Interval, end: Instant) -> bool:
@@ -44,16 +70,16 @@ def _after_boot(
         return
     relapses = (outage.start for outage in outages if outage.start and outage.start >= boot)
     relapse = min(relapses, default=Instant(FOREVER_US))
-    signs = list(_first_sample(view, storage, boot)) or list(_first_backup(view, storage, boot))
+    signs = list(islice(_samples(view, storage, boot), 1)) or list(_first_backup(view, storage, boot))
     if all(sign.at < relapse for sign in signs):
         yield from signs
 
 
-def _first_sample(view: TimelineIndex, storage: Capability, boot: Instant) -> Iterator[Observation]:
-    """Yield the first usage that pvestatd measured after a boot."""
+def _samples(view: TimelineIndex, storage: Capability, since: Instant) -> Iterator[Observation]:
+    """Yield each usage that pvestatd measured soon after a time. It records none for a storage that is offline."""
     subject = MetricSubject("storage", storage.name, storage.node)
-    samples = view.timeline.metric_store.samples(subject, boot, boot.plus(_STARTUP_S))
-    for sample in [sample for sample in samples if sample.start >= boot and sample.values][:1]:
+    samples = view.timeline.metric_store.samples(subject, since, since.plus(_STARTUP_S))
+    for sample in (sample for sample in samples if sample.start >= since and sample.values):
         yield Observation(storage, sample.at, None, (cite_sample(sample, Quantity.DISK_USED),))
 
 
