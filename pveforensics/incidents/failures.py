@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.history.guests.lock_holders import lock_in_error
 from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Finding, Interval
 from pveforensics.timebase import Instant, Meaning
 
@@ -39,9 +40,16 @@ def failure_time(finding: Finding) -> Instant | None:
     if finding.class_ == "task_failure" and not finding.intermittent and finding.course is not Course.FAULT:
         return finding.end or finding.logged_end or finding.start
     began_with_task = finding.start is not None and finding.start.meaning is Meaning.TASK_START
-    if began_with_task and finding.observations and is_failed_start(finding):
+    is_repeatable = is_failed_start(finding) or finding.traits.interrupts == "backups"
+    if began_with_task and finding.observations and is_repeatable:
         return finding.observations[0].at  # This is the end of the first of several attempts.
     return finding.start
+
+
+def is_refused_by_lock(finding: Finding) -> bool:
+    """Return whether every task of a finding failed because its guest was already locked."""
+    reasons = [match.first.fields.get("reason", "") for match in finding.facts]
+    return finding.class_ == "task_failure" and bool(reasons) and all(map(lock_in_error, reasons))
 
 
 def confidence_word(confidence: float) -> str:

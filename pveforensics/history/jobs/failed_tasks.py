@@ -226,13 +226,14 @@ def _with_finished_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
 
 
 def _with_failed_guests(view: TimelineIndex, task: NodeTask, failed: list[Event]) -> NodeTask:
-    """Add the lines of the guests whose backup failed and, if the task names no guest, those guests and the reason."""
+    """Add the lines of the guests whose backup failed and, where the task lacks them, those guests and the reason."""
     if not failed:
         return task
     by_position = {(line.path, line.line): line for line in (*task.evidence, *first_lines(failed, 4))}
     task = replace(task, evidence=tuple(by_position.values())[:4])
     if task.guest:
-        return task
+        own = (event for event in failed if event.fields["vmid"] == task.tid and is_vague(task.reason))
+        return replace(task, reason=next(map(_cause_of, own), task.reason))
     guests = " ".join(dict.fromkeys(name_guest(view, event.fields["vmid"]) for event in failed))
     return replace(task, guest=guests, reason=unwrap_reason(failed[0].fields.get("reason", "")))
 

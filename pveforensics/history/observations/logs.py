@@ -15,10 +15,12 @@ from pveforensics.model.outages import Aspect, Capability, Effect, Observation, 
 from pveforensics.setup.service_table import PROXY, unit_of
 from pveforensics.sources.task_types import MOVING_TASKS, REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
 
+_LOCKING_TASKS = frozenset({"vzdump", "qmsnapshot", "vzsnapshot", "qmrollback", "vzrollback"})
+"""These are refused for a locked guest, and remove their own lock when they succeed."""
 _SHOWN_BY_TASKS = {
     Aspect.RUNNING: STARTING_TASKS,
     Aspect.MIGRATION: MOVING_TASKS,
-    Aspect.UNLOCKED: STARTING_TASKS | MOVING_TASKS,
+    Aspect.UNLOCKED: STARTING_TASKS | MOVING_TASKS | _LOCKING_TASKS,
     Aspect.OPERABLE: STARTING_TASKS | MOVING_TASKS | STOPPING_TASKS | REBOOTING_TASKS | {"qmreset"},
 }
 _SHOWN_BY_HA = {

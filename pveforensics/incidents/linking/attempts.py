@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.incidents.failures import failure_time, interrupts_web_interface, is_failed_start
+from pveforensics.incidents.failures import failure_time, interrupts_web_interface, is_failed_start, is_refused_by_lock
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.model import Ending, Finding
 from pveforensics.model.outages import RELAPSE_US, Aspect, Capability, Outage
@@ -20,7 +20,7 @@ def pair_attempts(failures: Sequence[Finding], periods: CausePeriods) -> Iterato
     latest: dict[tuple[Capability, int], Finding] = {}
     for failure in (failure for failure in failures if failure.start):
         of_services = (out for out in periods.outages.of_findings([failure]) if out.capability.aspect in _OF_SERVICES)
-        for outage in (*of_services, *_outages_of_guest(failure, periods)):
+        for outage in (*of_services, *_outages_of_guest(failure, periods), *_lock_that_refused(failure, periods)):
             key = (outage.capability, outage.start_us)
             if key in latest and _continues(latest[key], failure):
                 yield latest[key].id, failure.id
@@ -48,6 +48,15 @@ def _outages_of_guest(failure: Finding, periods: CausePeriods) -> Iterator[Outag
             continue
         # Nothing shows that a guest accepts requests again until somebody stops it, which can be months later.
         if aspect is not Aspect.OPERABLE or str(outage.capability) in failure.needs_working:
+            yield outage
+
+
+def _lock_that_refused(failure: Finding, periods: CausePeriods) -> Iterator[Outage]:
+    """Yield the time in which the only guest of a failure stayed locked, if that lock is why it failed."""
+    at = failure_time(failure)
+    if at and len(failure.guests) == 1 and (failure.rule == "guest-locked" or is_refused_by_lock(failure)):
+        outage = periods.outages.latest(Capability(Aspect.UNLOCKED, failure.guests[0]), at.us)
+        if outage and at.us <= outage.end_us:
             yield outage
 
 

@@ -16,7 +16,7 @@ from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.resources import are_unrelated, share_a_server
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.guests.guest_changes import DOWN
-from pveforensics.incidents.failures import is_failed_start, is_risk
+from pveforensics.incidents.failures import is_failed_start, is_refused_by_lock, is_risk
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
 from pveforensics.model import LIKELY, POSSIBLE, Course, Criticality, Ending, Evidence, Finding, History, Interval, Link
 from pveforensics.model.dependencies import Dependencies
@@ -95,6 +95,7 @@ def without_disproved(links: Iterable[Link], findings: Sequence[Finding], histor
             or _was_synced_since(cause, effect, downtimes)
             or (cause.rule == "even-number-of-votes" and not _overlapping(ties, effect, _REJOIN_S))
             or (cause.rule == "one-node-decides" and not _overlapping(outvoted, effect, _REJOIN_S))
+            or (effect.class_ == "stuck_lock" and is_refused_by_lock(cause))
             or _predicts_other_failure(cause, effect, downtimes)
             or _predicts_other_nodes(cause, effect)
             or _was_edited_since(cause, effect, history.settings_since)

@@ -24,7 +24,7 @@ criticality: high
 severity_reason: "the guest cannot run on a node that lacks its disk"
 confidence: 0.75
 per: node
-merge: {within: 15m, on: any}
+merge: {within: 15m, on: any, by: [lacks, lacked_name]}
 find:
   - as: start
     state: task.failed

@@ -8,10 +8,10 @@ headline:
   subject: "{guests}"
   says: "was locked[[ ({lock.fields.lock})]]"
   many: "were locked"
-  consequence: "{refused.fields.how} was refused."
+  consequence: "[[{refused.fields.how} was refused.]]"
   reason: "a guest lock[[ ({lock.fields.lock})]] was still set"
 phrases:
-  refused.fields.how: {start: Its start, "": An action on it}
+  refused.fields.how: {start: Its start, "*": An action on it}
   guests: {"": "A guest"}
 impact: {effect: unknown, text: "Action refused by a lock"}
 check:
@@ -28,7 +28,7 @@ per: node
 merge: 30m
 find:
   - {as: lock, state: lock.met, where: {held: {not: "yes"}}, on: same}
-  - {as: refused, state: task.failed, where: {problem: guest-locked, guest: "{lock.fields.guest}"}, on: same, optional: true}
+  - {as: refused, state: task.failed, where: {reason: {contains: is locked (}, guest: "{lock.fields.guest}"}, on: same, optional: true}
 guests: "{lock.fields.guest}"
 diagnose: []
 avoid: []

@@ -20,7 +20,7 @@ criticality_when:
   - {to: low, because: "the task failed after the guest's backup had finished", when: {state: task.failed, where: {upid: "{task.fields.upid}", failed_part: task}, on: same}}
 confidence: 0.95
 per: node
-merge: 1m
+merge: {within: 1m, by: [full_storage]}
 find:
   - {as: task, state: task.failed, where: {how: backup, failed_part: {not: [prune, hook]}}, on: same}
 guests: "{task.fields.guest}"
