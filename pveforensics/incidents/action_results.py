@@ -178,7 +178,8 @@ def _is_attempt(disruption: Disruption, action: Action) -> bool:
     """Return whether the resource should have worked after an action. Only its own start makes a guest run."""
     if disruption.guest and disruption.aspect in VERBS_OF_JOBS:
         return action.guest == disruption.guest and action.verb in VERBS_OF_JOBS[disruption.aspect]
-    if disruption.aspect is Aspect.OPERABLE and action.verb in STOPS:
+    frees_guest = disruption.aspect in (Aspect.OPERABLE, Aspect.UNPAUSED) and action.verb in STOPS
+    if frees_guest or (action.verb is Verb.ABORT and disruption.aspect is not Aspect.RUNNING):
         return action.guest == disruption.guest
     return action.verb in ATTEMPTS and (disruption.aspect is not Aspect.RUNNING or action.guest == disruption.guest)
 

@@ -14,6 +14,8 @@ from pveforensics.model.outages import Aspect, Outage, SeenIn
 from pveforensics.timebase import FOREVER_US, HOUR, SECOND, Instant, Meaning
 
 _ASPECTS_OF_EFFECTS = {"down": Aspect.RUNNING, "hung": Aspect.UNPAUSED, "unreachable": Aspect.OTHER}
+_BETWEEN_TIMEOUTS_US = 30 * SECOND
+"""A hang can outlast its last timeout by this much, so whatever ended it may come after that line."""
 _ASPECTS_OF_JOBS = (Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB, Aspect.MIGRATION, Aspect.REPLICATION, Aspect.TASK)
 
 
@@ -96,6 +98,8 @@ def _downtimes(impact: Sequence[ImpactRow], first_sign: Instant) -> Iterator[Dis
             guest = Resource(ResourceKind.GUEST, row.guest)
             start_us = (row.unplanned_from or row.start or first_sign).us
             end = None if row.ongoing else row.end
+            if end and row.effect == "hung" and row.end_bound == "earliest":
+                end = replace(end, error_us=max(end.error_us, _BETWEEN_TIMEOUTS_US))
             is_watched = end is not None and row.end_bound != "latest"
             yield Disruption(guest, aspect, start_us, start_us, end, is_watched, down_from_us=start_us, is_lasting=True)
 

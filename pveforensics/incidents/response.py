@@ -43,7 +43,6 @@ _POLLING_US = 15 * SECOND
 _FENCE_US = 5 * MINUTE
 _DELIVERY_US = 2 * MINUTE
 """A mail server that does not respond delays the result by this much."""
-_HA_VERBS = (Verb.ADD, Verb.REMOVE, Verb.DISABLE, Verb.ENABLE)
 _KILLS = ("operator", "out_of_memory")
 """A service that was ended by one of these causes needs no more than a start."""
 _HA_MANAGER = "pve-ha-crm"
@@ -195,7 +194,7 @@ def _is_file_nearby(judged: JudgedAction) -> bool:
 def _find_trigger(actions: ActionIndex, disruptions: Sequence[Disruption], first_sign: Instant) -> Action | None:
     for disruption in disruptions:
         recent = actions.on_resource(disruption.resource, first_sign.us - HOUR, first_sign.us + ROUNDING_US)
-        for action in recent[-1:]:
+        for action in [action for action in recent if action.verb is not Verb.ABORT][-1:]:
             # A long task that was merely running at the time, and failed later, brought nothing to light.
             is_close = min(first_sign.us - action.at.us, action.last_us - first_sign.us) <= _POLLING_US
             if action.actor and not action.is_automatic and is_close and is_first_failure(action, first_sign):
@@ -271,9 +270,15 @@ def _between_attempts(own: Sequence[JudgedAction], refusal: Finding | None) -> S
     vain = [judged.action for judged in own if judged.result is ActionResult.NO_EFFECT and judged.is_by_person]
     ending = own[-1]
     # If only something else had been tried before, the last attempt can itself have been the repair.
-    if any(action.resource in (ending.action.resource, ending.disruption.resource) for action in vain):
+    alike = (action for action in vain if action.resource in (ending.action.resource, ending.disruption.resource))
+    if not all(map(_can_be_ignored, alike)):
         return vain[-1].last_us + ROUNDING_US, ending.action.at.us
     return (ending.disruption.last_failure_us, ending.action.at.us) if refusal else None
+
+
+def _can_be_ignored(action: Action) -> bool:
+    """Return whether a request needs the cooperation of a guest, which a forced stop does not."""
+    return bool(action.guest) and action.verb in (Verb.SHUT_DOWN, Verb.REBOOT)
 
 
 def _around_recovery(disruption: Disruption) -> Span | None:
@@ -289,8 +294,7 @@ def _around_recovery(disruption: Disruption) -> Span | None:
 def _has_changed_something(judged: JudgedAction) -> bool:
     """Return False for a new attempt, and for a request that only takes a guest out of the HA error state."""
     action = judged.action
-    is_ha_request = bool(action.guest) and action.verb in _HA_VERBS and not action.part
-    is_retry = is_ha_request or action.verb in (Verb.START, Verb.RESTART, Verb.REBOOT, Verb.BOOT, *STOPS)
+    is_retry = action.is_ha_request or action.verb in (Verb.START, Verb.RESTART, Verb.REBOOT, Verb.BOOT, *STOPS)
     return judged.result.is_credited and not is_retry
 
 

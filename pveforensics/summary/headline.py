@@ -178,8 +178,14 @@ def _when_it_lasted(
         return start
     if all(map(logs.has_rejoined_at_once, group)) and starts[0].us == starts[-1].us:
         return (*start, Phrase(" and rejoined within a second", strong=True))
-    is_repeated = any(each.intermittent for each in group)
-    return times.between(starts[0], max([*starts, *ends]) if is_repeated else starts[-1])
+    has_last_sign = any(each.intermittent or _has_fallen_silent(each) for each in group)
+    return times.between(starts[0], max([*starts, *ends]) if has_last_sign else starts[-1])
+
+
+def _has_fallen_silent(finding: Finding) -> bool:
+    """Return whether an outage is known to be over, and only its last message dates its end."""
+    has_stopped = finding.ending in (Ending.SILENCE, Ending.LAPSED)
+    return finding.course is Course.OUTAGE and has_stopped and finding.recovered_by is not None
 
 
 def _when_node_ended(
@@ -589,12 +595,19 @@ def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequen
         return rows
     if view.head.impact.effect == "data_lost":  # The first sentence has the age of the data.
         return [row for row in rows if row.guest not in named or not row.data_age_s]
-    return [row for row in rows if row.guest not in named or _adds_to_name(row)]
+    return [row for row in rows if row.guest not in named or _adds_to_name(row, view.group)]
 
 
-def _adds_to_name(row: ImpactRow) -> bool:
-    """Return whether a row has a finished downtime, or a lost disk, whose finding speaks only of the storage."""
-    return bool(row.disk_access) or (row.end is not None and row.effect == "down")
+def _adds_to_name(row: ImpactRow, group: Sequence[Finding]) -> bool:
+    """Return whether a row has a finished downtime that the findings do not state, or a disk that was lost with a storage."""
+    if row.disk_access or row.end is None:
+        return bool(row.disk_access)
+    first = group[0]
+    has_same_end = first.end is not None and abs(row.end.us - first.end.us) <= SECOND
+    if row.effect == "hung":
+        return len(first.guests) == 1 and first.end is not None and row.end > first.end and not has_same_end
+    has_same_start = bool(row.start and first.start and abs(row.start.us - first.start.us) <= SECOND)
+    return row.effect == "down" and not (has_same_start and has_same_end and _is_one_outage(group))
 
 
 def _quote_log(detail: str, spare: int) -> Phrase:

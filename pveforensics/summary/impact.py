@@ -104,6 +104,7 @@ _SENTENCES = {
     "stopped": ("{guests} was stopped on request.", "{guests} were stopped on request."),
     "removed": ("{guests} was removed.", "{guests} were removed."),
     "hung": ("{guests} stopped responding.", "{guests} stopped responding."),
+    "was_hung": ("{guests} was unavailable{duration}.", "{guests} were unavailable{duration}."),
     "still_blocked": ("{guests} cannot access its storage.", "{guests} cannot access their storage."),
     "still_unwritable": ("{guests} cannot write new data.", "{guests} cannot write new data."),
     "still_failing": ("{guests} is running on a failing disk.", "{guests} are running on a failing disk."),
@@ -119,10 +120,8 @@ def _outcome(row: ImpactRow) -> str:
     """Return the key in `_SENTENCES` that describes a row, or `unknown`, for which there is no sentence."""
     if row.disk_access:
         return f"still_{row.disk_access}" if row.ongoing else row.disk_access
-    if row.effect == "unreachable" and row.end is not None:
-        return "was_unreachable"
     if row.effect != "down":
-        return "doubled" if row.restart == "doubled" else row.effect
+        return _outcome_while_running(row)
     if row.end is not None:
         return "old_data" if row.data_age_s else "was_down"
     if row.stays_down == "removed":
@@ -134,6 +133,14 @@ def _outcome(row: ImpactRow) -> str:
     if row.recovered_to:
         return "recovered"
     return {"not_logged": "no_restart", "unknown": "unseen"}.get(row.restart, "was_down")
+
+
+def _outcome_while_running(row: ImpactRow) -> str:
+    if row.effect == "unreachable" and row.end is not None:
+        return "was_unreachable"
+    if row.effect == "hung" and row.end is not None and row.end_bound == "exact":
+        return "was_hung"
+    return "doubled" if row.restart == "doubled" else row.effect
 
 
 def _joint_duration(rows: Sequence[ImpactRow]) -> str:

@@ -41,6 +41,12 @@ _UNLOGGED_CHANGES = {
     ),
 }
 _AUTOMATIC_ACTORS = {HA: "HA", START_AT_BOOT: "the “Start at boot” option"}
+_RECOVERED_STATES = {
+    Aspect.RUNNING: "running again",
+    Aspect.UNPAUSED: "running again",
+    Aspect.UNLOCKED: "no longer locked",
+    Aspect.HA_SERVICE: "out of the error state",
+}
 _ASPECTS_OF_MEMBERS = (Aspect.QUORUM, Aspect.MEMBER, Aspect.ONLINE, Aspect.PRESENT)
 
 _Group = list[JudgedAction]
@@ -195,7 +201,7 @@ def _time_after(step: Instant, at: Instant) -> str:
 def _state_of(disruption: Disruption) -> str:
     if disruption.aspect in _ASPECTS_OF_MEMBERS:
         return "online again"
-    return "running again" if disruption.aspect is Aspect.RUNNING else "working again"
+    return _RECOVERED_STATES.get(disruption.aspect, "working again")
 
 
 def _name_disrupted(disruption: Disruption, *, starts_sentence: bool = False) -> str:

@@ -95,9 +95,10 @@ def _row_of_guest(
 
 
 def _until_restart(row: ImpactRow, restarted: Instant | None) -> ImpactRow:
-    """Return the row of a guest that was restarted for a repair. If its network was back earlier, the start ends it."""
-    if row.effect == "unreachable" and row.end and restarted and restarted > row.end:
-        return replace(row, end=restarted, end_bound="exact", bound="exact")
+    """Return the row of a guest that was restarted for a repair. It was of no use again before that start."""
+    if row.end and restarted and restarted > row.end:
+        may_be_longer = row.effect == "hung" and row.start_bound == "latest"
+        return replace(row, end=restarted, end_bound="exact", bound="at_least" if may_be_longer else "exact")
     return row
 
 

@@ -65,10 +65,15 @@ class GeneralForm:
             yield self._state(group, NarrativeRole.MECHANISM, reason)
             yield from self._tell_repeats(group, NarrativeRole.MECHANISM)
         else:
-            # Any other consequence has the reason that the narrative has just described.
-            has_own_reason = group[0].class_ == "ha_failure" or self._incident.later_fault in group
-            yield self._state(group, NarrativeRole.EFFECT, reason if has_own_reason else "")
+            yield self._state(group, NarrativeRole.EFFECT, reason if self._has_own_reason(group) else "")
         yield from self._tell_confirmation(group)
+
+    def _has_own_reason(self, group: _Group) -> bool:
+        """Return False for a later failure whose reason is the one that the narrative has just described."""
+        first = group[0]
+        is_of_next_boot = self._view.head.is_node_end and first.class_ == "service_failure"
+        is_independent = is_of_next_boot and not self._view.causes_of.get(first.id)
+        return is_independent or first.class_ == "ha_failure" or self._incident.later_fault in group
 
     def tell_hints(self, findings: _Group) -> Iterator[Statement]:
         """Yield the known bugs that match these findings, and what else points to the cause of the first fault."""

@@ -79,7 +79,17 @@ class GuestPart:
         statements = [self._tell_second_start(row) for row in delayed]
         for rows in group_by_key((row.end_bound == "earliest", row) for row in prompt).values():
             statements += map(self._tell_wave, _split_into_waves(rows))
+        statements += self._tell_forced_restarts()
         return sorted(statements, key=lambda statement: statement.at.us if statement.at else 0)
+
+    def _tell_forced_restarts(self) -> Iterator[Statement]:
+        """Yield the stop and the start that ended the hang of a guest."""
+        for row in self._others:
+            stop = self._outages.get(row.guest)
+            if row.effect == "hung" and stop and stop.is_repair and stop.down_from and stop.down_to:
+                stopped, started = sentence_time(stop.down_from), sentence_time(stop.down_to)
+                text = f"{_label([row])} was stopped {stopped} and restarted {started}."
+                yield Statement(NarrativeRole.RECOVERY, text, stop.interval.evidence, "restarted", stop.down_to)
 
     def tell_effects(self, described: Collection[str]) -> Iterator[Statement]:
         """Yield what the failure did to the guests that kept running, unless they have been `described`."""

@@ -66,7 +66,9 @@ def _is_worth_telling(incident: AssessedIncident, failure: Finding, effects: Col
         return failure.criticality.rank >= Criticality.MEDIUM.rank
     if failure.class_ == "network_failure" and failure.headline.about == "guests":
         return not set(failure.guests).issubset(incident.view.head.guests)  # Nothing else names these guests.
-    return failure.id in effects and failure.criticality.rank >= Criticality.HIGH.rank
+    # A node that returns without its services is still out of service, whatever had taken it down.
+    has_delayed_return = incident.view.head.is_node_end and failure.class_ == "service_failure"
+    return (failure.id in effects or has_delayed_return) and failure.criticality.rank >= Criticality.HIGH.rank
 
 
 def _errors_that_reveal_fence(view: IncidentView) -> set[str]:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
-from pveforensics.incidents.failures import role_of_requirement
+from pveforensics.incidents.failures import is_failed_start, role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
@@ -202,10 +202,15 @@ class _Narration:
         return [end] if end else []
 
     def _has_ended_with_restart(self) -> bool:
-        """Return whether the sentence on the restart of its guests already says that an operation works again."""
+        """Return whether the sentence on the restart of its guests already says that the main failure is over."""
         head = self._incident.view.head
         restarted = {row.guest for row in self._incident.impact if row.effect == "down" and row.end}
-        return head.class_ in ("task_failure", "stuck_lock") and bool(restarted) and restarted.issuperset(head.guests)
+        restarted.update(
+            stop.guest for stop in self._incident.guests if stop.is_repair and head.impact.effect == "hung"
+        )
+        is_of_operation = head.class_ in ("task_failure", "stuck_lock") or is_failed_start(head)
+        is_downtime = head.subject.startswith("guest:") and head.impact.effect in ("down", "hung")
+        return (is_of_operation or is_downtime) and bool(restarted) and restarted.issuperset(head.guests)
 
     def _cover(self, findings: Iterable[Finding]) -> None:
         self._covered.update((finding.id, finding) for finding in findings)

@@ -12,7 +12,8 @@ headline:
   now: "is in emergency mode"
   now_many: "are in emergency mode"
   recovered: "completed a normal boot"
-  consequence: "[[{mount.fields.desc} could not be mounted. ]]No guests start in this mode."
+  because: "[[{mount.fields.desc} could not be mounted]][[{mount.fields.path} could not be mounted]]"
+  consequence: "No guests start in this mode."
   reason: "the node[[ {elsewhere}]] booted into emergency mode"
 criticality: high
 severity_reason: "a node in emergency mode starts neither cluster services nor guests"
@@ -21,11 +22,13 @@ per: node
 merge: 10m
 find:
   - {as: halt, event: boot.emergency_mode, on: same}
-  - {as: mount, event: service.dependency_failed, where: {unit: {contains: .mount}}, on: same, between: [halt.start - 2m, halt.start + 10s], pick: first, optional: true}
+  - as: mount
+    any:
+      - {event: service.dependency_failed, where: {unit: {contains: .mount}}, on: same, between: [halt.start - 2m, halt.start + 10s], pick: first}
+      - {event: filesystem.mount_failed, on: same, between: [halt.start - 2m, halt.start + 10s], pick: first}
+    optional: true
   - {as: normal, event: boot_target_multiuser, on: same, between: [halt.start + 2s, halt.start + 7d], pick: first, optional: true}
 end: normal.start
-# The span can include a reboot, so the report gives no duration.
-intermittent: true
 proof: [halt, mount]
 causes:
   - name: mount
