@@ -237,7 +237,16 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
         findings = [each for each in findings if each is not view.head]
         leading.add(view.first_report.id)
     findings = _without_mirrors(findings, (root.id, view.head.id))
-    passing = view.passing_failures - leading
+    yield from _start_entries(index, view, findings, leading)
+    for end in _end_entries(index, view, findings):
+        is_passing = end.finding.id in view.passing_failures - leading
+        yield replace(end, priority=_ROUTINE) if is_passing else end
+
+
+def _start_entries(
+    index: CaseIndex, view: IncidentView, findings: Sequence[Finding], leading: set[str]
+) -> Iterator[_Entry]:
+    """Yield the entries for the starts of the findings. One that passed does not make the next a repeat."""
     rules_seen: set[tuple[str, tuple[str, ...]]] = set()
     starts = [(at, each) for each in findings if (at := first_seen(index, each))]
     for at, group in _group_simultaneous(starts, is_same_failure):
@@ -245,15 +254,13 @@ def _finding_entries(index: CaseIndex, view: IncidentView, root: Finding) -> Ite
         priority = _REPEATED if kind in rules_seen else _IMPORTANT
         if _is_wait_after_boot(index, group[0]) or _is_told_by_cause(view, group[0]):
             priority = _ROUTINE
-        if group[0].id in passing:
+        if group[0].id in view.passing_failures:
             priority = _ROUTINE
-        elif group[0].id not in view.passing_failures:
+        else:
             rules_seen.add(kind)
         if any(each.id in leading for each in group):
             priority = _ESSENTIAL
         yield _start_entry(index, at, group, priority)
-    for end in _end_entries(index, view, findings):
-        yield replace(end, priority=_ROUTINE) if end.finding.id in passing else end
 
 
 def _is_told_by_cause(view: IncidentView, task: Finding) -> bool:
@@ -295,15 +302,19 @@ def _end_entries(index: CaseIndex, view: IncidentView, findings: Sequence[Findin
     """Yield the entries for the ends of the findings. Only the end of the main failure is essential."""
     logged = [finding for finding in findings if finding.start and finding.end != finding.recovered_by]
     for at, group in _group_simultaneous([(each.end, each) for each in logged if each.end], is_same_failure):
-        priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
-        if _is_wait_after_boot(index, group[0]) and at.us - start_us(group[0]) >= MINUTE:
-            priority = min(priority, _IMPORTANT)  # The node was back in service only then.
-        if entry := _end_entry(index, at, group, priority):
+        if entry := _end_entry(index, at, group, _priority_of_end(index, view, at, group)):
             yield entry
     shown_by_output = ((finding.recovered_by, finding) for finding in findings if finding.recovered_by)
     for at, group in _group_simultaneous(shown_by_output, is_same_failure):
-        priority = _ESSENTIAL if any(each.id == view.head.id for each in group) else _SUPPORTING
-        yield _output_entry(index, at, group, priority)
+        yield _output_entry(index, at, group, _priority_of_end(index, view, at, group))
+
+
+def _priority_of_end(index: CaseIndex, view: IncidentView, at: Instant, group: Sequence[Finding]) -> int:
+    """Return the priority of an end. After a long wait for quorum, a node was back in service only then."""
+    if any(each.id == view.head.id for each in group):
+        return _ESSENTIAL
+    is_long_wait = _is_wait_after_boot(index, group[0]) and at.us - start_us(group[0]) >= MINUTE
+    return _IMPORTANT if is_long_wait else _SUPPORTING
 
 
 def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry:

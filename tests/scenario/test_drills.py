@@ -70,3 +70,10 @@ def test_services_that_were_killed_together_are_one_incident():
     case = shared_case(archive_of("manual-recovery"))
     crashes = {finding.id for finding in case.findings if finding.rule == "daemon-crashed"}
     assert [len(own) for incident in case.incidents if (own := crashes.intersection(incident.findings))] == [2]
+
+
+def test_the_key_rows_of_a_fence_leave_out_the_quorum_losses_that_passed():
+    case = shared_case(archive_of("link-flaps-then-stays-down"))
+    key_rows = [row for row in case.story if row.key and row.incident == case.summary.incident]
+    assert [row.at.utc_words()[11:19] for row in key_rows if "lost quorum" in row.text] == ["13:28:01"]
+    assert not [row.text for row in key_rows if "regained" in row.text]
