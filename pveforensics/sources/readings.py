@@ -238,7 +238,7 @@ class DocumentReading(Struct, frozen=True, kw_only=True):
     clusters: tuple[Cluster, ...] = ()
     settings: tuple[Setting, ...] = ()
     snapshots: tuple[UndatedSnapshot, ...] = ()
-    aliases: Mapping[str, str] = field(default_factory=dict)
+    aliases: Mapping[str, str] = NO_FIELDS
     hints: tuple[TimeHint, ...] = ()
     problems: tuple[str, ...] = ()
     private_names: tuple[tuple[str, str], ...] = ()

@@ -15,7 +15,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.row_times import from_node_clock
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event, Evidence, Snapshot
+from pveforensics.model import NO_FIELDS, Event, Evidence, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.rulepack.reasons import is_vague, unwrap_reason
 from pveforensics.sources.documents.dumps.tasks.task_text import START_DETAILS
@@ -64,7 +64,7 @@ class NodeTask(Struct):
     evidence: tuple[Evidence, ...]
     unfinished: bool = False
     """Whether it had failed for some guests and was working on another one when its log ends."""
-    details: Mapping[str, str] = {}
+    details: Mapping[str, str] = NO_FIELDS
     """The fields of `_DETAILS` that its own log gives."""
     lacks_result: bool = False
     """Whether its process is known to have ended without writing a result, as when it is killed."""
@@ -95,7 +95,7 @@ class NodeTask(Struct):
         self.lacks_result = self.lacks_result or other.lacks_result
         self.guest = self.guest or other.guest
         self.target = self.target or other.target
-        self.details = {**other.details, **self.details}
+        self.details = {**other.details, **self.details} or NO_FIELDS
         self.reason = other.reason if is_vague(self.reason) else self.reason
 
 
@@ -156,7 +156,7 @@ def task_of_mention(view: TimelineIndex, node: str, mention: TaskMention) -> Nod
         reason=fields.get("reason") or unwrap_reason(mention.status),
         evidence=mention.evidence,
         unfinished=fields.get("unfinished") == "yes",
-        details={name: fields[name] for name in _DETAILS if fields.get(name)},
+        details={name: fields[name] for name in _DETAILS if fields.get(name)} or NO_FIELDS,
         lacks_result=mention.status.strip().endswith(NO_RESULT),
     )
 

@@ -12,6 +12,7 @@ from itertools import chain
 
 from msgspec.structs import asdict, replace
 
+from pveforensics.model import NO_FIELDS
 from pveforensics.sources.documents import baseline, dumps, other_versions, reference_files, settings
 from pveforensics.sources.documents.cut_lists import mark_cut, read_noting_long_lines
 from pveforensics.sources.documents.derived_texts import mark_derived_texts
@@ -213,7 +214,7 @@ def _join_readings(readings: Sequence[DocumentReading]) -> DocumentReading:
         timezone=next((each.timezone for each in readings if each.timezone), ""),
         clusters=tuple(chain.from_iterable(each.clusters for each in readings)),
         settings=tuple(chain.from_iterable(each.settings for each in readings)),
-        aliases=dict(chain.from_iterable(each.aliases.items() for each in readings)),
+        aliases=dict(chain.from_iterable(each.aliases.items() for each in readings)) or NO_FIELDS,
         snapshots=tuple(sorted(snapshots, key=lambda snapshot: snapshot.line)),
         hints=tuple(chain.from_iterable(each.hints for each in readings)),
         problems=tuple(chain.from_iterable(each.problems for each in readings)),
