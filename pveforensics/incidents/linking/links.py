@@ -88,6 +88,7 @@ def without_disproved(links: Iterable[Link], findings: Sequence[Finding], histor
     downtimes = _Downtimes(list(of_guests))
     ties = index_intervals(filter(_is_tie, states))
     outvoted = index_intervals(state for state in states if _is_outvoted(state, history))
+    unfit = _unfit_nodes(findings)
 
     def is_disproved(cause: Finding, effect: Finding) -> bool:
         return (
@@ -97,7 +98,7 @@ def without_disproved(links: Iterable[Link], findings: Sequence[Finding], histor
             or (cause.rule == "one-node-decides" and not _overlapping(outvoted, effect, _REJOIN_S))
             or (effect.class_ == "stuck_lock" and is_refused_by_lock(cause))
             or _predicts_other_failure(cause, effect, downtimes)
-            or _predicts_other_nodes(cause, effect)
+            or _has_failed_elsewhere(effect, unfit.get(cause.id))
             or _was_edited_since(cause, effect, history.settings_since)
         )
 
@@ -126,12 +127,18 @@ def _predicts_other_failure(risk: Finding, failure: Finding, downtimes: _Downtim
     return is_over and not any(down.fields["state"] in DOWN for down in downs)
 
 
-def _predicts_other_nodes(risk: Finding, failure: Finding) -> bool:
+def _unfit_nodes(findings: Iterable[Finding]) -> dict[str, set[str]]:
+    """Return the nodes on which each risk of a placement predicts a failed start."""
+    risks = (risk for risk in findings if risk.traits.predicts == "start_fails")
+    return {
+        risk.id: {node for match in risk.facts for node in match.first.fields.get("unfit", "").split()}
+        for risk in risks
+    }
+
+
+def _has_failed_elsewhere(failure: Finding, unfit: set[str] | None) -> bool:
     """Return whether a guest failed to start only on nodes to which the risk of its placement does not apply."""
-    if risk.traits.predicts != "start_fails" or not is_failed_start(failure):
-        return False
-    unfit = {node for match in risk.facts for node in match.first.fields.get("unfit", "").split()}
-    return bool(unfit) and unfit.isdisjoint(failure.nodes)
+    return bool(unfit and is_failed_start(failure) and unfit.isdisjoint(failure.nodes))
 
 
 def _was_edited_since(risk: Finding, failure: Finding, settings_since: Mapping[str, Instant]) -> bool:
