@@ -344,6 +344,7 @@
       # began 2026-03-14T02:30:00+0000, limit 10 s
       path=/srv/media/movies	state=missing	parent=/srv/media	siblings=films
       path=/run/share	state=missing	parent=/run	siblings=lock/log
+      path=/run/media/root/photos	state=missing	parent=/run	siblings=lock/log
       path=/dev/dri/card1	state=missing	parent=/dev/dri	siblings=card0/renderD128
       path=/var/lib/vz/template/iso/a.iso	volume=local:iso/a.iso	state=missing	parent=/var/lib/vz/template/iso
       path=/var/lib/vz/images/100/vm-100-disk-0.raw	volume=local:100/vm-100-disk-0.raw	state=missing	parent=/var/lib/vz/images

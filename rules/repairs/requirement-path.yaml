@@ -76,6 +76,14 @@ examples:
         onboot: 1
         mp0: /run/share,mp=/share
     expect: {commands: ["mkdir -p /run/share"], never: [--delete]}
+  - name: a disk that udisks has not mounted
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/200.conf: |
+        hostname: media
+        onboot: 1
+        mp0: /run/media/root/photos,mp=/photos
+    expect: {says: [Restore or mount /run/media/root/photos], never: [mkdir]}
   - name: a renumbered GPU
     base: node-with-listings
     files:

@@ -38,7 +38,7 @@ def find_undos(context: StateContext) -> Iterator[Need]:
     for _, candidate in list_relevant_changes(context.index, context.incidents):
         change = candidate.change
         is_old_known = bool(change.old_source)
-        if not is_old_known and candidate.role is ChangeRole.CAUSE and change.key in _SWITCHES:
+        if not is_old_known and _is_cause_by_turning_on(candidate):
             # A switch that broke something when it was turned on had been off.
             change = replace(change, old="0")
             is_old_known = True
@@ -68,6 +68,12 @@ def prefer_undos(undos: Iterable[Need], corrections: Sequence[Need]) -> list[Nee
         replaced.update(rivals)
         merged.append(_in_place_of(undo, rivals))
     return [*merged, *(need for need in corrections if need not in replaced)]
+
+
+def _is_cause_by_turning_on(candidate: CandidateChange) -> bool:
+    """Return whether the change caused the incident by turning a switch on."""
+    change = candidate.change
+    return candidate.role is ChangeRole.CAUSE and change.key in _SWITCHES and change.new != "0"
 
 
 def _in_place_of(undo: Need, corrections: Sequence[Need]) -> Need:

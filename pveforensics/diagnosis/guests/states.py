@@ -28,6 +28,8 @@ _SPECIFIC_PROBLEMS = {
 
 _NAMED_AS_VOLUMES = (ResourceKind.VOLUME, ResourceKind.IMAGE, ResourceKind.FILE_SYSTEM)
 _EMPTIED_AT_BOOT = ("/run", "/var/run", "/tmp", "/dev/shm")  # noqa: S108 - These are paths of the node.
+_MOUNTED_DISKS = ("/run/media/", "/var/run/media/")
+"""udisks mounts disks here. An empty directory in place of one can pass for the deletion of its files."""
 _TRACKED_ELSEWHERE = frozenset(
     {ResourceKind.NIC, ResourceKind.BOND, ResourceKind.VLAN, ResourceKind.ROUTE, ResourceKind.SERVER, ResourceKind.DISK}
 )
@@ -78,6 +80,8 @@ def state_of_obstacle(obstacle: Obstacle, node: str, details: Mapping[str, str],
 def _volatile_parent(unmet: UnmetRequirement) -> str:
     """Return the directory above a missing path that is emptied at each boot, or an empty string."""
     if (unmet.resource.kind, unmet.defect.kind) != (ResourceKind.PATH, DefectKind.MISSING):
+        return ""
+    if unmet.resource.name.startswith(_MOUNTED_DISKS):
         return ""
     return next((parent for parent in _EMPTIED_AT_BOOT if unmet.resource.name.startswith(f"{parent}/")), "")
 

@@ -137,7 +137,7 @@ class LeadFinder:
         """Return the last action on each resource: those on the failed one first, and then the newest."""
         since_us = min([onset.since_us, *onset.untested_since_us.values()])
         recent = self._actions.touching(max(since_us, onset.at.us - _LONGEST_DELAY_US), onset.at.us)
-        # What was done about an earlier sign of the same incident is told with the response.
+        # What was done about an earlier sign of the same incident is reported with the response.
         responses = {judged.action for judged in incident.response.actions} if incident.response else set()
         reach = ActionReach([onset.fault], self._index.case.history)
         close = (action for action in recent if action not in responses and _can_bear_on(action, onset))
@@ -242,7 +242,7 @@ def _is_plausible(action: Action, onset: _Onset, reach: ActionReach) -> bool:
     if resource is None or action.guest or onset.is_target_of(action):
         return True
     if resource.kind is ResourceKind.NODE:
-        # A failure during a shutdown is told with that shutdown.
+        # A failure during a shutdown is reported with that shutdown.
         return action.last_us < onset.at.us or resource.name in onset.untested_since_us
     if reach.touches(action) or reach.is_set_up_by(action):
         return True
