@@ -10,11 +10,14 @@ import pytest
 from command_line import run
 from edited_node import DAY, INTERFACES, START, STORAGES, VMIDS, EditedNode, guest_file, stamp
 from invariants import find_contradictions
+from query_outputs import query_output
 
 from pveforensics.case.document import document_json, make_document
 from pveforensics.compare.baselines import read_configuration
 from pveforensics.errors import UsageError
+from pveforensics.incidents.causes.change_reach import Footing
 from pveforensics.model import Options
+from pveforensics.model.changes import ChangeRole
 from pveforensics.pipeline import analyze
 from pveforensics.report.html import report_html
 from pveforensics.rulepack import load_pack
@@ -132,6 +135,30 @@ def test_the_value_of_a_snapshot_is_restored_only_if_it_is_still_valid(node, exa
     case = examine()
     assert [(change.old, change.old_source) for change in case.history.changes] == [(NIC.format(bridge), "snapshot")]
     assert ("undo-guest-option" in [repair.procedure for repair in case.repairs]) is is_restored
+
+
+def fail_start_after_setting_kvm(node, value):
+    """Set `kvm` on a node without /dev/kvm. No log line or file has the earlier value."""
+    node.update(101, "kvm", value)
+    node.task("qmshutdown", 101)
+    node.running.remove(101)
+    node.task("qmstart", 101, "KVM virtualisation configured, but not available.")
+    device = {"path": "/dev/kvm", "state": "missing", "parent": "/dev"}
+    node.write("commands/referenced-paths.txt", query_output("alpha", "referenced_paths", [device], stamp(node.now)))
+
+
+def test_a_switch_that_broke_a_start_when_it_was_turned_on_is_turned_off(node, examine):
+    fail_start_after_setting_kvm(node, "1")
+    assert "qm set 101 --kvm 0" in commands(examine())
+
+
+def test_a_switch_that_was_turned_off_is_not_undone_by_turning_it_off_again(node, examine, monkeypatch):
+    # No check blames a switch for being off, but the undo must not rely on that.
+    monkeypatch.setattr(Footing, "is_explained_by", lambda _footing, change: change.key == "kvm")
+    fail_start_after_setting_kvm(node, "0")
+    case = examine()
+    assert [(change.new, change.role) for change in case.history.changes] == [("0", ChangeRole.CAUSE)]
+    assert "undo-guest-option" not in [repair.procedure for repair in case.repairs]
 
 
 def test_an_undo_keeps_a_later_edit_of_another_property(node, examine, tmp_path):
