@@ -667,6 +667,17 @@
   only_related: true
   because: the storage on which the backup failed is still full
 
+# The usage of a storage is known only at collection, so it cannot precede the backup.
+- causes: task_failure
+  effects: storage_failure
+  cause_rules: backup-task-failed
+  effect_rules: share-full
+  shared: storage
+  within: 1h
+  undated: true
+  only_related: true
+  because: the storage on which the backup failed is full
+
 - causes: storage_failure
   effects: storage_failure
   cause_rules: [iscsi-lost, path-]

@@ -116,6 +116,7 @@ _FIELD_FINDERS = (
     find_data_ages,
     find_uses,
     find_ceph_users,
+    services.find_idle_services,
     backup_runs.find_guests_of_failed_jobs,
 )
 """Each yields the positions of intervals with further fields for them."""

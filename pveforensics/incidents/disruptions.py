@@ -11,6 +11,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Finding, ImpactRow
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Outage, SeenIn
+from pveforensics.setup.service_table import AUTOSTART
 from pveforensics.timebase import FOREVER_US, HOUR, SECOND, Instant, Meaning
 
 _ASPECTS_OF_EFFECTS = {"down": Aspect.RUNNING, "hung": Aspect.UNPAUSED, "unreachable": Aspect.OTHER}
@@ -35,7 +36,7 @@ class Disruption(Struct, frozen=True, eq=False):
     is_lasting: bool = False
     """Whether it is a state that can have lasted until `end` without any further error."""
     is_side_effect: bool = False
-    """Whether it is a job that failed because something else was out."""
+    """Whether it is a job or pve-guests that failed because something else was out."""
 
     @property
     def is_downtime(self) -> bool:
@@ -78,7 +79,12 @@ def find_disruptions(
     every = [*_join_alike(chain.from_iterable(by_resource.values())), *downtimes]
     if all(disruption.is_of_job for disruption in every):
         return every or list(_of_unknown_function(failures[0], first_sign))
-    return [replace(disruption, is_side_effect=disruption.is_of_job) for disruption in every]
+    return [replace(disruption, is_side_effect=_follows_others(disruption)) for disruption in every]
+
+
+def _follows_others(disruption: Disruption) -> bool:
+    """Return whether something has no repair of its own while more is out. pve-guests is over when its guests run."""
+    return disruption.is_of_job or (disruption.resource.name == AUTOSTART and disruption.end is not None)
 
 
 def _without_later_incidents(outages: Sequence[Outage], failures: Sequence[Finding]) -> Iterator[Outage]:

@@ -117,7 +117,14 @@ class IncidentView:
         return [self._by_id[key] for key in ids if key in self._by_id]
 
     def _main_failure(self, heaviest: Finding) -> Finding:
-        return self._explained_run(heaviest) or self._first_failed_start(heaviest) or heaviest
+        logged = self._explained_run(heaviest) or self._backup_without_space(heaviest)
+        return logged or self._first_failed_start(heaviest) or heaviest
+
+    def _backup_without_space(self, usage: Finding) -> Finding | None:
+        """Return the backup that failed on a full storage without guests. Its usage alone has neither time nor effect."""
+        if usage.rule != "share-full" or usage.start is not None or usage.guests:
+            return None
+        return next((task for task in self.problems if task.rule == "backup-task-failed"), None)
 
     def _explained_run(self, status: Finding) -> Finding | None:
         """Return the logged failure behind the status of a job if it has a cause. The status often has only an exit code."""

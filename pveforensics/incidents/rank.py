@@ -16,8 +16,9 @@ from pveforensics.incidents.failures import is_failed_start, nodes_of
 from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.long_standing import WEEK_US, findings_of_trouble
 from pveforensics.incidents.record import AssessedIncident, Priority, Standing
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import Course, Criticality, Finding, ImpactLevel, IncidentCategory, Status
-from pveforensics.timebase import DAY, MINUTE, Meaning
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Meaning
 
 _SAME_EPISODE_US = 5 * MINUTE
 """A failure without a recovery that is logged this shortly before another one may be a part of it."""
@@ -65,6 +66,10 @@ class _Situation:
         self._has_outage_today = any(failure.is_outage and self._age_us(failure) <= DAY for failure in failures)
         self._has_lasting_harm = any(failure.ongoing and _has_touched_guests(failure) for failure in failures)
         self._recoveries = SpanIndex(recovered, lambda failure: span_of_times(failure.end))
+        outages = [failure for failure in failures if failure.is_outage]
+        ends_us = (outage.end.us if outage.end and not outage.ongoing else FOREVER_US for outage in outages)
+        self._outages_end_us = max(ends_us, default=FOREVER_US)
+        self._collections = SortedTimes.build(index.case.history.collections)
         troubles_us = (incident.long_standing.since.us for incident in incidents if incident.long_standing)
         self._has_news = self._is_any_newer(failures, max(troubles_us, default=0))
 
@@ -96,11 +101,21 @@ class _Situation:
             return Standing.BACKGROUND
         if self._is_critical_now(incident):
             return Standing.CRITICAL_NOW
-        if incident.is_outage:
+        if incident.is_outage or self._is_repair_since_last_bundle(incident):
             return Standing.FAILURE
         if incident.status is Status.RECOVERED or self._is_echo(incident):
             return Standing.REPAIRED
         return Standing.SIDE_ISSUE if self._is_side_issue(incident) else Standing.FAILURE
+
+    def _is_repair_since_last_bundle(self, incident: AssessedIncident) -> bool:
+        """Return whether somebody attended to a failure that came after every outage was over and had been collected."""
+        if incident.status is not Status.RECOVERED or not _has_touched_guests(incident):
+            return False
+        actions = incident.response.actions if incident.response else ()
+        end_us = incident.end.us if incident.end else incident.start_us
+        was_collected = self._collections.any_between(incident.start_us, end_us)
+        is_attended = was_collected or any(judged.is_by_person for judged in actions)
+        return is_attended and self._collections.any_between(self._outages_end_us, incident.start_us)
 
     def _age_us(self, incident: AssessedIncident) -> int:
         """Return how long ago an incident ended. One that is ongoing or undated has no age."""

@@ -20,7 +20,13 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption, find_disruptions
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.incidents.unlogged_changes import UnloggedChange, infer_change
+from pveforensics.incidents.unlogged_changes import (
+    UnloggedChange,
+    as_unlock,
+    infer_change,
+    met_config_lock,
+    needed_a_change,
+)
 from pveforensics.model import LIKELY, Finding, ImpactRow, Status
 from pveforensics.model.actions import (
     AUTOMATIC_ACTORS,
@@ -45,6 +51,7 @@ _DELIVERY_US = 2 * MINUTE
 """A mail server that does not respond delays the result by this much."""
 _KILLS = ("operator", "out_of_memory")
 """A service that was ended by one of these causes needs no more than a start."""
+_RETRIES = (Verb.START, Verb.RESTART, Verb.REBOOT, Verb.BOOT, *STOPS)
 _HA_MANAGER = "pve-ha-crm"
 _JOB_RUNNERS = ("pvescheduler", "pvedaemon", "vzdump", "pvesr")
 _REPORTED_ASPECTS = (Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB, Aspect.POOL)
@@ -102,6 +109,7 @@ def find_response(
     every = chain.from_iterable(by_disruption.values())
     bound_us = _bound_of_recovery_us(failures, disruptions) if status is Status.RECOVERED else 0
     actions = _one_result_each([judged for judged in every if _is_worth_listing(judged, status, bound_us)])
+    actions = _with_unlocks(actions, failures)
     notification = find_notification(index, failures, first_sign)
     return IncidentResponse(
         milestones=_find_milestones(first_sign, notification, actions),
@@ -169,6 +177,17 @@ def _one_result_each(every: Sequence[JudgedAction]) -> list[JudgedAction]:
     has_known_edit = any(judged.result.is_credited and judged.action.verb not in ATTEMPTS for judged in best.values())
     listed = (judged for judged in best.values() if not (has_known_edit and _is_file_nearby(judged)))
     return sorted(listed, key=lambda judged: judged.action.at.us)
+
+
+def _with_unlocks(actions: Sequence[JudgedAction], failures: Sequence[Finding]) -> list[JudgedAction]:
+    """Return the actions with the edit that freed a locked guest named as what it was. Older versions do not log it."""
+    locked = {guest for failure in filter(met_config_lock, failures) for guest in failure.guests}
+    return [
+        replace(judged, action=as_unlock(judged.action))
+        if judged.result.is_credited and judged.action.guest in locked
+        else judged
+        for judged in actions
+    ]
 
 
 def _precedence(judged: JudgedAction) -> tuple[bool, bool, bool, bool, int, int, int]:
@@ -254,9 +273,9 @@ def _find_overcome_refusal(failures: Sequence[Finding], own: Sequence[JudgedActi
 
 
 def _is_refusal_of(failure: Finding, resource: Resource) -> bool:
-    """Return whether a failure is the failed start of a guest, or an error of a service that states its reason."""
+    """Return whether a failure is a task of a guest that needed a change, or an error of a service that states its reason."""
     if resource.kind is ResourceKind.GUEST:
-        return is_failed_start(failure) and resource.name in failure.guests
+        return (is_failed_start(failure) or needed_a_change(failure)) and resource.name in failure.guests
     was_killed = any(cause.cause in _KILLS and cause.confidence >= LIKELY for cause in failure.causes)
     return (
         not was_killed
@@ -294,7 +313,8 @@ def _around_recovery(disruption: Disruption) -> Span | None:
 def _has_changed_something(judged: JudgedAction) -> bool:
     """Return False for a new attempt, and for a request that only takes a guest out of the HA error state."""
     action = judged.action
-    is_retry = action.is_ha_request or action.verb in (Verb.START, Verb.RESTART, Verb.REBOOT, Verb.BOOT, *STOPS)
+    is_job_run = judged.disruption.is_of_job and action.verb in (Verb.BACK_UP, Verb.MIGRATE)
+    is_retry = is_job_run or action.is_ha_request or action.verb in _RETRIES
     return judged.result.is_credited and not is_retry
 
 

@@ -1,12 +1,16 @@
 """Infers the step of a repair that left no trace, by comparing an error with what is known after the recovery."""
 
+from collections.abc import Mapping
 from enum import Enum, auto
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.diagnosis.guests.task_errors import TaskError
+from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Evidence, Finding
-from pveforensics.model.actions import Action, Verb
+from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.rulepack.errors import look_up_error
 from pveforensics.timebase import FOREVER_US
@@ -34,6 +38,10 @@ class Difference(Enum):
     """What had been missing was there."""
     UNREFERENCED = auto()
     """The guest no longer referred to what had been missing."""
+    UNLOCKED = auto()
+    """The lock in the configuration of the guest was gone."""
+    FREED = auto()
+    """The storage that had been full had enough space."""
 
 
 class UnloggedChange(NamedTuple):
@@ -49,7 +57,31 @@ def infer_change(index: CaseIndex, failure: Finding, attempt: Action) -> Unlogge
     """Return what was different when an attempt on a guest or a service worked, if the bundle shows that."""
     if not attempt.guest:
         return _find_restored_file(failure, attempt)
+    if met_config_lock(failure) and attempt.resource:
+        return UnloggedChange(attempt, Difference.UNLOCKED, attempt.resource, failure.proof[:1])
+    if storage := _fields_of_last_task(failure).get("full_storage"):
+        return UnloggedChange(attempt, Difference.FREED, Resource(ResourceKind.STORAGE, storage), failure.proof[:1])
     return _find_move(index, failure, attempt) or _compare_references(index, failure, attempt)
+
+
+def met_config_lock(failure: Finding) -> bool:
+    """Return whether the last task of a finding was refused by a lock in the configuration of its guest."""
+    return lock_in_error(_fields_of_last_task(failure).get("reason", "")) not in ("", LOCK_FILE)
+
+
+def needed_a_change(failure: Finding) -> bool:
+    """Return whether a mere retry could not have helped a task, because its guest was locked or its storage full."""
+    return met_config_lock(failure) or bool(_fields_of_last_task(failure).get("full_storage"))
+
+
+def _fields_of_last_task(failure: Finding) -> Mapping[str, str]:
+    return failure.facts[-1].first.fields if failure.facts else {}
+
+
+def as_unlock(edit: Action) -> Action:
+    """Return an edit that only a file time shows as the removal of a lock. Proxmox VE refuses any other edit of a locked guest."""
+    is_anonymous_edit = edit.guest and edit.verb is Verb.CHANGE and edit.trace is ActionTrace.FILE_TIME
+    return replace(edit, verb=Verb.UNLOCK, part="") if is_anonymous_edit else edit
 
 
 def _find_restored_file(failure: Finding, attempt: Action) -> UnloggedChange | None:
@@ -73,7 +105,7 @@ def _find_move(index: CaseIndex, failure: Finding, start: Action) -> UnloggedCha
 
 def _compare_references(index: CaseIndex, failure: Finding, start: Action) -> UnloggedChange | None:
     """Return what became of the thing that a failed start reported as missing."""
-    error = TaskError(failure.facts[-1].first.fields.get("reason", "") if failure.facts else "", failure.proof[:1])
+    error = TaskError(_fields_of_last_task(failure).get("reason", ""), failure.proof[:1])
     candidates = _missing_resources(error)
     dependencies = index.case.history.dependencies
     guest = dependencies.guest(start.guest)

@@ -50,7 +50,9 @@ def _is_full_copy(root: str, dumps: Sequence[Snapshot]) -> bool:
     """Return whether the dumps below a root directory appear to be all of /etc/pve."""
     if not root.endswith("etc/pve") or any("lacks_files" in dump.fields for dump in dumps):
         return False
-    return {dump.kind for dump in dumps} >= _KINDS_OF_FULL_COPY
+    kinds = {dump.kind for dump in dumps}
+    # Where HA was never used, its resources.cfg does not exist.
+    return kinds >= _KINDS_OF_FULL_COPY or kinds >= (_KINDS_OF_FULL_COPY - {"ha_resources"}) | _KINDS_OF_RECURSIVE_COPY
 
 
 def _outdated_roots(files: Mapping[str, Sequence[Snapshot]], is_outdated: Callable[[Snapshot], bool]) -> set[str]:

@@ -89,6 +89,8 @@ def _brief_reason(root: Finding, head: Finding) -> str:
     is_one_daemon = (root.class_, head.class_) == ("service_failure", "storage_failure")
     if is_one_daemon and root.headline.because and head.headline.because:
         return head.headline.because
+    if root.class_ == "planned_shutdown":
+        return head.headline.because or root.headline.because  # Planned work is only the occasion of a failure.
     return root.headline.because
 
 

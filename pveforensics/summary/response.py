@@ -35,6 +35,8 @@ _UNLOGGED_CHANGES = {
         "By this time, the configuration of {guest} had likely been moved manually from {name} to {node}."
         " No successful migration is logged."
     ),
+    Difference.UNLOCKED: "By this time, {guest} had been unlocked.",
+    Difference.FREED: "By this time, space had likely been freed on {name}.",
     Difference.RESTORED: "By this time, {name} had likely been restored.",
     Difference.UNREFERENCED: (
         "By this time, the configuration of {guest} had likely been changed. It no longer refers to {name}."

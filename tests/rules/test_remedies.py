@@ -11,6 +11,7 @@ import yaml
 from msgspec.structs import replace
 
 from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
+from pveforensics.common.masking import mask_secrets
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.clauses import RemedyTemplate
 from pveforensics.rulepack.errors import error_meanings
@@ -26,6 +27,11 @@ REMEDIES = [
     for step in (remedy, remedy.requires and remedy.requires.check)
     if step and step.command
 ]
+
+
+def test_no_recommended_command_is_mistaken_for_a_secret():
+    commands = [remedy.values[0] for remedy in REMEDIES]
+    assert [command for command in commands if mask_secrets(command) != command] == []
 
 
 def calls(command):

@@ -11,12 +11,14 @@ from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.actions.cluster import MAINTENANCE_MODE
 from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Finding, GuestState, NodeState, RepairStage, Status
+from pveforensics.model import ClosedBy, Finding, GuestState, NodeState, RepairStage, Status
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.backup_scopes import scope_of_options
 from pveforensics.setup.dependencies.listings import listing_of, sections_of
+from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.parts import is_set
+from pveforensics.setup.service_table import AUTOSTART
 from pveforensics.setup.versions.collected_versions import current_versions
 from pveforensics.setup.versions.settings import CLUSTER_FIREWALL, STORAGE_CFG, UNSET, FileId
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Instant
@@ -212,6 +214,17 @@ def _stopped_services(context: StateContext) -> Iterator[_Override]:
             yield _Override("leftover-service", f"{unit} on {action.node}", action.at, facts, names)
 
 
+def _failed_autostarts(context: StateContext) -> Iterator[_Override]:
+    """Yield each pve-guests whose guests were started in its place. It does not shut them down with the node."""
+    for node in context.nodes_in(NodeState.ONLINE):
+        last_outage = context.index.intervals(f"service:{AUTOSTART}@{node}", "down")[-1:]
+        for outage in last_outage:
+            has_rebooted = outage.end is not None and context.index.returns_of(node).after(outage.end.us) is not None
+            is_failed = listed_service(context.view, node, AUTOSTART).active == "failed"
+            if outage.fields.get("closed_by") == ClosedBy.SUCCEEDED and is_failed and not has_rebooted:
+                yield _Override("leftover-pve-guests", f"{AUTOSTART} on {node}", outage.start, {"node": node}, [node])
+
+
 def _ceph_flags(context: StateContext) -> Iterator[_Override]:
     set_since: dict[str, Instant] = {}
     messages = context.view.events_of_all("storage.ceph_health", "storage.ceph_healthy")
@@ -227,6 +240,7 @@ def _ceph_flags(context: StateContext) -> Iterator[_Override]:
 _FINDERS = (
     _forced_votes,
     _stopped_services,
+    _failed_autostarts,
     _disabled_settings,
     _ceph_flags,
     _disabled_replication,

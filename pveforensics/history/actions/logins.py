@@ -12,7 +12,7 @@ from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import Login
-from pveforensics.timebase import DAY, MINUTE, SECOND
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
 _TASKS_THAT_CALL_TIMEDATECTL = ("vzstart", "vzreboot", "vzcreate", "vzrestore")
 _LONGEST_COLLECTION_US = 10 * MINUTE
@@ -27,6 +27,12 @@ def find_logins(view: TimelineIndex) -> tuple[Login, ...]:
     peers.update(row["ip"] for dump in view.dumps("members") for row in dump.rows if row.get("ip"))
     logins = (login for node in view.nodes for login in _logins_of_node(view, node) if login.address not in peers)
     return tuple(sorted(logins, key=lambda login: login.start.us))
+
+
+def find_collections(view: TimelineIndex) -> tuple[Instant, ...]:
+    """Return when somebody logged in to collect a bundle, in order of time."""
+    sessions = (login for node in view.nodes for login in _logged_sessions(view, node))
+    return tuple(sorted(login.start for login in sessions if _is_of_collection(view, login)))
 
 
 def logins_at(view: TimelineIndex, node: str, first_us: int, last_us: int) -> list[Login]:

@@ -26,7 +26,7 @@ _POWER_ACTIONS = {
 _PARTICIPLES = {prefix + action: word for action, word in _POWER_ACTIONS.items() for prefix in ("qm", "vz")}
 TASK_NOUNS = {prefix + action: action for action in _POWER_ACTIONS for prefix in ("qm", "vz")}
 TASK_NOUNS |= {task: lock for lock, tasks in reversed(SETTERS.items()) for task in tasks}
-_LOCK_FILE = "file"
+LOCK_FILE = "file"
 """A task that starts or stops a guest holds its lock file throughout. Others write a lock into its configuration."""
 _GUEST_LOCK_FILES = ("/qemu-server/lock-", "/lxc/pve-config-")
 _MOST_CITED = 4
@@ -53,12 +53,12 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
 
 
 def lock_in_error(error: str) -> str:
-    """Return the guest lock that an error names, `_LOCK_FILE` for a guest's lock file, or an empty string."""
+    """Return the guest lock that an error names, `LOCK_FILE` for a guest's lock file, or an empty string."""
     known = look_up_error(error)
     if known is not None and known.meaning.id == "guest-locked":
         return known.fields.get("lock", "")
     is_timeout = known is not None and known.meaning.id == "lock-file"
-    return _LOCK_FILE if is_timeout and any(path in error for path in _GUEST_LOCK_FILES) else ""
+    return LOCK_FILE if is_timeout and any(path in error for path in _GUEST_LOCK_FILES) else ""
 
 
 def _read_refusal(view: TimelineIndex, task: Interval) -> _BlockedTask | None:
@@ -70,7 +70,7 @@ def _read_refusal(view: TimelineIndex, task: Interval) -> _BlockedTask | None:
     holder = candidates.last_until(task.start.us) if candidates else None
     if holder is None:
         return None
-    if lock == _LOCK_FILE or holder.has_succeeded:
+    if lock == LOCK_FILE or holder.has_succeeded:
         was_running = holder.end >= task.end if holder.end else not why_ended(view, holder)
         return _BlockedTask(task, task.end, holder) if was_running else None
     unlocked = _next_success(view, task.fields["guest"], holder.end or holder.start or task.end)
@@ -80,7 +80,7 @@ def _read_refusal(view: TimelineIndex, task: Interval) -> _BlockedTask | None:
 @remembered
 def _possible_holders(view: TimelineIndex, node: str, lock: str) -> Mapping[str, TimeSequence[NodeTask]]:
     """Return the tasks that acquired a kind of lock by VMID. A backup job counts for the guest that it did not finish."""
-    types = _PARTICIPLES.keys() if lock == _LOCK_FILE else SETTERS.get(lock, frozenset())
+    types = _PARTICIPLES.keys() if lock == LOCK_FILE else SETTERS.get(lock, frozenset())
     tasks = [(task.tid, task) for task in tasks_of_node(view, node) if task.type in types and task.tid and task.upid]
     if lock == "backup":
         jobs = (run for run in runs_of_node(view, node) if not run.task.tid and not run.task.has_succeeded)

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, name_guest
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
-from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.jobs.tasks import all_tasks
 from pveforensics.index.by_node import remembered, sort_times_by_name
@@ -66,6 +66,24 @@ def starts_at_boot(view: TimelineIndex, guest: str, node: str, at: Instant | Non
     start_of_all = _start_of_all(view, node, at) if at and not is_known_edit else None
     shown = _was_included(view, guest, start_of_all) if start_of_all else None
     return option.value == "1" if shown is None and option.value is not None else shown
+
+
+def completed_autostart(view: TimelineIndex, node: str, since: Instant) -> GuestRequest | None:
+    """Return the last start of the guests that a node starts at boot, if each of them was started after a time."""
+    setup = setup_of(view)
+    if not setup.has_all_guests:
+        return None
+    starts = []
+    for guest in setup.guest_ids:
+        is_local = moves_of(view, guest).node_at(since, setup.last_nodes.get(guest, "")) == node
+        if not is_local or not starts_at_boot(view, guest, node, since):
+            continue
+        requests = requests_between(view, guest, since.us, FOREVER_US)
+        start = next((request for request in requests if request.has_started_guest), None)
+        if start is None:
+            return None
+        starts.append(start)
+    return max(starts, key=lambda start: start.at.us, default=None)
 
 
 def _start_of_all(view: TimelineIndex, node: str, at: Instant) -> FinishedTask | None:

@@ -18,16 +18,28 @@ from pveforensics.history.episodes import (
     is_starting,
     newest_of,
 )
+from pveforensics.history.guests.starts import completed_autostart
 from pveforensics.index.by_node import boot_end_after, for_every_node, sort_times_by_name
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.rulepack.reasons import find_last_error, find_reason_around
-from pveforensics.setup.service_table import PROXMOX_UNITS, RESULTS, unit_of, unit_of_process
+from pveforensics.setup.basis import Basis
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.service_table import (
+    AUTOSTART,
+    PROXMOX_UNITS,
+    RESULTS,
+    ServiceRole,
+    unit_of,
+    unit_of_process,
+    units_with,
+)
 from pveforensics.sources.documents.dumps.unit_status import LISTS_FAILED
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _PROGRAM = LazyPattern(r"^/usr/s?bin/([\w-]+)$")
+_HA_UNITS = units_with(ServiceRole.HA)
 
 _FAILURE_OF_KIND = {
     "service.restart_gave_up": "start_limit",
@@ -78,6 +90,20 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     explained = (_with_last_error(view, _with_pmxcfs_error(view, outage)) for outage in _outages(view, node))
     outages = map(_with_further_reason, explained)
     return (*outages, *_boots_without_pmxcfs(view, node), *blocked_pmxcfs(view, node), *_broken_modules(view, node))
+
+
+def find_idle_services(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the field `idle` for the outages of HA services if neither the logs nor the setup show a guest under HA."""
+    setup = setup_of(view)
+    was_ha_used = any(interval.state == "armed" for interval in intervals)
+    if was_ha_used or not setup.has_all_guests:
+        return
+    for position, outage in enumerate(intervals):
+        if outage.state != "down" or outage.fields.get("unit") not in _HA_UNITS:
+            continue
+        resources = [setup.ha_resource(guest, outage.start) for guest in setup.guest_ids]
+        if resources and all(resource.basis is not Basis.UNKNOWN and resource.value is None for resource in resources):
+            yield position, {"idle": "yes"}
 
 
 def _boots_without_pmxcfs(view: TimelineIndex, node: str) -> Iterator[Interval]:
@@ -178,7 +204,7 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield the times when units were down after a failure.
 
     The field `closed_by` states how each ended: the unit `started`, was `alive` (it logged a line), must have run
-    since it failed `again`, or reached its `boot_end`.
+    since it failed `again`, or reached its `boot_end`. That of pve-guests ends when the starts of its guests `succeeded`.
     """
     outages: dict[str, Episode] = {}
     restarts: dict[str, Instant] = {}
@@ -348,6 +374,11 @@ def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     if alive is not None and (end is None or alive.us < end.us):
         outage.fields["restarted"] = "yes"
         return outage.as_interval(alive, ClosedBy.ALIVE)
+    # pve-guests runs once and cannot be started again, so its failure is over when its work has been done for it.
+    last_start = completed_autostart(view, node, last) if unit == AUTOSTART and last else None
+    if last_start and (end is None or last_start.at < end):
+        outage.evidence[4:] = last_start.evidence[:1]
+        return outage.as_interval(last_start.end or last_start.at, ClosedBy.SUCCEEDED)
     if end is not None:
         return outage.as_interval(end, ClosedBy.BOOT_END)
     if _was_dismissed(view, node, outage):

@@ -44,7 +44,7 @@ _KNOWN_SETTINGS = (
 )
 """What these set up is known. Those of drivers are left out, because they can affect anything."""
 _CLASSES_WITH_MANY_NEEDS = ("service_failure", "task_failure")
-_OBSERVERS = ("corosync", "pmxcfs", "pve", "systemd", "watchdog-mux")
+_OBSERVERS = ("corosync", "pct", "pmxcfs", "pve", "qm", "systemd", "vzdump", "watchdog-mux")
 """The known errors of these programs describe a failure, not its origin."""
 
 

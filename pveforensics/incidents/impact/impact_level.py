@@ -151,8 +151,10 @@ def _interrupted_service(index: CaseIndex, failures: Sequence[Finding]) -> str:
     """Return the most important service that these failures interrupt, such as `replication`, or nothing."""
     # An unrecognized error shows that something is wrong with a service, but not that the service is interrupted.
     known = [failure for failure in failures if not failure.rule.startswith(UNRECOGNIZED_RULES)]
-    # A small HA failure, such as one refused migration, leaves the guests under its protection.
-    known = [failure for failure in known if (failure.class_, failure.criticality) != ("ha_failure", Criticality.LOW)]
+    # A small HA failure, such as one refused migration or an idle daemon that is down, leaves no guest unprotected.
+    known = [
+        failure for failure in known if not (failure.criticality is Criticality.LOW and _interrupts(failure, "ha"))
+    ]
     interrupted = (service for service in _SERVICES if any(_interrupts(failure, service) for failure in known))
     key = "standalone_name" if index.case.history.is_standalone else "name"
     return next((_SERVICES[service].get(key, _SERVICES[service]["name"]) for service in interrupted), "")

@@ -76,7 +76,7 @@ def configuration_of_view(view: TimelineIndex) -> Configuration:
         guests=guests,
         storages=_storages(copies),
         jobs=jobs,
-        resources=_ha_resources(copies),
+        resources=_ha_resources(view, copies),
         groups=groups,
         rules=guests_bound_to_nodes(valid_rules) if rule_sections is not None else None,
         apart=guests_kept_apart(valid_rules),
@@ -120,11 +120,12 @@ def _ha_groups(copies: CopiesOfEtcPve) -> dict[str, AffinityRule] | None:
     return groups
 
 
-def _ha_resources(copies: CopiesOfEtcPve) -> tuple[HaResource, ...] | None:
-    """Return the guests that HA manages, or None if the bundle lacks ha/resources.cfg."""
+def _ha_resources(view: TimelineIndex, copies: CopiesOfEtcPve) -> tuple[HaResource, ...] | None:
+    """Return the guests that HA manages, or None if the bundle lacks ha/resources.cfg and it may exist."""
     sections = _section_lines(copies, "ha_resources", "vm", "ct")
     if sections is None:
-        return None
+        is_unreadable = any(file.path.endswith("ha/resources.cfg") for file in view.timeline.sources)
+        return () if copies.has_recursive_copy and not is_unreadable else None
     groups = _section_lines(copies, "ha_groups", "group") or ()
     groups_without_failback = {row["_id"] for row, _ in groups if is_set(row, "nofailback")}
     return tuple(_ha_resource(row, line, groups_without_failback) for row, line in sections)

@@ -19,12 +19,14 @@ phrases:
   svc.fields.closed_by:
     started: "It was started again[[ at {svc.end}]]."
     alive: "It was running again[[ by {svc.end}]]."
+    succeeded: "Its guests had been started in another way[[ by {svc.end}]]."
     again: "It ran again later and failed once more."
     boot_end: "No successful restart was detected before the end of that boot."
 error: {text: "{svc.fields.reason}", lines: svc}
 criticality: medium
 severity_reason: "a Proxmox VE service was not running"
 criticality_when:
+  - {to: low, because: "HA managed no guests", when: {state: service.down, where: {unit: "{svc.fields.unit}", idle: "yes"}, on: same, between: [svc.start, svc.start]}}
   - {to: catastrophic, because: "a service that keeps the HA watchdog updated was down while the watchdog was armed", when: {all: [{state: service.down, where: {unit: [pve-cluster, pve-ha-lrm, watchdog-mux]}, on: same, between: [svc.start, svc.start]}, {state: ha.armed, on: same, between: [svc.start, svc.start]}]}}
   - {to: high, because: "/etc/pve is unavailable while pve-cluster is down", when: {state: service.down, where: {unit: pve-cluster}, on: same, between: [svc.start, svc.start]}}
 confidence: 0.93

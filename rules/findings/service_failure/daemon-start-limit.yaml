@@ -26,6 +26,7 @@ error: {text: "{svc.fields.reason}", lines: svc}
 criticality: high
 severity_reason: "systemd no longer restarts a service that has reached its start limit"
 criticality_when:
+  - {to: low, because: "HA managed no guests", when: {state: service.down, where: {unit: "{svc.fields.unit}", idle: "yes"}, on: same, between: [svc.start, svc.start]}}
   - {to: catastrophic, because: "a service that keeps the HA watchdog updated was down while the watchdog was armed", when: {all: [{state: service.down, where: {unit: [pve-cluster, pve-ha-lrm, watchdog-mux]}, on: same, between: [svc.start, svc.start]}, {state: ha.armed, on: same, between: [svc.start, svc.start]}]}}
   - {to: medium, because: "the web interface and the guests do not need this service", when: {state: node.services_blocked, where: {unit: "{svc.fields.unit}", function: [status_updates, scheduled_jobs, ssh_access]}, on: same}}
 confidence: 0.97

@@ -38,8 +38,8 @@ diagnose:
     where: {part: certificate, file: {not: /etc/pve/local/pve-ssl.pem}}
   - text: "Check the custom or ACME key {error.fields.file}"
     on: "{node}"
-    command: "openssl pkey -noout -check -passin pass: -in {error.fields.file}"
-    expect: "`Key is valid`. An error means that the key is missing, damaged or protected by a password."
+    command: "openssl pkey -noout -check -in {error.fields.file}"
+    expect: "`Key is valid`. An error means that the key is missing or damaged. pveproxy also cannot use a key that asks for a password."
     where: {part: private key, file: {not: /etc/pve/local/pve-ssl.key}}
 avoid: []
 fix:

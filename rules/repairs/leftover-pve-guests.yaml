@@ -1,0 +1,25 @@
+id: leftover-pve-guests
+stage: leftovers
+goal: Shut down the guests of {node} yourself before its next reboot. pve-guests failed at {at}, so it will not do that.
+steps:
+  - role: change
+    text: Plan to run `pvenode stopall` on {node} before its next reboot. pve-guests refuses a manual start, and runs again at that boot.
+  - role: verify
+    text: After that reboot, verify that pve-guests has run.
+    on: "{node}"
+    command: systemctl is-active pve-guests
+    expect: "`active`."
+examples:
+  - name: the guests were started manually
+    base: repaired-start
+    files:
+      alpha/etc/pve/storage.cfg: "dir: local\n\tpath /var/lib/vz\n"
+      alpha/etc/pve/.vmlist: '{"version": 1, "ids": {"100": {"node": "alpha", "type": "qemu", "version": 1}}}'
+      alpha/var/log/daemon.log: |
+        Mar 14 02:11:00 alpha systemd[1]: pve-guests.service: Failed with result 'exit-code'.
+      alpha/commands/unit-properties.txt: |
+        ### [alpha] query unit_properties ###
+        # began 2026-03-14T03:00:00+0000, limit 15 s
+        unit=pve-guests.service	load=loaded	active=failed	sub=failed	startup=enabled
+        # ended 2026-03-14T03:00:00+0000, ok, exit 0
+    expect: {commands: [systemctl is-active pve-guests]}
