@@ -1,6 +1,6 @@
 """Infers the step of a repair that left no trace, by comparing an error with what is known after the recovery."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -10,7 +10,7 @@ from pveforensics.diagnosis.guests.task_errors import TaskError
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Evidence, Finding
-from pveforensics.model.actions import Action, ActionTrace, Verb
+from pveforensics.model.actions import SCHEDULER, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.rulepack.errors import look_up_error
 from pveforensics.timebase import FOREVER_US
@@ -42,6 +42,8 @@ class Difference(Enum):
     """The lock in the configuration of the guest was gone."""
     FREED = auto()
     """The storage that had been full had enough space."""
+    REBUILT = auto()
+    """The replica that had diverged was gone, so its job sent everything."""
 
 
 class UnloggedChange(NamedTuple):
@@ -62,6 +64,20 @@ def infer_change(index: CaseIndex, failure: Finding, attempt: Action) -> Unlogge
     if storage := _fields_of_last_task(failure).get("full_storage"):
         return UnloggedChange(attempt, Difference.FREED, Resource(ResourceKind.STORAGE, storage), failure.proof[:1])
     return _find_move(index, failure, attempt) or _compare_references(index, failure, attempt)
+
+
+def find_rebuilt_replica(index: CaseIndex, failures: Sequence[Finding]) -> UnloggedChange | None:
+    """Return the removal of a diverged replica. A job begins a full sync only if its target lacks the volume."""
+    for failure in failures:
+        if failure.class_ != "replication_divergence" or failure.start is None:
+            continue
+        syncs = (sync for node in index.nodes for sync in index.events(node, "replication.sync_full"))
+        for sync in syncs:
+            if sync.at and failure.start < sync.at and sync.fields["jobid"] in failure.jobs:
+                job = Resource(ResourceKind.JOB, sync.fields["jobid"])
+                run = Action(sync.at, sync.node, Verb.RUN, job, ActionTrace.EFFECT, sync.evidence[:1], SCHEDULER)
+                return UnloggedChange(run, Difference.REBUILT, job, run.evidence)
+    return None
 
 
 def met_config_lock(failure: Finding) -> bool:

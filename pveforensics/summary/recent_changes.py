@@ -102,7 +102,7 @@ def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterato
         yield from _describe_correction(incident)
     elif candidate.role is ChangeRole.CAUSE:
         yield f"This change is the reason why {clause}."
-    elif candidate.need:
+    elif candidate.need or candidate.failure.id == incident.cause.finding.id:
         yield "This change is a candidate cause."
     else:
         yield f"This change is a candidate cause of a later failure: {clause}."

@@ -37,6 +37,7 @@ _UNLOGGED_CHANGES = {
     ),
     Difference.UNLOCKED: "By this time, {guest} had been unlocked.",
     Difference.FREED: "By this time, space had likely been freed on {name}.",
+    Difference.REBUILT: "By this time, the diverged replica had been removed, and {name} began a full sync from {node}.",
     Difference.RESTORED: "By this time, {name} had likely been restored.",
     Difference.UNREFERENCED: (
         "By this time, the configuration of {guest} had likely been changed. It no longer refers to {name}."
@@ -267,7 +268,8 @@ def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:
     disruption = repair.disruption
     logins = join_names(sorted(set(map(describe_login, repair.logins))))
     if repair.change:
-        yield "The change before the last attempt is not logged."
+        attempt = "that run" if repair.change.attempt.is_automatic else "the last attempt"
+        yield f"The change before {attempt} is not logged."
     elif repair.is_after_retry:
         yield "The logs do not show whether anything was changed before the last attempt."
     elif disruption.is_of_job:

@@ -68,7 +68,7 @@
 - id: passed-device-gone
   kind: hardware.device_stuck
   says: A PCI device that is passed through to a guest did not become ready after a reset or a power state change.
-  program: [kernel, QEMU, kvm, qm, pvedaemon]
+  program: [kernel, QEMU, kvm, qm, pvedaemon, pvesh, pvenode]
   match: '(?:vfio-pci (?P<device>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]): (?:not ready \d+ms after [\w ]+; giving up|Unable to change power state from D3\w* to D0|invalid power transition)|vfio: Unable to power on device, stuck in D3)'
   versions: all
   source: 'torvalds/linux:drivers/pci/pci.c; qemu/qemu:hw/vfio/pci.c'

@@ -750,7 +750,7 @@
 - id: qemu-iscsi-connect
   kind: storage.iscsi_connect_failed
   says: QEMU could not connect to the iSCSI LUN of a VM.
-  program: [kvm, qm, pvedaemon, pve-ha-lrm, pve-guests]
+  program: [kvm, qm, pvedaemon, pve-ha-lrm, pve-guests, pvesh, pvenode]
   match: '(?:file=|")iscsi://(?P<portal>[^/",\s]+)/[^\n]*iSCSI: (?P<login>Failed to connect to LUN)'
   versions: all
   source: 'qemu/qemu:block/iscsi.c'

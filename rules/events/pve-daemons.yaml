@@ -581,7 +581,7 @@
   timeline: true
   unused_because: It affects a single request.
   says: The web interface encountered an internal error and continued to run.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'EV: error in callback \(ignoring\): (?P<error>.+)'
   storm: true
   versions: PVE 3-9
@@ -802,7 +802,7 @@
   kind: replication.job_failed
   general: true
   says: A storage replication job failed.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?P<jobid>\d{3,9}-\d{1,9}): got unexpected replication job error - (?P<error>.+)'
   versions: PVE 5.0-9.x (tag pvesr until 7.0, tag pvescheduler since pve-manager 7.0-15)
   source: 'proxmox/pve-manager:PVE/API2/Replication.pm'
@@ -819,7 +819,7 @@
   general: true
   timeline: true
   says: A process is waiting for a cluster-wide lock.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'trying to acquire cfs lock ''(?P<lockid>[^'']+)'' \.\.\.'
   storm: true
   versions: PVE 4-9
@@ -835,7 +835,7 @@
   kind: lock.file_lock_timeout
   general: true
   says: A local lock could not be acquired, usually because another process held it for too long.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'can''t lock file ''(?P<file>[^'']*/(?:lock-(?P<vmid>\d+)\.conf|pve-config-(?P<ctid>\d+)\.lock|pve-migrate-(?P<migrated>\d+)|pve-storage-(?P<storage>[\w.-]+))|[^'']+)'' - (?P<reason>got timeout|.+)'
   versions: PVE 3-9
   source: 'proxmox/pve-common:src/PVE/Tools.pm'
@@ -857,7 +857,7 @@
   kind: lock.file_lock_open_error
   general: true
   says: A lock could not be acquired, or a file could not be opened.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'can''t (?:acquire lock|open (?:lock )?file) ''(?P<file>[^'']+)'' - (?P<reason>.+)'
   versions: PVE 3-9
   source: 'proxmox/pve-common:src/PVE/Tools.pm; proxmox/pve-manager:PVE/VZDump.pm'
@@ -873,7 +873,7 @@
   kind: storage.zfs_error
   general: true
   says: A ZFS command run by Proxmox VE failed.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'zfs error: (?P<error>.+)'
   versions: PVE 4-9
   source: 'proxmox/pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm'
@@ -888,7 +888,7 @@
   kind: command.failed
   general: true
   says: An external command run by Proxmox VE failed.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'command ''(?P<command>.+)'' failed: (?P<reason>exit code (?P<code>\d+)|got timeout|got signal (?P<signal>\d+)|failed to execute|.+)'
   storm: true
   versions: PVE 3-9
@@ -904,7 +904,7 @@
 - id: perl-module-broken
   kind: service.module_broken
   says: A Proxmox VE service or tool could not load its Perl modules.
-  program: [pvedaemon, pveproxy, spiceproxy, pvestatd, pvescheduler, pve-ha-lrm, pve-ha-crm, pve-firewall, pve-guests, pveupdate, pvesr, pvesh, pvecm, pvesm, qm, pct, vzdump]
+  program: [pvedaemon, pveproxy, spiceproxy, pvestatd, pvescheduler, pve-ha-lrm, pve-ha-crm, pve-firewall, pve-guests, pveupdate, pvesr, pvesh, pvecm, pvesm, qm, pct, vzdump, pvenode]
   match: '(?:(?P<what>Compilation failed in require|BEGIN failed--compilation aborted|syntax error) at|(?P<missing>Can''t locate (?:[\w/]+\.pm in @INC|object method "[^"]+" via package "[^"]+")).*? at|Attempt to reload (?P<again>\S+) aborted\.) *(?P<file>/\S+) line (?P<line>\d+)'
   storm: true
   versions: PVE 2-9

@@ -32,7 +32,7 @@
   timeline: true
   unused_because: The replication run continues.
   says: A stale replication snapshot could not be deleted. The deletion will be retried later.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): )?delete stale replication snapshot error: (?P<error>.+)'
   versions: PVE 5.2-9.x
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -47,7 +47,7 @@
 - id: repl-no-common-base
   kind: replication.divergence
   says: The replica can no longer be updated because it has no snapshot in common with its source.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?No common base snapshot on volume\(s\) (?P<volids>\S+)'
   versions: 'libpve-guest-common-perl >= 5.1.0 (PVE 8.2) - 9.x'
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -62,7 +62,7 @@
 - id: repl-no-common-base-old
   kind: replication.divergence
   says: The replica can no longer be updated because it has no snapshot in common with its source.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?No common base to restore the job state'
   versions: libpve-guest-common-perl 2.0-16 - 5.0.x (PVE 5.2 - 8.1)
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -76,7 +76,7 @@
 - id: repl-missing-feature
   kind: replication.config_error
   says: The replication job failed because a guest disk is on a storage that does not support replication.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?missing replicate feature on volume ''(?P<volid>[^'']+)'''
   versions: PVE 5.0-9.x
   source: 'proxmox/qemu-server:src/PVE/QemuConfig.pm; proxmox/pve-container:src/PVE/LXC/Config.pm'
@@ -91,7 +91,7 @@
 - id: repl-unable-volume
   kind: replication.config_error
   says: The replication job failed because a disk or mount point of the guest cannot be replicated.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?unable to replicate (?P<what>volume|local file/device|mountpoint type) ''(?P<object>[^'']+)''(?:, type ''(?P<vtype>[^'']+)'')?'
   versions: PVE 5.0-9.x
   source: 'proxmox/qemu-server:src/PVE/QemuConfig.pm; proxmox/pve-container:src/PVE/LXC/Config.pm'
@@ -107,7 +107,7 @@
 - id: repl-start-before-last
   kind: replication.clock_problem
   says: The replication job was aborted because the node's clock is behind the time of the last recorded sync.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?start time before last sync \((?P<start>\d+) <= (?P<last>\d+)\) - abort sync'
   versions: PVE 5.0-9.x
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -124,7 +124,7 @@
   kind: replication.remote_failed
   timeline: true
   says: The target node returned no result when the replication job tried to prepare it.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?prepare remote node failed - no result'
   versions: PVE 5.0-9.x
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
@@ -138,7 +138,7 @@
 - id: repl-guest-local-on-target
   kind: replication.location_conflict
   says: The target node refused the replication because it considers itself the owner of the guest.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?guest ''(?P<vmid>\d+)'' is on local node'
   versions: PVE 5.0-9.x
   source: 'proxmox/pve-manager:PVE/CLI/pvesr.pm'
@@ -153,7 +153,7 @@
 - id: repl-not-replicatable
   kind: replication.config_error
   says: The target storage does not support replication.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?storage ''(?P<storage>[^'']+)'' is not replicatable'
   versions: PVE 5.0-9.x
   source: 'proxmox/pve-manager:PVE/CLI/pvesr.pm'
@@ -183,7 +183,7 @@
 - id: repl-pvesr-lock
   kind: replication.scheduler_blocked
   says: The node's replication lock could not be acquired, usually because another replication run held it for too long.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'can''t lock file ''/var/lock/pvesr\.lck'' - (?P<reason>got timeout|.+)'
   storm: true
   versions: PVE 5.0-9.x
@@ -198,7 +198,7 @@
 - id: repl-guest-migrate-lock
   kind: replication.guest_busy
   says: A replication run was postponed because the guest is already being migrated or replicated.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?can''t lock file ''/var/lock/pve-manager/pve-migrate-(?P<vmid>\d+)'' - (?P<reason>got timeout|.+)'
   versions: PVE 5.0-9.x
   source: 'proxmox/pve-guest-common:src/PVE/GuestHelpers.pm; proxmox/pve-common:src/PVE/Tools.pm'
@@ -214,7 +214,7 @@
 - id: repl-duplicate-job
   kind: replication.config_error
   says: A replication job was discarded because the guest already has a job with the same target node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'delete job (?P<jobid>\d{3,9}-\d{1,9}): replication job for guest ''(?P<vmid>\d+)'' to target ''(?P<target>[^'']+)'' already exists'
   versions: PVE 5.0-9.x
   source: 'proxmox/pve-guest-common:src/PVE/ReplicationConfig.pm'
@@ -230,7 +230,7 @@
 - id: repl-state-json-bad
   kind: replication.state_corrupt
   says: The replication state file is corrupt.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'invalid json data in ''(?P<path>/var/lib/pve-manager/pve-replication-state\.json)'''
   versions: PVE 5.0-9.x
   source: 'proxmox/pve-guest-common:src/PVE/ReplicationState.pm'
@@ -246,7 +246,7 @@
   timeline: true
   unused_because: It is reported through the failed task or job that it belongs to.
   says: A live migration was refused because the target node is not a replication target for the VM.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'Cannot live-migrate replicated VM to node ''(?P<node>[^'']+)'' - not a replication target'
   versions: PVE 6.2-9.x
   source: 'proxmox/qemu-server:src/PVE/QemuMigrate.pm'

@@ -2,7 +2,7 @@
 - id: zfs-open-missing
   kind: storage.dataset_missing
   says: A required ZFS dataset or pool does not exist on this node, or the pool is suspended.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'cannot open ''(?P<dataset>[^'']+)'': (?P<reason>dataset does not exist|no such pool(?: or dataset)?|pool I/O is currently suspended)'
   versions: PVE 4-9
   source: 'openzfs/zfs:lib/libzfs/libzfs_dataset.c; lib/libzfs/libzfs_util.c'
@@ -17,7 +17,7 @@
 - id: st-not-online
   kind: storage.offline
   says: A network storage did not respond to the connection check.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '^[^<]*storage ''(?P<storage>[^'']+)'' is not online'
   versions: PVE 2-9
   source: 'proxmox/pve-storage:src/PVE/Storage.pm'
@@ -31,7 +31,7 @@
 - id: st-check-failed
   kind: storage.offline
   says: The connection check for a network storage failed.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'connection check for storage ''(?P<storage>[^'']+)'' failed - (?P<reason>.+)'
   versions: PVE 7.1-9.x
   source: 'proxmox/pve-storage:src/PVE/Storage.pm'
@@ -46,7 +46,7 @@
 - id: st-dir-unreachable
   kind: storage.unreachable
   says: The directory of a storage is missing or unreachable, for example because its mount is unresponsive.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'unable to activate storage ''(?P<storage>[^'']+)'' - directory ''(?P<dir>[^'']+)'' does not exist or is unreachable'
   versions: PVE 5-9
   source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm'
@@ -61,7 +61,7 @@
 - id: st-dir-missing
   kind: storage.unreachable
   says: The directory of a storage does not exist.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'unable to activate storage ''(?P<storage>[^'']+)'' - directory ''(?P<dir>[^'']+)'' does not exist\s*$'
   versions: PVE 2-9
   source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm'
@@ -76,7 +76,7 @@
 - id: st-not-mounted
   kind: storage.not_mounted
   says: A storage could not be activated because its file system is not mounted.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'unable to activate storage ''(?P<storage>[^'']+)'' - directory is expected to be a mount point but is not mounted: ''(?P<dir>[^'']+)'''
   versions: PVE 4-9
   source: 'proxmox/pve-storage:src/PVE/Storage/DirPlugin.pm; proxmox/pve-storage:src/PVE/Storage/BTRFSPlugin.pm'
@@ -91,7 +91,7 @@
 - id: st-mount-error
   kind: storage.mount_failed
   says: A storage could not be mounted or unmounted.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '\b(?P<what>u?mount) error: (?P<reason>.+)'
   versions: PVE 2-9
   source: 'proxmox/pve-storage:src/PVE/Storage/{NFS,CIFS,CephFS}Plugin.pm'
@@ -106,7 +106,7 @@
 - id: st-zfs-activate
   kind: storage.pool_missing
   says: The ZFS pool of a storage could not be imported.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'could not activate storage ''(?P<storage>[^'']+)'', (?P<reason>.+)'
   versions: PVE 5-9
   source: 'proxmox/pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm'
@@ -121,7 +121,7 @@
 - id: st-no-space
   kind: storage.full
   says: A storage does not have enough free space for a new disk.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'not enough free space \((?P<free>\d+) < (?P<size>\d+)\)'
   versions: PVE 3-9
   source: 'proxmox/pve-storage:src/PVE/Storage/LVMPlugin.pm'
@@ -136,7 +136,7 @@
 - id: st-pbs-fetch
   kind: storage.pbs_error
   says: The list of datastores could not be retrieved from the Proxmox Backup Server.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:Backup of VM (?P<vmid>\d+) failed - (?:could not activate storage \S+ )?)?(?:(?P<storage>[A-Za-z][\w.-]*): )?error fetching datastores - (?P<reason>.+)'
   versions: PVE 6.2-9
   source: 'proxmox/pve-storage:src/PVE/Storage/PBSPlugin.pm'
@@ -151,7 +151,7 @@
 - id: st-pbs-missing
   kind: storage.pbs_error
   says: The datastore does not exist on the Proxmox Backup Server, or the user lacks permission to access it.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?P<storage>[A-Za-z][\w.-]*): Cannot find datastore ''(?P<datastore>[^'']+)'', check permissions and existence!'
   versions: PVE 6.2-9
   source: 'proxmox/pve-storage:src/PVE/Storage/PBSPlugin.pm'
@@ -166,7 +166,7 @@
 - id: st-rbd-error
   kind: storage.rbd_error
   says: An operation on a Ceph RBD storage failed.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'rbd error: (?P<reason>.+)'
   versions: PVE 3-9
   source: 'proxmox/pve-storage:src/PVE/Storage/RBDPlugin.pm'
@@ -182,7 +182,7 @@
   timeline: true
   unused_because: A task can succeed despite it, and a failed task is reported.
   says: A volume could not be deactivated, usually because it is still in use.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'volume deactivation failed: (?P<volids>.+)'
   versions: PVE 3-9
   source: 'proxmox/pve-storage:src/PVE/Storage.pm'
@@ -654,7 +654,7 @@
 - id: lvm-thin-nospace
   kind: storage.thin_full
   says: A new volume could not be created because the thin pool has reached its usage threshold.
-  program: [pvedaemon, pvestatd, pveproxy, pvescheduler, pve-ha-lrm, pvesm, qm, pct]
+  program: [pvedaemon, pvestatd, pveproxy, pvescheduler, pve-ha-lrm, pvesm, qm, pct, pvesh, pvenode]
   match: 'Cannot create new thin volume, free space in thin pool (?P<pool>\S+) reached threshold'
   versions: PVE 4-9
   source: 'lvmteam/lvm2:lib/metadata/thin_manip.c, tools/lvcreate.c'
@@ -668,7 +668,7 @@
 - id: lvm-nospace
   kind: storage.full
   says: The volume group does not have enough free space.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '(?:Insufficient free space: (?P<need>\d+) extents needed, but only (?P<have>\d+) available|Volume group "(?P<vg>[\w.+-]+)" has insufficient free space \((?P<have2>\d+) extents\): (?P<need2>\d+) required)'
   versions: PVE 3-9
   source: 'lvmteam/lvm2:lib/metadata'
@@ -823,7 +823,7 @@
 - id: storage-check-failed
   kind: storage.offline
   says: A storage plugin could not reach its storage.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '(?:storage|Storage) ''(?P<storage>[^'']+)'' (?:status check failed|is offline|is unreachable|not reachable)'
   versions: all
   source: 'third-party storage plugins (seen in public logs)'
@@ -837,7 +837,7 @@
 - id: storage-not-ready
   kind: storage.unreachable
   says: The activation of a storage timed out.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'unable to activate storage ''(?P<storage>[^'']+)'' - (?P<reason>got timeout|connection timed out)'
   versions: all
   source: 'pve-storage:src/PVE/Storage.pm'
@@ -852,7 +852,7 @@
 - id: pbs-client-failed
   kind: storage.pbs_error
   says: The Proxmox Backup Server is unreachable, is not responding or denied access.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'proxmox-backup-client failed: Error: (?P<reason>http request timed out|error trying to connect: .+|client error \(Connect\).*|permission check failed.*|authentication failed.*)'
   versions: all
   source: 'pve-storage:src/PVE/Storage/PBSPlugin.pm'
@@ -1548,7 +1548,7 @@
 - id: st-file-unreadable
   kind: guest.volume_missing
   says: The size of a disk image could not be read.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, vzdump, pvesm, qm]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, vzdump, pvesm, qm, pvesh, pvenode]
   match: '(?:file_size_info|volume_size_info) on ''(?P<volid>[^'']+)'' failed'
   versions: all
   source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm'

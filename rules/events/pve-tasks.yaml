@@ -48,7 +48,7 @@
 - id: task-start
   kind: task.start
   says: A task started.
-  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh, pvecm]
+  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh, pvecm, pvenode]
   routine: true
   match: '<(?P<actor>[^>\s]+)> starting task (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 2-9
@@ -72,7 +72,7 @@
   kind: task.end
   quoting: true
   says: A task ended and logged its exit status.
-  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh, pvecm]
+  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh, pvecm, pvenode]
   routine: ': OK'
   match: '<(?P<actor>[^>\s]+)> end task (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):) (?P<status>OK|WARNINGS: \d+|unexpected status|.{3,})'
   versions: PVE 2-9
@@ -126,7 +126,7 @@
   kind: task.guest_action
   timeline: true
   says: A task began to start, stop, shut down, suspend, resume or destroy a VM.
-  program: [pvedaemon, qm, pve-ha-lrm, pve-guests]
+  program: [pvedaemon, qm, pve-ha-lrm, pve-guests, pvesh, pvenode]
   match: '\b(?P<action>start|stop|shutdown|suspend|resume|destroy) VM (?P<vmid>\d+): (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 2-9
   source: 'proxmox/qemu-server:src/PVE/API2/Qemu.pm'
@@ -150,7 +150,7 @@
   kind: task.guest_action
   timeline: true
   says: A task began to start, stop, shut down, suspend or resume a container.
-  program: [pvedaemon, pct, pve-ha-lrm, pve-guests]
+  program: [pvedaemon, pct, pve-ha-lrm, pve-guests, pvesh, pvenode]
   match: '\b(?P<action>starting|stopping|shutdown|suspend|resume) CT (?P<vmid>\d+): (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 4-9
   source: 'proxmox/pve-container:src/PVE/API2/LXC/Status.pm'
@@ -174,7 +174,7 @@
   kind: task.guest_action
   timeline: true
   says: A reboot of a VM was requested.
-  program: [pvedaemon, qm]
+  program: [pvedaemon, qm, pvesh, pvenode]
   match: 'requesting reboot of VM (?P<vmid>\d+): (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 6-9
   source: 'proxmox/qemu-server:src/PVE/API2/Qemu.pm'
@@ -196,7 +196,7 @@
 - id: vm-started-pid
   kind: task.vm_started
   says: The QEMU process of a VM started.
-  program: [pvedaemon, qm, pve-ha-lrm, pve-guests]
+  program: [pvedaemon, qm, pve-ha-lrm, pve-guests, pvesh, pvenode]
   match: 'VM (?P<vmid>\d+) started with PID (?P<pid>\d+)(?: using (?P<qemu>[^\s]+(?: [^\s]+)*))?\.'
   versions: PVE 8.3-9.x (package part in 9.x)
   source: 'proxmox/qemu-server:src/PVE/QemuServer.pm'
@@ -320,7 +320,7 @@
 - id: guest-locked
   kind: lock.guest_locked
   says: An action was refused because the guest is locked.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?P<gtype>VM|CT)(?: (?P<vmid>\d+))? is locked(?: \((?P<lock>[a-z-]+)\))?'
   versions: 'PVE 4-9 (a few releases print the VMID between type and ''is locked''; CLI helpers may omit the reason)'
   source: 'proxmox/pve-guest-common:src/PVE/AbstractConfig.pm'
@@ -335,7 +335,7 @@
 - id: cfs-lock-code-timeout
   kind: lock.cfs_code_timeout
   says: An operation was aborted because it held a cluster-wide lock for more than 60 seconds.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:''(?P<lockid>[^'']+)''-locked command timed out - aborting|got lock timeout - aborting command)'
   versions: second form up to about PVE 6.3, first form since
   source: 'proxmox/pve-cluster:src/PVE/Cluster.pm'
@@ -349,7 +349,7 @@
 - id: boot-lock-removed
   kind: lock.stuck_lock_removed
   says: A leftover backup lock was removed at boot. This indicates that the node went down during a backup.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'removed left over (?P<lock>backup) lock from ''(?P<vmid>\d+)''!'
   versions: PVE 4-9
   source: 'proxmox/pve-manager:PVE/API2/Nodes.pm (startall)'
@@ -364,7 +364,7 @@
 - id: vm-start-failed
   kind: guest.start_failed
   says: A guest could not be started.
-  program: [pvedaemon, pve-ha-lrm, qm, pve-guests, pvesh, pvescheduler, vzdump]
+  program: [pvedaemon, pve-ha-lrm, qm, pve-guests, pvesh, pvescheduler, vzdump, pvenode]
   match: 'start failed: (?P<reason>(?:command ''/usr/bin/kvm -id (?P<vmid>\d+)\b)?.+)'
   versions: PVE 3-9
   source: 'proxmox/qemu-server:src/PVE/QemuServer.pm'
@@ -382,7 +382,7 @@
 - id: qemu-exit-code
   kind: guest.start_failed
   says: QEMU exited with an error, so the VM did not start.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'QEMU exited with code (?P<code>-?\d+)'
   versions: PVE 5-9
   source: 'proxmox/qemu-server:src/PVE/QemuServer.pm'
@@ -460,7 +460,7 @@
 - id: migration-aborted
   kind: migration.aborted
   says: A migration was aborted. The guest remains on the source node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'migration aborted \(duration (?P<duration>\d+:\d\d:\d\d)\): (?P<reason>.+)'
   versions: PVE 2-9
   source: 'proxmox/pve-guest-common:src/PVE/AbstractMigrate.pm'
@@ -489,7 +489,7 @@
 - id: cluster-node-del
   kind: change.node_removed
   says: A node is being removed from the cluster.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'deleting node (?P<node>\S+) from cluster'
   versions: PVE 5.x-9.x
   source: 'proxmox/pve-cluster:src/PVE/API2/ClusterConfig.pm'
@@ -503,7 +503,7 @@
 - id: vol-not-exist
   kind: guest.volume_missing
   says: A disk or image that a guest requires does not exist on this node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'volume ''(?P<volid>[^'']+:[^'']+)'' does not exist'
   versions: PVE 4-9
   source: 'proxmox/qemu-server:src/PVE/QemuServer.pm; proxmox/pve-container:src/PVE/LXC.pm'
@@ -517,7 +517,7 @@
 - id: zvol-timeout
   kind: guest.volume_missing
   says: The device link for a guest's ZFS volume did not appear before the timeout expired.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'timeout: no zvol device link for ''(?P<volname>[^'']+)'' found after (?P<seconds>\d+) sec(?: found)?\.'
   versions: 'PVE 4-9; trailing ''found'' up to PVE 8.0; 300 s in a worker task, 10 s elsewhere'
   source: 'proxmox/pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm'
@@ -532,7 +532,7 @@
 - id: lv-activate
   kind: guest.volume_missing
   says: The LVM volume of a guest could not be activated or deactivated on this node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:can''t (?:de)?activate LV ''(?P<lv>[^'']+)''|activating LV ''(?P<lv2>[^'']+)'' failed): ?(?P<reason>.*)'
   versions: PVE 4-9
   source: 'proxmox/pve-storage:src/PVE/Storage/LVMPlugin.pm; proxmox/pve-storage:src/PVE/Storage/LvmThinPlugin.pm'
@@ -547,7 +547,7 @@
 - id: lv-missing
   kind: guest.volume_missing
   says: The LVM volume of a guest was not found on this node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'no such logical volume (?P<vg>[^/\s]+)/(?P<lv>\S+)'
   versions: PVE 4-9 (on pool activation and, from PVE 7, on volume activation)
   source: 'proxmox/pve-storage:src/PVE/Storage/LvmThinPlugin.pm'
@@ -562,7 +562,7 @@
 - id: vg-missing
   kind: storage.vg_missing
   says: A volume group was not found on this node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'no such volume group ''(?P<vg>[^'']+)'''
   versions: PVE 4-9
   source: 'proxmox/pve-storage:src/PVE/Storage/LVMPlugin.pm'
@@ -576,7 +576,7 @@
 - id: storage-not-on-node
   kind: guest.storage_not_on_node
   says: A required storage is not configured for the specified node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'storage ''(?P<storage>[^'']+)'' is not available on node ''(?P<node>[^'']+)'''
   versions: PVE 3-9
   source: 'proxmox/pve-storage:src/PVE/Storage.pm'
@@ -591,7 +591,7 @@
 - id: storage-disabled
   kind: guest.storage_disabled
   says: A required storage is disabled.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'storage ''(?P<storage>[^'']+)'' is disabled'
   versions: PVE 3-9
   source: 'proxmox/pve-storage:src/PVE/Storage.pm'
@@ -605,7 +605,7 @@
 - id: storage-undefined
   kind: guest.storage_undefined
   says: A referenced storage does not exist in the storage configuration.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'storage ''(?P<storage>[^'']+)'' does not exist'
   versions: PVE 3-9
   source: 'proxmox/pve-storage:src/PVE/Storage.pm'
@@ -619,7 +619,7 @@
 - id: pci-missing
   kind: guest.device_missing
   says: A PCI device that a guest requires was not found on this node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:no PCI device found for|PCI device mapping not found for) ''(?P<device>[^'']+)'''
   versions: 'PVE 6-9 (mapping: PVE 8-9)'
   source: 'proxmox/qemu-server:src/PVE/QemuServer/PCI.pm'
@@ -633,7 +633,7 @@
 - id: pci-mapping-invalid
   kind: guest.device_missing
   says: A device mapping no longer matches the hardware of this node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?P<kind>PCI|USB) device mapping invalid \(hardware probably changed\): (?P<detail>.+)'
   versions: PVE 8-9
   source: 'proxmox/qemu-server:src/PVE/QemuServer/PCI.pm; proxmox/qemu-server:src/PVE/QemuServer/USB.pm'
@@ -648,7 +648,7 @@
 - id: pci-vfio
   kind: guest.device_missing
   says: A PCI device could not be prepared for passthrough on this node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:cannot prepare PCI pass-through, IOMMU not present|can''t (?:unbind/bind PCI group to VFIO|reset PCI device) ''(?P<device>[^'']+)'')'
   versions: PVE 5-9
   source: 'proxmox/qemu-server:src/PVE/QemuServer/PCI.pm'
@@ -661,7 +661,7 @@
 - id: usb-mapping-missing
   kind: guest.device_missing
   says: A USB device mapping is not defined for this node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'USB device mapping not found for ''(?P<device>[^'']+)'''
   versions: PVE 8-9
   source: 'proxmox/qemu-server:src/PVE/QemuServer/USB.pm'
@@ -675,7 +675,7 @@
 - id: serial-missing
   kind: guest.device_missing
   says: A serial or parallel device that a guest requires was not found on this node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'no such (?P<kind>serial|parallel) device'
   versions: PVE 3-9
   source: 'proxmox/qemu-server:src/PVE/QemuServer.pm'
@@ -689,7 +689,7 @@
 - id: bridge-missing
   kind: guest.bridge_missing
   says: A network bridge that a guest requires does not exist on this node.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'bridge ''(?P<bridge>[^'']+)'' does not exist'
   versions: PVE 3-9
   source: 'proxmox/pve-common:src/PVE/Network.pm'
@@ -703,7 +703,7 @@
 - id: hookscript-error
   kind: guest.hookscript_failed
   says: The hookscript of a guest failed or is missing.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: '(?:hookscript error for (?P<vmid>\d+) on (?P<phase>[\w-]+): (?P<reason>.+)|script ''(?P<script>[^'']+)'' does not exist)'
   versions: PVE 5.4-9
   source: 'proxmox/pve-guest-common:src/PVE/GuestHelpers.pm'
@@ -736,7 +736,7 @@
 - id: qmp-connect
   kind: guest.qmp_timeout
   says: The QMP or guest agent socket of a VM is not accepting connections.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'unable to connect to VM (?P<vmid>\d+) (?P<sock>qmp|qga) socket - timeout after (?P<retries>\d+) retries'
   versions: PVE 3-9
   source: 'proxmox/qemu-server:src/PVE/QMPClient.pm'
@@ -752,7 +752,7 @@
 - id: guest-files-held
   kind: guest.files_held
   says: The file systems of a guest may still be frozen, which blocks any process that writes to them.
-  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
+  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init, pvenode]
   match: '(?:VM (?P<vmid>\d+) q(?:ga|mp) command(?: failed - VM \d+ q(?:ga|mp) command)? ''(?P<command>guest-fsfreeze-thaw)'' failed|skipping guest filesystem freeze - already frozen)'
   versions: PVE 4-9
   source: 'proxmox/qemu-server:src/PVE/VZDump/QemuServer.pm'
@@ -767,7 +767,7 @@
 - id: qmp-failed
   kind: guest.qmp_error
   says: A QMP command to a VM failed, usually because the QEMU process did not respond.
-  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm]
+  program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
   match: 'VM (?P<vmid>\d+) qmp command ''(?P<cmd>[^'']+)'' failed - (?P<reason>.+)'
   versions: PVE 3-9
   source: 'proxmox/qemu-server:src/PVE/QMPClient.pm; proxmox/qemu-server:src/PVE/QemuServer/Monitor.pm'
@@ -1216,7 +1216,7 @@
 - id: guest-start-refused
   kind: guest.start_refused
   says: A guest cannot start on this node with its current configuration.
-  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
+  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init, pvenode]
   match: '(?P<reason>KVM virtualisation configured, but not available|MAX \d+ vcpus allowed per VM on this node|hugepage allocation failed|Installed QEMU version ''[^'']+'' is too old to run machine type ''[^'']+''|PCI device ''[^'']+'' already in use by VMID ''?\d+''?|timeout waiting on systemd|CT \d+ does not support running in a pure cgroupv2 environment|cannot set up guest memory ''[^'']+'': Cannot allocate memory|Failed to get \"write\" lock|Image is corrupt; cannot be opened read/write|Configuration file ''[^'']+'' does not exist)'
   versions: PVE 4-9
   source: 'proxmox/qemu-server:src/PVE/QemuServer.pm; proxmox/pve-container:src/PVE/LXC.pm; qemu/qemu:block/file-posix.c; lxc/lxc:src/lxc/start.c'
@@ -1233,7 +1233,7 @@
 - id: guest-stop-failed
   kind: guest.stop_failed
   says: A guest did not shut down when requested.
-  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
+  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init, pvenode]
   match: '(?P<reason>VM quit/powerdown failed|container did not stop|VM still running - terminating now with SIGKILL)'
   versions: PVE 4-9
   source: 'proxmox/qemu-server:src/PVE/QemuServer.pm; proxmox/pve-container:src/PVE/LXC.pm'
@@ -1247,7 +1247,7 @@
 - id: migration-step-failed
   kind: migration.failed
   says: An error occurred during a migration.
-  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
+  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init, pvenode]
   match: '(?P<reason>online migrate failure - .+|migration status error: failed|Can''t connect to destination address \(\S+\) using public key|can''t open (?:migration )?tunnel - .+|tunnel replied ''ERR: .+|resuming VM failed: .+|Failed to complete storage migration: .+|removing local copy of ''[^'']+'' failed - .+|block job \(mirror\) error: .+|can''t migrate VM - check log|^migration problems|^migration aborted\s*$|storage migration failed: .+)'
   versions: PVE 4-9
   source: 'proxmox/qemu-server:src/PVE/QemuMigrate.pm, src/PVE/QemuServer/BlockJob.pm; proxmox/pve-guest-common:src/PVE/AbstractMigrate.pm'
@@ -1264,7 +1264,7 @@
 - id: snapshot-step-failed
   kind: guest.snapshot_failed
   says: A snapshot could not be created or was not found.
-  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
+  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init, pvenode]
   match: '(?P<reason>could not find snapshot ''[^'']+'' for volume ''[^'']+''|unable to save VM state and RAM - .+)'
   versions: PVE 4-9
   source: 'proxmox/qemu-server:src/PVE/QemuConfig.pm, src/PVE/API2/Qemu.pm'
@@ -1278,7 +1278,7 @@
 - id: backup-step-failed
   kind: backup.failed
   says: An error occurred during a backup.
-  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
+  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init, pvenode]
   match: '(?P<reason>job failed with err -\d+ - [A-Z][\w /]+|backup (?:write data|connect|close image|register image|finish) failed: .+|PBS backups are not supported by the running QEMU version|The number of protected backups per guest is limited to \d+ on storage ''[^'']+''|unable to create temporary directory ''[^'']+''|Error: (?:http request timed out|authentication failed.*|unable to open chunk store .+|error trying to connect: .+)|certificate validation failed - .+|prune ''[^'']+'': .+ failed: .+)'
   versions: PVE 4-9
   source: 'proxmox/pve-manager:PVE/VZDump.pm; proxmox/qemu-server:src/PVE/VZDump/QemuServer.pm; proxmox/proxmox-backup-qemu:src/lib.rs'
@@ -1296,7 +1296,7 @@
   kind: guest.agent_silent
   general: true
   says: A command to the QEMU guest agent failed, usually because the agent did not respond.
-  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
+  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init, pvenode]
   match: 'VM (?P<vmid>\d+) qga command(?: failed - VM \d+ qga command)? ''(?P<command>[\w-]+)'' failed - (?P<reason>.+)'
   versions: PVE 4-9
   source: 'proxmox/qemu-server:src/PVE/QMPClient.pm'
@@ -1375,7 +1375,7 @@
   kind: guest.setting_ignored
   storm: true
   says: An invalid line in a guest configuration was ignored.
-  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
+  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init, pvenode]
   match: '\b(?P<gtype>vm|ct|CT) (?P<vmid>\d+) - unable to parse (?:value of ''(?P<key>[^'']+)'' - (?P<reason>.+)|config: (?P<line>.+))'
   versions: PVE 4-9
   source: 'proxmox/qemu-server:src/PVE/QemuServer.pm (parse_vm_config); proxmox/pve-container:src/PVE/LXC/Config.pm'
@@ -1392,7 +1392,7 @@
 - id: qemu-stopped-by-signal
   kind: guest.process_ended
   says: The QEMU process of a VM was terminated by a signal. This is normal at the end of a VM shutdown.
-  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init]
+  program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init, pvenode]
   match: 'terminating on signal (?P<signal>\d+) from pid (?P<pid>\d+) \((?P<by>[^)]+)\)'
   versions: PVE 4-9
   source: 'qemu/qemu:system/runstate.c'
@@ -1408,7 +1408,7 @@
 - id: container-start-failed
   kind: guest.container_start_failed
   says: A container failed to start.
-  program: [pvedaemon, pve-ha-lrm, pve-guests, pct, pvesh, lxc-start, lxc_init]
+  program: [pvedaemon, pve-ha-lrm, pve-guests, pct, pvesh, lxc-start, lxc_init, pvenode]
   match: '(?P<reason>(?:Failed to run lxc\.hook\.[\w-]+ for|Failed to initialize|startup for) container ["''](?P<vmid>\d+)["''](?: failed)?)'
   versions: PVE 4-9
   source: 'lxc/lxc:src/lxc/start.c; proxmox/pve-container:src/PVE/LXC.pm'
@@ -1441,7 +1441,7 @@
 - id: container-mount-failed
   kind: guest.container_mount_failed
   says: A volume of a container could not be mounted.
-  program: [pvedaemon, pve-ha-lrm, pve-guests, pct, pvesh, mount]
+  program: [pvedaemon, pve-ha-lrm, pve-guests, pct, pvesh, mount, pvenode]
   match: '^mount: /var/lib/lxc/(?P<vmid>\d+)/rootfs\S*: (?P<reason>.*[^.\s])'
   versions: PVE 5-9
   source: 'util-linux/util-linux:libmount/src/context_mount.c (mnt_context_get_mount_excode)'

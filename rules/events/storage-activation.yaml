@@ -5,7 +5,7 @@
   says: >-
     A storage could not be activated because the directory for one of its content types could not be created. The share
     is usually read-only or denies write access to root.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'failed to create content directory ''(?P<dir>/mnt/pve/(?P<storage>[A-Za-z][\w.-]*)/[^'':]*|/[^'':]*)'' for content ''(?P<content>\w+)'' - (?P<reason>.+?)(?: - ensure that you have.*)?$'
   source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm (activate_storage)'
   severity: err
@@ -22,7 +22,7 @@
   says: >-
     A storage could not be activated because a directory on it could not be created. The share is read-only or denies
     write access to root.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'mkdir (?P<dir>/mnt/pve/(?P<storage>[A-Za-z][\w.-]*)/[^'':]*|/[^'':]*): (?P<reason>Permission denied|Read-only file system) at /usr/share/perl5/PVE/Storage/Plugin\.pm'
   source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm (activate_storage)'
   severity: err
@@ -34,7 +34,7 @@
 - id: st-package-missing
   kind: storage.setup_error
   says: A storage cannot be used because the package with its client is not installed on this node.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '(?P<package>no iscsi support - please install open-iscsi|Proxmox backup client not installed|pve-esxi-import-tools package not installed)'
   source: 'proxmox/pve-storage:src/PVE/Storage/ISCSIPlugin.pm'
   severity: err
@@ -52,7 +52,7 @@
   says: >-
     A third-party storage plugin could not be loaded, often because it does not support this Proxmox VE version. Its
     storages are unavailable on this node.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'Error loading storage plugin "(?P<plugin>[^"]+)": .+'
   source: 'proxmox/pve-storage:src/PVE/Storage.pm'
   severity: err
@@ -65,7 +65,7 @@
   kind: storage.setup_error
   says: >-
     The encryption key or Ceph keyring of a storage is missing, unreadable or invalid, so operations that need it fail.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '(?P<key>but no (?:encryption )?key file found|failed to open (?:encryption|master public) key: |Not a proper \w+ authentication file: ).*'
   source: 'proxmox/pve-storage:src/PVE/Storage/PBSPlugin.pm'
   severity: err
@@ -83,7 +83,7 @@
 - id: st-definition-invalid
   kind: storage.setup_error
   says: A storage cannot be used because its entry in /etc/pve/storage.cfg is incomplete or inconsistent.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'storage ''(?P<storage>[^'']+)'' uses directory \S+ for multiple content types|storage definition has no path|base storage ID ''[^'']+'' does not exist|: unknown iscsi provider\.|Target Portal Group (?:not set|has invalid value)'
   source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm'
   severity: err
@@ -101,7 +101,7 @@
   says: >-
     The path of a storage is on another file system than the configured one. The intended file system is not mounted
     there.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '''[^'']+'' is not a btrfs file system|A filesystem is already mounted on /\S+'
   source: 'proxmox/pve-storage:src/PVE/Storage/BTRFSPlugin.pm'
   severity: err
@@ -113,7 +113,7 @@
 - id: st-target-not-configured
   kind: storage.setup_error
   says: The server of a ZFS over iSCSI storage has no usable configuration for the iSCSI target.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'No configuration found\. Install targetcli on \S+|target portal group tpg\d+ not found|Invalid lun definition in config'
   source: 'proxmox/pve-storage:src/PVE/Storage/LunCmd/LIO.pm'
   severity: err
@@ -127,7 +127,7 @@
   says: >-
     A Ceph RBD image could not be found, mapped or unmapped. A guest cannot start without its image, and an image that
     is still in use cannot be unmapped.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'can''t (?:un)?map rbd (?:volume|device) \S.*|rbd volume info on ''[^'']+'' failed|got no (?:matching )?images? from rbd du'
   source: 'proxmox/pve-storage:src/PVE/Storage/RBDPlugin.pm'
   severity: err
@@ -141,7 +141,7 @@
 - id: st-lun-missing
   kind: storage.volume_error
   says: The iSCSI LUN of a guest disk is not exported by its target, or has no block device on this node.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'Could not find lu_name for zvol \S+|could not find lun_number for guid \S+|failed to (?:get realpath for|query device path for) ''.+|resolved realpath ''[^'']+'' is not a block device|'' not part of target ''.+'
   source: 'proxmox/pve-storage:src/PVE/Storage/ZFSPlugin.pm'
   severity: err
@@ -156,7 +156,7 @@
 - id: st-lv-not-refreshed
   kind: storage.volume_error
   says: LVM could not reload or deactivate a volume. The volume is still in use, or its physical volume is unavailable.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'can''t refresh LV .+|can''t deactivate VG ''.+|deactivate_volume ''[^'']+'' error.*'
   source: 'proxmox/pve-storage:src/PVE/Storage/LVMPlugin.pm'
   severity: err
@@ -171,7 +171,7 @@
   says: >-
     The size or format of a guest disk could not be read. The disk is missing or damaged, or its storage did not
     respond.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'failed to query (?:file information|size information for ''[^'']+'') with qemu-img|could not parse qemu-img info command output.*|Could not get zfs volume size|stat for ''/[^'']+'' failed - .+'
   source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm'
   severity: err
@@ -187,7 +187,7 @@
   says: >-
     Deleting a snapshot failed while its data was being merged within the volume chain. Do not roll back to that
     snapshot or clone it.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'The state of \S+ is now invalid\. Don''t try to clone or rollback it|error (?:committ?ing \S+ to|rebase \S+ from) \S+; .+'
   source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm (volume_snapshot_delete)'
   severity: err
@@ -202,7 +202,7 @@
   says: >-
     A file or path that a storage operation needs is missing or inaccessible. Its file system may not be mounted, or the
     file was deleted.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '^volume /\S+ is missing|can''t find file ''[^'']+''|statfs on ''[^'']+'' failed - .+'
   source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm'
   severity: err
@@ -217,7 +217,7 @@
   kind: storage.volume_error
   says: >-
     The storage refused to create, resize, rename, snapshot or delete a volume. The end of the line gives the reason.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '^(?:lv(?:create|remove|rename)|lvm rollback|rbd (?:create|rm|resize|rename|clone|snapshot|snap purge)) .*''[^'']+'' error: .+|^(?:error resizing volume ''|unable to create image: |can''t allocate new volume ).+'
   source: 'proxmox/pve-storage:src/PVE/Storage/LVMPlugin.pm'
   severity: err
@@ -234,7 +234,7 @@
   says: >-
     The Ceph client could not connect to its cluster. The monitors are unreachable, or ceph.conf or the keyring is
     missing or wrong.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '(?:rados_connect|rados_conf_read_file) failed - (?P<reason>.+)'
   source: 'proxmox/librados2-perl:RADOS.xs'
   severity: err
@@ -249,7 +249,7 @@
   says: >-
     An `rbd` command returned output that could not be parsed, so images or snapshots of a Ceph storage could not be
     listed.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '(?:got unexpected data from|invalid JSON output from) ''?rbd \w+'
   source: 'proxmox/pve-storage:src/PVE/Storage/RBDPlugin.pm'
   severity: err
@@ -263,7 +263,7 @@
   says: >-
     Ceph responded but does not list the pool of an RBD storage. The pool was deleted or renamed, or its name in
     storage.cfg is wrong.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'could not get usage stats for pool ''(?P<pool>[^'']+)'''
   source: 'proxmox/pve-storage:src/PVE/Storage/RBDPlugin.pm (status)'
   severity: warning
@@ -275,7 +275,7 @@
 - id: st-server-unresolved
   kind: storage.setup_error
   says: The name of a storage server could not be resolved to an address.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'unable to (?:resolve address for server|parse/resolve portal address) ''(?P<server>[^'']+)'''
   source: 'proxmox/pve-storage:src/PVE/Storage.pm'
   severity: err
@@ -287,7 +287,7 @@
 - id: st-iscsi-scan
   kind: storage.volume_error
   says: An iSCSI tool failed to list the sessions or LUNs of a storage.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'iscsi session scan failed: .+|^iscsi error: .+'
   source: 'proxmox/pve-storage:src/PVE/Storage/ISCSIPlugin.pm'
   severity: err
@@ -300,7 +300,7 @@
 - id: st-mountpoint-differs
   kind: storage.mountpoint_differs
   says: The mount point of a ZFS storage in storage.cfg differs from the one of its dataset.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: 'warning for (?P<storage>\S+) - mountpoint: \S+ does not match current mount point'
   source: 'proxmox/pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm'
   severity: warning
@@ -314,7 +314,7 @@
 - id: st-ceph-conf-line
   kind: storage.ceph_setting_ignored
   says: Proxmox VE ignored a line or a file of the Ceph configuration, so that setting does not apply to the storage.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '^(?:failed to parse (?:section|key from line|(?:quoted )?value)|unexpected remainder after \w+|expected ''='' after key|no section header) - skip: |ignoring custom ceph config for storage '''
   source: 'proxmox/pve-storage:src/PVE/CephConfig.pm'
   severity: warning

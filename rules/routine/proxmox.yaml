@@ -31,7 +31,7 @@
   samples: ['pvedaemon[1501]: <root@pam> successful openid auth for user ''ada@sso''']
 
 - id: routine.console
-  program: [pvedaemon, qm, pct]
+  program: [pvedaemon, qm, pct, pvesh, pvenode]
   match:
     - '^starting (?:vnc|lxc vnc|spice) ?(?:proxy|term) UPID:\S+'
     - '^starting (?:lxc |qemu )?termproxy UPID:\S+'
@@ -316,7 +316,7 @@
   samples: ['pvedaemon[1501]: <ada@pve> update VM 310: resize --disk scsi0 --size +8G']
 
 - id: routine.guest-not-running
-  program: [pvestatd, pvedaemon, qm, pct, qmeventd, pvescheduler, vzdump, pve-ha-lrm, pve-guests]
+  program: [pvestatd, pvedaemon, qm, pct, qmeventd, pvescheduler, vzdump, pve-ha-lrm, pve-guests, pvesh, pvenode]
   match:
     - '^VM \d+ qmp command failed - VM \d+ not running'
     - '^unable to get PID for CT \d+ \(not running\?\)'

@@ -45,7 +45,7 @@
   says: >-
     A third-party storage plugin uses an older version of the storage API that is still supported. Update the plugin
     before the next major upgrade.
-  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests]
+  program: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-ha-lrm, pvesr, pvesm, vzdump, qm, pct, pvesh, pve-guests, pvenode]
   match: '^Plugin "[^"]+" is implementing an older storage API'
   source: 'proxmox/pve-storage:src/PVE/Storage.pm'
   samples:

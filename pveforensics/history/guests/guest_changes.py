@@ -58,7 +58,7 @@ ORDER_HOLDS_US = {"stop": 15 * MINUTE, "move": HOUR, "backup": 6 * HOUR}
 
 _UNDECIDED_MOVES = ("migration problems", "unable to read tail", *NO_FAILURE)
 """After these results, the guest may be on either node. Any other error comes before its configuration is moved."""
-_STARTERS = {"pve-guests": "boot", **dict.fromkeys(("qm", "pct", "pvesh", "pvedaemon"), "user")}
+_STARTERS = {"pve-guests": "boot", **dict.fromkeys(("qm", "pct", "pvesh", "pvenode", "pvedaemon"), "user")}
 """Who starts a guest through each program. These programs pass the start of an HA guest on to the LRM."""
 
 _SAME_START_S = 60
