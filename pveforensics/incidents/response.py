@@ -251,8 +251,8 @@ def _find_unlogged_repair(
         is_credited = any(judged.result.is_credited for judged in own)
         refusal = _find_overcome_refusal(failures, own) if is_credited else None
         change = infer_change(index, refusal, own[-1].action) if refusal else None
-        if disruption.is_of_job and not is_credited:
-            change = find_rebuilt_replica(index, failures)
+        if disruption.is_of_job and disruption.end and not is_credited:
+            change = find_rebuilt_replica(index, failures, disruption.end)
         if is_credited and has_known_change and refusal is None:
             continue
         if period := _between_attempts(own, refusal) if is_credited else _around_recovery(disruption):

@@ -13,7 +13,7 @@ from pveforensics.model import Evidence, Finding
 from pveforensics.model.actions import SCHEDULER, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.rulepack.errors import look_up_error
-from pveforensics.timebase import FOREVER_US
+from pveforensics.timebase import FOREVER_US, Instant
 
 _NO_SUCH_FILE = "No such file or directory"
 _KINDS_OF_MISSING = {
@@ -66,7 +66,7 @@ def infer_change(index: CaseIndex, failure: Finding, attempt: Action) -> Unlogge
     return _find_move(index, failure, attempt) or _compare_references(index, failure, attempt)
 
 
-def find_rebuilt_replica(index: CaseIndex, failures: Sequence[Finding]) -> UnloggedChange | None:
+def find_rebuilt_replica(index: CaseIndex, failures: Sequence[Finding], synced: Instant) -> UnloggedChange | None:
     """Return the removal of a diverged replica. A job begins a full sync only if its target lacks the volume."""
     for failure in failures:
         if failure.class_ != "replication_divergence" or failure.start is None:
@@ -75,7 +75,8 @@ def find_rebuilt_replica(index: CaseIndex, failures: Sequence[Finding]) -> Unlog
         for sync in syncs:
             if sync.at and failure.start < sync.at and sync.fields["jobid"] in failure.jobs:
                 job = Resource(ResourceKind.JOB, sync.fields["jobid"])
-                run = Action(sync.at, sync.node, Verb.RUN, job, ActionTrace.EFFECT, sync.evidence[:1], SCHEDULER)
+                began = min(sync.at, synced)  # A job dates its success by the start of that run.
+                run = Action(began, sync.node, Verb.RUN, job, ActionTrace.EFFECT, sync.evidence[:1], SCHEDULER)
                 return UnloggedChange(run, Difference.REBUILT, job, run.evidence)
     return None
 

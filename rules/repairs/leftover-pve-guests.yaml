@@ -14,7 +14,7 @@ examples:
     base: repaired-start
     files:
       alpha/etc/pve/storage.cfg: "dir: local\n\tpath /var/lib/vz\n"
-      alpha/etc/pve/.vmlist: '{"version": 1, "ids": {"100": {"node": "alpha", "type": "qemu", "version": 1}}}'
+      alpha/etc/pve/ha/resources.cfg: "vm: 101\n\tstate stopped\n"
       alpha/var/log/daemon.log: |
         Mar 14 02:11:00 alpha systemd[1]: pve-guests.service: Failed with result 'exit-code'.
       alpha/commands/unit-properties.txt: |
