@@ -81,3 +81,9 @@ def test_a_user_session_that_stops_its_targets_is_not_a_node_shutdown() -> None:
     for message in ("Reached target shutdown.target - Shutdown.", "Stopped target basic.target - Basic System."):
         found = match_line(INDEX, "systemd", "2210", message)
         assert found is None
+
+
+def test_a_message_of_a_guest_task_is_taken_from_every_command_that_runs_such_tasks() -> None:
+    of_tasks = [each for each in SIGNATURES if {"pvedaemon", "pve-guests", "qm"} <= set(each.programs)]
+    assert len(of_tasks) > 50
+    assert [each.id for each in of_tasks if not {"pvesh", "pvenode"} <= set(each.programs)] == []

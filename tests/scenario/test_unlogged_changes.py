@@ -113,3 +113,10 @@ def test_an_edit_after_the_boot_that_ended_the_errors_of_a_storage_is_no_repair(
     incidents = case(log.files() | {"alpha/commands/pvesm-status.txt": status}).summary.incidents
     assert any("storage nas" in incident.resolution for incident in incidents)
     assert not [step for incident in incidents for step in incident.response if "storage.cfg" in step.text]
+
+
+def test_a_start_after_a_refusal_shows_that_the_lock_was_removed():
+    log = RepairLog()
+    log.task(200, "qmstart", 100, status="VM is locked (snapshot)")
+    log.task(960, "qmstart", 100)
+    assert inferred(leading(log.analyze())) == ["By this time, VM 100 had been unlocked."]

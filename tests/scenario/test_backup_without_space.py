@@ -1,0 +1,51 @@
+"""A backup that does not fit is one incident with its storage, and leads once the outages before it were collected."""
+
+import pytest
+from pve import case
+from repair_logs import START, failed_start
+
+STATUS = """\
+### [alpha] pvesm status ###
+# began 2026-03-14T02:50:00+0000, limit 20 s
+Name Type Status Total Used Available %
+small dir active 40960 40960 0 100.00%
+# ended 2026-03-14T02:50:00+0000, ok, exit 0
+"""
+TASK_LOG = """\
+INFO: starting new backup job: vzdump 100 --storage small --compress zstd
+INFO: Starting Backup of VM 100 (qemu)
+INFO: zstd: error 70 : Write error : cannot write block : No space left on device
+ERROR: Backup of VM 100 failed - vma_queue_write: write error - Broken pipe
+TASK ERROR: job errors
+"""
+
+
+def with_failed_backup(log):
+    """Return the files of a log in which the backup of VM 100 runs out of space at second 2000."""
+    log.task(2000, "vzdump", 100, status="job errors")
+    upid = next(text for second, text in log.lines if second == 2000).rpartition(" ")[2]
+    assert f"{START.us // 10**6 + 2000:08X}" in upid
+    return {f"alpha/var/log/pve/tasks/0/{upid}": TASK_LOG}
+
+
+def test_the_backup_and_the_usage_of_its_storage_are_one_incident():
+    log = failed_start()
+    files = with_failed_backup(log) | log.files() | {"alpha/commands/pvesm-status.txt": STATUS}
+    result = case(files)
+    rules = {finding.id: finding.rule for finding in result.findings}
+    of_incidents = [{rules[key] for key in incident.findings} for incident in result.incidents]
+    assert {"backup-task-failed", "share-full"} in of_incidents
+
+
+@pytest.mark.parametrize("was_collected", [False, True])
+def test_a_repaired_backup_leads_only_after_the_outage_was_collected(was_collected):
+    log = failed_start()
+    task_logs = with_failed_backup(log)
+    log.task(2400, "vzdump", 100)
+    if was_collected:
+        log.login(1200, 1260)
+        log.say(1202, "systemd[1]: Started systemd-timedated.service - Time & Date Service.")
+    summary = case(task_logs | log.files()).summary
+    assert ("backup of VM 100" in summary.headline) == was_collected
+    steps = [step.text for incident in summary.incidents for step in incident.response]
+    assert "By this time, space had likely been freed on storage small." in steps
