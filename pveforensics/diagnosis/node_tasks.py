@@ -117,6 +117,7 @@ def _lock_interval(view: TimelineIndex, configuration: Configuration, guest: Gue
         "task": task.type if task is not None else "",
         "task_node": task.node if task is not None else "",
         "status": task.status if task is not None else "",
+        "error": task.stated_error if task is not None and holder.why == "task_ended" else "",
         "cleared_by": _cleared_by(configuration, guest.lock),
         "written": written.utc_words() if written is not None else "",
         "ha": ha,

@@ -24,9 +24,10 @@ from pveforensics.incidents.unlogged_changes import (
     UnloggedChange,
     as_unlock,
     find_rebuilt_replica,
+    find_unlock,
+    full_storage_of,
     infer_change,
     met_config_lock,
-    needed_a_change,
 )
 from pveforensics.model import LIKELY, Finding, ImpactRow, Status
 from pveforensics.model.actions import (
@@ -250,16 +251,31 @@ def _find_unlogged_repair(
         own = results[disruption]
         is_credited = any(judged.result.is_credited for judged in own)
         refusal = _find_overcome_refusal(failures, own) if is_credited else None
-        change = infer_change(index, refusal, own[-1].action) if refusal else None
-        if disruption.is_of_job and disruption.end and not is_credited:
-            change = find_rebuilt_replica(index, failures, disruption.end)
-        if is_credited and has_known_change and refusal is None:
+        change = _infer_step(index, failures, disruption, own, refusal)
+        if is_credited and has_known_change and refusal is None and change is None:
             continue
-        if period := _between_attempts(own, refusal) if is_credited else _around_recovery(disruption):
+        period = _between_attempts(own, refusal) if is_credited else _around_recovery(disruption)
+        if period or change:
             nodes = reach.nodes | {change.attempt.node} if change else reach.nodes
-            logins = [login for login in index.actions.logins.touching(*period) if login.node in nodes]
+            open_logins = index.actions.logins.touching(*period) if period else ()
+            logins = [login for login in open_logins if login.node in nodes]
             return UnloggedRepair(disruption, logins, is_after_retry=is_credited, change=change)
     return None
+
+
+def _infer_step(
+    index: CaseIndex,
+    failures: Sequence[Finding],
+    disruption: Disruption,
+    own: Sequence[JudgedAction],
+    refusal: Finding | None,
+) -> UnloggedChange | None:
+    """Return the step that a recovery presupposes, although it left no line."""
+    if not any(judged.result.is_credited for judged in own):
+        return (
+            find_rebuilt_replica(index, failures, disruption.end) if disruption.is_of_job and disruption.end else None
+        )
+    return find_unlock(index, failures, own) or (infer_change(index, refusal, own[-1].action) if refusal else None)
 
 
 def _find_overcome_refusal(failures: Sequence[Finding], own: Sequence[JudgedAction]) -> Finding | None:
@@ -276,9 +292,9 @@ def _find_overcome_refusal(failures: Sequence[Finding], own: Sequence[JudgedActi
 
 
 def _is_refusal_of(failure: Finding, resource: Resource) -> bool:
-    """Return whether a failure is a task of a guest that needed a change, or an error of a service that states its reason."""
+    """Return whether a failure is a failed start, a task without space, or an error of a service that states its reason."""
     if resource.kind is ResourceKind.GUEST:
-        return (is_failed_start(failure) or needed_a_change(failure)) and resource.name in failure.guests
+        return (is_failed_start(failure) or bool(full_storage_of(failure))) and resource.name in failure.guests
     was_killed = any(cause.cause in _KILLS and cause.confidence >= LIKELY for cause in failure.causes)
     return (
         not was_killed

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.diagnosis.guests.task_errors import TaskError
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
+from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Evidence, Finding
 from pveforensics.model.actions import SCHEDULER, Action, ActionTrace, Verb
@@ -59,9 +60,7 @@ def infer_change(index: CaseIndex, failure: Finding, attempt: Action) -> Unlogge
     """Return what was different when an attempt on a guest or a service worked, if the bundle shows that."""
     if not attempt.guest:
         return _find_restored_file(failure, attempt)
-    if met_config_lock(failure) and attempt.resource:
-        return UnloggedChange(attempt, Difference.UNLOCKED, attempt.resource, failure.proof[:1])
-    if storage := _fields_of_last_task(failure).get("full_storage"):
+    if storage := full_storage_of(failure):
         return UnloggedChange(attempt, Difference.FREED, Resource(ResourceKind.STORAGE, storage), failure.proof[:1])
     return _find_move(index, failure, attempt) or _compare_references(index, failure, attempt)
 
@@ -81,14 +80,28 @@ def find_rebuilt_replica(index: CaseIndex, failures: Sequence[Finding], synced: 
     return None
 
 
+def find_unlock(index: CaseIndex, failures: Sequence[Finding], own: Sequence[JudgedAction]) -> UnloggedChange | None:
+    """Return the unlock that the first step of a repair presupposes, if nothing else shows it."""
+    steps = [judged for judged in own if judged.result.is_credited and judged.action.guest]
+    if not steps or not steps[0].is_by_person or any(as_unlock(step.action).verb is Verb.UNLOCK for step in steps):
+        return None
+    first = steps[0].action
+    refusal = next((task for task in failures if met_config_lock(task) and first.guest in task.guests), None)
+    # With --skiplock, a guest starts although it is still locked.
+    is_still_locked = any(index.intervals(f"lock:{first.guest}@{node}", "set") for node in index.nodes)
+    if refusal is None or is_still_locked or first.resource is None:
+        return None
+    return UnloggedChange(first, Difference.UNLOCKED, first.resource, refusal.proof[:1])
+
+
 def met_config_lock(failure: Finding) -> bool:
     """Return whether the last task of a finding was refused by a lock in the configuration of its guest."""
     return lock_in_error(_fields_of_last_task(failure).get("reason", "")) not in ("", LOCK_FILE)
 
 
-def needed_a_change(failure: Finding) -> bool:
-    """Return whether a mere retry could not have helped a task, because its guest was locked or its storage full."""
-    return met_config_lock(failure) or bool(_fields_of_last_task(failure).get("full_storage"))
+def full_storage_of(failure: Finding) -> str:
+    """Return the storage on which the last task of a finding ran out of space, or an empty string."""
+    return _fields_of_last_task(failure).get("full_storage", "")
 
 
 def _fields_of_last_task(failure: Finding) -> Mapping[str, str]:

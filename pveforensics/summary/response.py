@@ -267,7 +267,9 @@ def _describe_automatic_recovery(response: IncidentResponse) -> Iterator[str]:
 def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:
     disruption = repair.disruption
     logins = join_names(sorted(set(map(describe_login, repair.logins))))
-    if repair.change:
+    if repair.change and repair.change.difference is Difference.UNLOCKED:
+        yield "The unlock itself is not logged."
+    elif repair.change:
         attempt = "that run" if repair.change.attempt.is_automatic else "the last attempt"
         yield f"The change before {attempt} is not logged."
     elif repair.is_after_retry:

@@ -8,6 +8,7 @@ sentences:
     link: had started
   - text:
       - {text: "That task waited for {lock.fields.storage} and kept the guest locked.", when: lock.fields.why=storage}
+      - {text: "That task failed with “{lock.fields.error}”, and left its lock behind.", when: lock.fields.why=failed}
       - {text: "That task was interrupted before it could remove its lock.", when: lock.fields.why=interrupted}
       - "That task did not finish, and it held the lock of the guest while it waited."
     cite: lock
@@ -16,6 +17,13 @@ sentences:
     link: because of this lock
     covers: [lock-file-timeout, guest-locked, guest-start-failed, task-failed]
 examples:
+  - name: the removal of a snapshot failed
+    files:
+      alpha/var/log/pve/tasks/index: |
+        UPID:alpha:00001000:00002000:69B3CF10:vzdelsnapshot:200:root@pam: 69B3CF20 zfs error: cannot destroy 'tank/subvol-200-disk-0@a': dataset is busy
+        UPID:alpha:00001100:00008000:69B3D010:vzstart:200:root@pam: 69B3D011 CT is locked (snapshot-delete)
+        UPID:alpha:00001200:00070000:69B3E010:vzstart:200:root@pam: 69B3E012 OK
+    expect: {says: ["dataset is busy”, and left its lock behind"], never: interrupted}
   - name: a VM ignores its shutdown
     files:
       alpha/var/log/pve/tasks/active: |

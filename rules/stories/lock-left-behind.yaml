@@ -7,7 +7,9 @@ sentences:
   - text: "The configuration of {guests} still has a {lock.fields.lock} lock, although no task holds it."
     at: failure
     link: no task holds it
-  - text: "A task removes its lock as its last step, so an interrupted task leaves the guest locked."
+  - text:
+      - "The task that set it failed with “{lock.fields.error}”, and left the lock behind."
+      - "A task removes its lock as its last step, so an interrupted task leaves the guest locked."
   - role: effect
     text: "{start_refused.at}, a start of the guest was refused because of this lock."
     link: was refused

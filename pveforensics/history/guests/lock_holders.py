@@ -122,6 +122,7 @@ def _describe_hold(
         "upid": f"UPID:{holder.upid}:{holder.user}:" if holder.user else "",
         "user": holder.user,
         "began": holder.start.utc_words() if holder.start else "",
+        "error": holder.stated_error if why == "failed" else "",
         "refused": " or ".join(refused),
         "storage": stall.fields["storage"] if stall else "",
         "closed_by": closed_by,
@@ -132,14 +133,16 @@ def _describe_hold(
 
 
 def _why_held(refusals: Sequence[_BlockedTask], closed_by: ClosedBy) -> str:
-    """Return `unfinished` or `interrupted`. A lock that is still in the configuration has a finding of its own."""
+    """Return `unfinished`, `failed` or `interrupted`. A lock that is still in the configuration has a finding of its own."""
     holder = refusals[0].holder
     if all(refusal.task.fields.get("ordinary") for refusal in refusals):
         return ""
     if holder.type in _PARTICIPLES:
         return "unfinished"
     was_left = holder.end is None or holder.end <= refusals[-1].at
-    return "interrupted" if was_left and closed_by is ClosedBy.SUCCEEDED else ""
+    if not was_left or closed_by is not ClosedBy.SUCCEEDED:
+        return ""
+    return "failed" if holder.stated_error else "interrupted"
 
 
 def _end_of_hold(view: TimelineIndex, last: _BlockedTask) -> tuple[Instant | None, ClosedBy]:

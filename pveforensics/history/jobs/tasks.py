@@ -82,6 +82,12 @@ class NodeTask(Struct):
         """Whether the task ended without an error."""
         return is_task_success(self.status)
 
+    @property
+    def stated_error(self) -> str:
+        """The error with which the task itself gave up. A backup job only sums up those of its guests."""
+        is_silent = self.has_succeeded or self.lacks_result or self.type == "vzdump"
+        return "" if is_silent else self.reason
+
     def add(self, other: NodeTask) -> None:
         """Merge in what another source shows about the end of the same task."""
         self.evidence = tuple(dict.fromkeys((*self.evidence, *other.evidence)))[:4]

@@ -19,6 +19,7 @@ phrases:
   lock.fields.why:
     unfinished: "its {lock.fields.task} task did not finish"
     interrupted: "an interrupted {lock.fields.task} task had not removed its lock"
+    failed: "a failed {lock.fields.task} task had not removed its lock"
     storage: "{lock.fields.storage} went offline during its backup"
 impact: {effect: unknown, text: "Could not be {lock.fields.refused}"}
 check: {name: "Tasks that kept a guest locked", fallback: true}
