@@ -111,9 +111,10 @@ def _shutdown_periods(view: TimelineIndex, node: str) -> SpanIndex[Span]:
     stops = []
     for boot in view.boots_of(node):
         if boot.manner == BootManner.CLEAN and boot.end is not None:
-            first = max(boot.end.us - REQUEST_US, boot.start.us if boot.start is not None else 0)
-            request = requests.after(first - 1) or boot.end
-            stops.append((min(boot.end.us - 3 * MINUTE, request.us), boot.end.us))
+            booted_us = boot.start.us if boot.start is not None else 0
+            request = requests.after(max(boot.end.us - REQUEST_US, booted_us) - 1) or boot.end
+            # In a short boot, three minutes would reach back to the request of the shutdown before.
+            stops.append((max(booted_us, min(boot.end.us - 3 * MINUTE, request.us)), boot.end.us))
     return SpanIndex(stops, lambda stop: stop)
 
 
