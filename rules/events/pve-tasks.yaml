@@ -1313,7 +1313,7 @@
   kind: notification.failed
   says: A notification could not be delivered.
   program: [pvedaemon, pveproxy, pve-ha-lrm, pvescheduler, pve-guests, pvestatd, vzdump, qm, pct, pvesh, kvm, QEMU, lxc-start, tar, lxc_init,
-            proxmox-mail-forward]
+            proxmox-mail-forward, pvenode]
   match: 'could not (?:notify(?: via (?:target|endpoint)\S* ?`?(?P<target>[\w.@-]+)`?)?|forward mail for Proxmox [\w ]+|read mail from STDIN): (?P<reason>.+)'
   versions: PVE 4-9
   source: 'proxmox/proxmox:proxmox-notify/src/lib.rs; proxmox/pve-manager:PVE/VZDump.pm; proxmox/proxmox-mail-forward:src/main.rs'
