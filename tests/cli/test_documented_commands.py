@@ -111,6 +111,7 @@ def without_browser(monkeypatch):
 @pytest.mark.usefixtures("inline_fleet", "without_browser")
 def test_the_commands_of_a_page_succeed_in_their_order(page, inputs, tmp_path):
     shutil.copytree(inputs, tmp_path, dirs_exist_ok=True)
+    (tmp_path / "tests").symlink_to(ROOT / "tests")  # The README analyzes a recording of the checkout.
     for token in parse(page):
         if token.info in FILE_OF_LANGUAGE:
             (tmp_path / FILE_OF_LANGUAGE[token.info]).write_text(token.content, encoding="utf-8")

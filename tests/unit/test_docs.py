@@ -121,10 +121,24 @@ def test_every_command_is_documented():
     assert set(first_column("commands.md", "Commands")) == set(typer.main.get_command(app).commands)
 
 
+def readme_samples() -> list[str]:
+    return [token.content for token in parse(ROOT / "README.md") if token.info == "text"]
+
+
 def test_the_readme_shows_the_headline_and_status_of_the_demo(demo_report):
-    (sample,) = [token.content for token in parse(ROOT / "README.md") if token.info == "text"]
+    sample, _ = readme_samples()
     assert sample.count("\n\n") == 1
     assert terminal_answer(demo_report).startswith(sample)
+
+
+@pytest.mark.slow
+def test_the_readme_shows_the_headline_status_and_repair_of_the_recording_that_it_names():
+    (recording,) = re.findall(r"pveforensics analyze (tests/\S+)", (ROOT / "README.md").read_text(encoding="utf-8"))
+    report = json.loads(pveforensics.analyze(ROOT / recording).to_json())
+    headline, status, *sections = terminal_answer(report).split("\n\n")
+    (repair,) = [text for text in sections if text.startswith("HOW IT WAS REPAIRED\n")]
+    _, sample = readme_samples()
+    assert sample == f"{headline}\n\n{status}\n\n{repair}\n"
 
 
 def test_every_finding_class_is_documented():
