@@ -6,7 +6,7 @@ Boot markers in all files, and daemons that started without having been stopped,
 from bisect import bisect_left, bisect_right, insort
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from itertools import chain
+from itertools import chain, zip_longest
 from typing import NamedTuple
 
 from msgspec import Struct
@@ -378,17 +378,30 @@ def _merge(groups: list[_FileMarks]) -> list[list[_FileMarks]]:
     for source in sorted(sources, key=lambda source: (source.startswith(_ROW_PREFIX), -weight[source], source)):
         unpaired = merged
         new_boots = []
-        for marks in (marks for marks in groups if marks[0].source == source):
-            scores = [_match_score(marks, others) for others in unpaired]
-            best = max(scores, default=0)
-            if best > 0:
-                index = scores.index(best)
+        of_source = [marks for marks in groups if marks[0].source == source]
+        for marks, following in zip_longest(of_source, of_source[1:]):
+            index = _find_match(marks, following, unpaired)
+            if index is None:
+                new_boots.append([marks])
+            else:
                 unpaired[index].append(marks)
                 unpaired = unpaired[index + 1 :]
-            else:
-                new_boots.append([marks])
         merged = sorted([*merged, *new_boots], key=lambda others: min(other[0].at.us for other in others))
     return merged
+
+
+def _find_match(marks: _FileMarks, following: _FileMarks | None, boots: list[list[_FileMarks]]) -> int | None:
+    """Return the position of the boot that markers describe. `following` are those of the next boot in their file."""
+    scores = [_match_score(marks, others) for others in boots]
+    best = max(scores, default=0)
+    if best <= 0:
+        return None
+    index = scores.index(best)
+    # If the other files show only the second of two boots in quick succession, the first must not take its place.
+    if following and _match_score(following, boots[index]) > best:
+        has_later_match = any(_match_score(following, others) > 0 for others in boots[index + 1 :])
+        return index if has_later_match else None
+    return index
 
 
 def _match_score(marks: _FileMarks, others: list[_FileMarks]) -> int:

@@ -349,6 +349,12 @@ def test_a_boot_list_adds_what_no_log_shows(newest_first):
     assert boots(view) == [(None, -5100, "unknown"), (-5000, -3000, "unknown"), (0, 850, "open")]
 
 
+def test_a_listed_boot_is_not_taken_for_the_logged_one_that_follows_within_minutes():
+    log = [(920, "line"), (970, "rebooting"), *BOOT]
+    view = view_of_logs({"alpha": log}, snapshots=[boot_list((-500, 750), (760, 970), (1000, 1100))])
+    assert boots(view) == [(None, 750, "unknown"), (760, 970, "clean"), (1000, 1100, "open")]
+
+
 @pytest.mark.parametrize("first_line", ["line", "journal"])
 def test_the_oldest_row_of_a_boot_list_is_not_a_boot(first_line):
     log = [(5000, first_line), (5400, "line")]
