@@ -228,6 +228,7 @@ states:
     frozen_by_backup: {fields: guest why closed_by}
     resumed: {fields: guest actor why paused_by storage closed_by}
     left_stopped: {fields: guest actor managed}
+    started_again: {fields: guest actor managed why closed_by}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
     listed: {fields: node status, seen_by: any}
@@ -249,7 +250,7 @@ states:
 
   need:
     unreached: {fields: user needs purpose chain defect expected actual, shown_by: ip_addresses}
-    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar emptied_at_boot option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes, shown_by: guest_config}
+    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar emptied_at_boot option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes unapplied, shown_by: guest_config}
 
   storage:
     offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up hung_backup guest_io lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
@@ -316,7 +317,7 @@ states:
 
   task:
     breaks_off: {}
-    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage blocked_by hook_status hook argument option unparsed sync_step problem, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

@@ -76,7 +76,7 @@ class ActionJudge:
         return results
 
     def _actions_during(self, disruption: Disruption) -> list[JudgedAction]:
-        first_us = max(self._first_sign.us, disruption.start_us)
+        first_us = max(self._start_of_response_us(disruption), disruption.start_us)
         last_us = self._end_of_response_us(disruption)
         # A daemon can be at work before systemd reports its start.
         lag_us = _START_REPORT_US if disruption.resource.kind is ResourceKind.SERVICE else 0
@@ -103,6 +103,12 @@ class ActionJudge:
         is_of_service = action.resource is not None and action.resource.kind is ResourceKind.SERVICE
         lag_us = _STATUS_INTERVAL_US if is_of_service and action.verb is Verb.STOP else 0
         return not action.is_automatic and 0 <= action.at.us - self._first_sign.us <= lag_us
+
+    def _start_of_response_us(self, disruption: Disruption) -> int:
+        """Return the first sign. A task is dated to the second, in which an edit can have come before it."""
+        sign_us = self._first_sign.us
+        tasks = self._index.actions.on_resource(disruption.resource, sign_us, sign_us + ROUNDING_US)
+        return next((task.at.us for task in tasks if is_first_failure(task, self._first_sign)), sign_us)
 
     def _end_of_response_us(self, disruption: Disruption) -> int:
         """Return the time after which nothing counts. If the end is unknown, the work of later days does not."""

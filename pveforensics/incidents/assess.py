@@ -24,7 +24,12 @@ from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
 from pveforensics.incidents.long_standing import mark_long_standing
 from pveforensics.incidents.milestones import find_milestones
-from pveforensics.incidents.notable import view_notable_finding, view_requested_stops, view_undated_errors
+from pveforensics.incidents.notable import (
+    view_notable_finding,
+    view_requested_stops,
+    view_undated_errors,
+    view_undone_stop,
+)
 from pveforensics.incidents.outages import is_management_outage, is_outage, length_of_failure, outages_of_incident
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
@@ -48,7 +53,7 @@ class Assessment(NamedTuple):
 def assess_case(case: Case) -> Assessment:
     """Return the ranked record of every incident. Those with a failure are in order of time."""
     index = CaseIndex(case)
-    views = [*view_incidents(index), *view_requested_stops(index)]
+    views = [*view_incidents(index), *view_requested_stops(index), *view_undone_stop(index)]
     incidents = [assess_incident(index, view) for view in views]
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
     if is_uneventful and not case.unresolved_errors and (notable := view_notable_finding(index)):

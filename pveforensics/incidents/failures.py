@@ -34,6 +34,16 @@ def is_failure(finding: Finding | schema.Finding) -> bool:
     return is_problem(finding) and not is_risk(finding)
 
 
+def is_lasting_stop(finding: Finding | schema.Finding) -> bool:
+    """Return whether a guest is still stopped although nothing failed."""
+    return finding.class_ == "guest_stopped" and finding.end is None
+
+
+def is_undone_stop(finding: Finding | schema.Finding) -> bool:
+    """Return whether a guest was stopped although nothing failed, and has been started again."""
+    return finding.class_ == "guest_stopped" and finding.end is not None
+
+
 def failure_time(finding: Finding) -> Instant | None:
     """Return when the failure showed. A task runs normally from its start until it fails at its end."""
     # A job that keeps failing is a fault, whose end is its next success.

@@ -6,7 +6,9 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.errors.relevance import STARTUP_US
+from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_lasting_stop, is_undone_stop
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
 from pveforensics.incidents.selection import NEAR_US
 from pveforensics.model import Criticality, Evidence, Finding, FindingKind
@@ -19,9 +21,16 @@ _MAINTENANCE_ROUND_US = 4 * HOUR
 
 def view_requested_stops(index: CaseIndex) -> list[IncidentView]:
     """Return a view of the guests that users have recently stopped and that are normally running, for each reason."""
-    stops = (finding for finding in index.case.findings if finding.class_ == "guest_stopped")
+    stops = filter(is_lasting_stop, index.case.findings)
     by_reason = group_by_key(((stop.headline.says, stop.headline.because), stop) for stop in stops)
     return [_view_equals(equals) for equals in by_reason.values()]
+
+
+def view_undone_stop(index: CaseIndex) -> list[IncidentView]:
+    """Return a view of the last stop that somebody undid, if there is one, with those that had its time and reason."""
+    stops = sorted(filter(is_undone_stop, index.case.findings), key=end_us, reverse=True)
+    alike = [stop for stop in stops if stop.headline.because == stops[0].headline.because]
+    return [_view_equals([stop for stop in alike if end_us(stop) > start_us(stops[0])])] if stops else []
 
 
 def view_undated_errors(index: CaseIndex, others: Sequence[IncidentView]) -> list[IncidentView]:

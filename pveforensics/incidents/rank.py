@@ -27,8 +27,12 @@ _CLASSES_ABOUT_DATA = ("storage_failure", "replication_failure", "replication_di
 
 
 def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
-    """Return the incidents in their given order, each with its priority and its rank."""
+    """Return the incidents in their given order, each with its priority and its rank.
+
+    A stop that was undone is left out as routine work, unless it is what the bundle was collected for.
+    """
     situation = _Situation(index, incidents)
+    incidents = [each for each in incidents if not each.is_undone_stop or situation.is_reason_for_bundle(each)]
     by_standing = group_by_key((situation.standing_of(incident), incident) for incident in incidents)
     priorities = {}
     for standing, rivals in by_standing.items():
@@ -69,6 +73,8 @@ class _Situation:
         outages = [failure for failure in failures if failure.is_outage]
         ends_us = (outage.end.us if outage.end and not outage.ongoing else FOREVER_US for outage in outages)
         self._outages_end_us = max(ends_us, default=FOREVER_US)
+        self._has_outages = bool(outages)
+        self._is_any_guest_in_doubt = _is_any_guest_in_doubt(incidents, outages)
         self._collections = SortedTimes.build(index.case.history.collections)
         troubles_us = (incident.long_standing.since.us for incident in incidents if incident.long_standing)
         self._has_news = self._is_any_newer(failures, max(troubles_us, default=0))
@@ -84,8 +90,19 @@ class _Situation:
                 return True
         return False
 
+    def is_reason_for_bundle(self, stop: AssessedIncident) -> bool:
+        """Return whether an undone stop is the last event, and a bundle was collected during it or after all outages."""
+        if self._is_anything_ongoing or self._is_any_guest_in_doubt or stop.end is None:
+            return False
+        quiet_since_us = self._outages_end_us if self._has_outages else stop.start_us
+        is_after_failures = stop.start_us >= max(self._newest_failure_us, quiet_since_us)
+        is_last_event = is_after_failures and stop.end.us > self._last_shutdown_us
+        return is_last_event and self._collections.any_between(quiet_since_us, stop.end.us)
+
     def standing_of(self, incident: AssessedIncident) -> Standing:
         """Return the most significant part of an incident's sort key."""
+        if incident.is_undone_stop:
+            return Standing.REQUESTED_STOP
         if incident.is_requested_stop:
             is_last_event = not self._is_anything_ongoing and incident.start_us > self._newest_failure_us
             return Standing.REQUESTED_STOP if is_last_event else Standing.BACKGROUND
@@ -154,6 +171,13 @@ class _Situation:
             return self._has_outage_today or self._has_lasting_harm
         may_be_weeks_old = _onset_us(incident) is None and _can_go_unnoticed(incident)
         return self._has_outage_today and (may_be_weeks_old or _is_harmless_attempt(incident))
+
+
+def _is_any_guest_in_doubt(incidents: Sequence[AssessedIncident], outages: Sequence[AssessedIncident]) -> bool:
+    """Return whether a guest is still stopped, or the last outage is not known to be over."""
+    last_outage = max(outages, key=attrgetter("start_us"), default=None)
+    has_open_outage = last_outage is not None and last_outage.status is not Status.RECOVERED
+    return has_open_outage or any(incident.is_requested_stop for incident in incidents)
 
 
 def _start_of_system_logs_us(index: CaseIndex) -> int:

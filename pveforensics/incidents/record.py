@@ -11,7 +11,7 @@ from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.fences import FenceFacts
 from pveforensics.incidents.causes.revealing_edits import RevealingEdit
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
-from pveforensics.incidents.failures import is_risk
+from pveforensics.incidents.failures import is_lasting_stop, is_risk, is_undone_stop
 from pveforensics.incidents.impact.impact_level import ImpactRating
 from pveforensics.incidents.impact.lost_uplinks import LostUplink
 from pveforensics.incidents.incident_view import IncidentView
@@ -178,13 +178,18 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
 
     @property
     def is_requested_stop(self) -> bool:
-        """Whether it is about a guest that a user stopped and that is normally running."""
-        return self.view.head.class_ == "guest_stopped"
+        """Whether it is about a guest that a user stopped, that is normally running, and that is still stopped."""
+        return is_lasting_stop(self.view.head)
+
+    @property
+    def is_undone_stop(self) -> bool:
+        """Whether it is about such a guest that somebody has started again."""
+        return is_undone_stop(self.view.head)
 
     @property
     def has_happened(self) -> bool:
         """Whether it is a failure or a stop at a known time."""
-        return self.at is not None and (self.has_failed or self.is_requested_stop)
+        return self.at is not None and (self.has_failed or self.is_requested_stop or self.is_undone_stop)
 
     @property
     def start_us(self) -> int:

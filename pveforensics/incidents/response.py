@@ -53,7 +53,7 @@ _DELIVERY_US = 2 * MINUTE
 """A mail server that does not respond delays the result by this much."""
 _KILLS = ("operator", "out_of_memory")
 """A service that was ended by one of these causes needs no more than a start."""
-_RETRIES = (Verb.START, Verb.RESTART, Verb.REBOOT, Verb.BOOT, *STOPS)
+_RETRIES = (Verb.START, Verb.RESTART, Verb.REBOOT, Verb.RESUME, Verb.BOOT, *STOPS)
 _HA_MANAGER = "pve-ha-crm"
 _JOB_RUNNERS = ("pvescheduler", "pvedaemon", "vzdump", "pvesr")
 _REPORTED_ASPECTS = (Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB, Aspect.POOL)

@@ -100,8 +100,9 @@ def met_config_lock(failure: Finding) -> bool:
 
 
 def full_storage_of(failure: Finding) -> str:
-    """Return the storage on which the last task of a finding ran out of space, or an empty string."""
-    return _fields_of_last_task(failure).get("full_storage", "")
+    """Return the storage whose lack of space made a task fail or paused a VM, or an empty string."""
+    fields = _fields_of_last_task(failure)
+    return fields.get("storage" if failure.rule == "guest-was-paused" else "full_storage", "")
 
 
 def _fields_of_last_task(failure: Finding) -> Mapping[str, str]:

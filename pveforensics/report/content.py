@@ -11,7 +11,7 @@ from pveforensics.case.document import parse_document
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
+from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_lasting_stop, is_undone_stop
 from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phrase, Purpose, Status, join_names
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
@@ -298,8 +298,10 @@ class ReportContent:
     @property
     def _is_about_requested_stop(self) -> bool:
         """Whether the headline reports a guest that a user stopped, which the status and the rating must not deny."""
-        classes = {finding.class_ for finding in self.look_up(self.summary.findings)}
-        return self.summary.status == Status.NO_FAILURE and classes == {"guest_stopped"}
+        findings = self.look_up(self.summary.findings)
+        is_over = self.summary.status == Status.RECOVERED and all(map(is_undone_stop, findings))
+        classes = {finding.class_ for finding in findings}
+        return (is_over or self.summary.status == Status.NO_FAILURE) and classes == {"guest_stopped"}
 
     @property
     def status(self) -> str:
@@ -310,7 +312,8 @@ class ReportContent:
     def status_name(self) -> str:
         """Return the display name of the status. It does not deny a failure that was accepted."""
         if self._is_about_requested_stop:
-            return "Still stopped"
+            is_lasting = any(map(is_lasting_stop, self.look_up(self.summary.findings)))
+            return "Still stopped" if is_lasting else "Running again"
         if self.summary.news_status == Status.NO_FAILURE:
             return "No new failure"
         if self.summary.status == Status.RECOVERED and self.summary.other_problems and self.ongoing:

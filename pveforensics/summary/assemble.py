@@ -127,7 +127,9 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
         opening = admit_accepted_failures(opening)
     lead = opening.incident
     case = mark_background_errors(case, lead)
-    status = overall_status(index, opening.status, [incident.status for incident in incidents])
+    # The bundle was collected for such a stop, so an older warning of unknown outcome does not decide its status.
+    is_stop_over = lead is not None and lead.is_undone_stop
+    status = overall_status(index, opening.status, [] if is_stop_over else [each.status for each in incidents])
     leading = list(lead.view.findings if lead else opening.findings)
     concurrent = find_concurrent_faults(lead, incidents, index.end)
     case = replace(case, repairs=select_repairs(case.repairs, {finding.id for finding in leading}, concurrent))
@@ -141,7 +143,8 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     stated = _stated_above_status(index, opening, summary, incidents)
     brief = write_brief_status(news, news_status or status, leading, stated, case.impact)
     brief = f"{brief} {describe_ongoing_accepted(case)}".strip()
-    steps = arrange_steps(case, leading, lead.status if lead else opening.status, lead)
+    lead_status = lead.status if lead else opening.status
+    steps = arrange_steps(case, leading, status if is_stop_over else lead_status, lead)
     steps = choose_prevention(steps, lead, case.prevention_done)
     return replace(
         case,

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.marks import WITHHELD
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.assess import list_relevant_changes
 from pveforensics.incidents.case_index import CaseIndex
@@ -174,7 +175,7 @@ def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterat
         return
     at, change = causes[0].at, causes[0].change
     verb, values = word_edit(change.old, change.new if change.old else _deciding_part(causes[0]))
-    if len(values) > _LONGEST_HEADLINE_VALUES:
+    if len(values) > _LONGEST_HEADLINE_VALUES or WITHHELD in values:
         verb, values = "changed", ""
     option = change.key if change.guest else f"{change.key} of {name_subject(change.subject)}"
     if change.key == SECTION_KEY:

@@ -29,7 +29,10 @@ steps:
   - role: change
     text: Create the bridge {need.fields.resource} under System > Network of {node} and apply the change, or select an existing bridge for {every_guest}.
     when: [need.fields.thing=bridge, need.fields.problem=missing]
-    unless: need.fields.new_value
+    unless: [need.fields.new_value, need.fields.unapplied]
+  - role: change
+    text: Review the pending changes under System > Network of {node}, which add {need.fields.resource}. If all of them are intended, click “Apply Configuration”.
+    when: need.fields.unapplied
   - role: check
     text: Check that {need.fields.resource} is still inactive.
     when: [need.fields.thing=bridge, need.fields.problem=inactive]
@@ -58,3 +61,21 @@ examples:
         onboot: 1
         net0: virtio=BC:24:11:00:00:01,bridge=vmbr7,firewall=1
     expect: {commands: ["qm set 100 --net0 virtio=BC:24:11:00:00:01,bridge=vmbr0,firewall=1"], says: [Create the bridge vmbr7]}
+  - name: the bridge was created, but not applied
+    base: node-with-listings
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        memory: 2048
+        onboot: 1
+        net0: virtio=BC:24:11:00:00:01,bridge=vmbr7,firewall=1
+      alpha/etc/network/interfaces: |
+        iface lo inet loopback
+        iface vmbr0 inet manual
+            bridge-ports none
+      alpha/etc/network/interfaces.new: |
+        iface lo inet loopback
+        iface vmbr0 inet manual
+            bridge-ports none
+        iface vmbr7 inet manual
+            bridge-ports none
+    expect: {says: [Review the pending changes], never: [qm set 100]}

@@ -22,6 +22,7 @@ sentences:
     cite: need
     link: [refers to, requires it]
   - text:
+      - {text: "The bridge is only in the pending network configuration (/etc/network/interfaces.new), which has not been applied.", when: need.fields.unapplied}
       - "{need.fields.emptied_at_boot} is emptied at every boot."
       - {text: "The node does have {need.fields.candidate}.", when: need.fields.thing=device}
       - {text: "{need.fields.actual} exists and contains {need.fields.similar}.", when: need.fields.thing=bind|path|device|iso|hookscript|cicustom}

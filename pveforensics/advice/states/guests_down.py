@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import Need, StateContext
-from pveforensics.incidents.failures import is_failed_start
+from pveforensics.incidents.failures import is_failed_start, is_lasting_stop
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
@@ -32,9 +32,8 @@ def find_guests_down(context: StateContext) -> Iterator[Need]:
     for state in context.case.at_end.guests:
         if state.state is GuestState.DOWN or context.index.record_of(state.guest).unstarted:
             found[state.guest] = (GUEST_DOWN, _explain_downtime(context, state.guest, heads))
-    for stop in context.case.findings:
-        if stop.class_ == "guest_stopped":
-            found |= dict.fromkeys(stop.guests, (GUEST_STOPPED, [stop]))
+    for stop in filter(is_lasting_stop, context.case.findings):
+        found |= dict.fromkeys(stop.guests, (GUEST_STOPPED, [stop]))
     for guest, (procedure, findings) in found.items():
         is_removed = any(outage.removed for outage in context.index.outages_of(guest)[-1:])
         if findings and not is_removed:

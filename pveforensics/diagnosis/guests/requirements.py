@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.diagnosis.guests.corrections import find_correction, find_dependent_limit
+from pveforensics.diagnosis.guests.corrections import Correction, find_correction, find_dependent_limit
 from pveforensics.diagnosis.guests.disk_contents import find_unusable_disks
 from pveforensics.diagnosis.guests.obstacles import (
     Obstacle,
@@ -17,13 +17,15 @@ from pveforensics.diagnosis.guests.rejected_settings import find_rejected_settin
 from pveforensics.diagnosis.guests.states import has_own_finding, state_of_obstacle
 from pveforensics.diagnosis.guests.symptoms import GuestSymptom, SymptomFinder, SymptomKind
 from pveforensics.diagnosis.guests.task_errors import TaskError
+from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
-from pveforensics.model.dependencies import RequirementPurpose, ResourceKind
+from pveforensics.model.changes import SECTION_KEY
+from pveforensics.model.dependencies import RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
@@ -79,8 +81,11 @@ def _without_symptom(view: TimelineIndex, finder: SymptomFinder, guest: Guest) -
 
 def _requirement(view: TimelineIndex, guest: Guest, obstacle: Obstacle) -> Interval:
     unmet = obstacle.unmet
-    correction = obstacle.correction or find_correction(guest, unmet)
+    is_unapplied = _is_unapplied_bridge(view, unmet.resource)
+    correction = Correction() if is_unapplied else obstacle.correction or find_correction(guest, unmet)
     details = {"guest": guest.sid, "candidate": correction.candidate, "new_value": correction.new_value}
+    if is_unapplied:
+        details["unapplied"] = "yes"
     details |= find_dependent_limit(guest, unmet.key, correction.new_value)
     if correction.removes and (line := unmet.chain[0].evidence):
         details["removes"] = f"{line.line}{{/^{unmet.key}/d}}"  # This is an expression for sed.
@@ -89,6 +94,15 @@ def _requirement(view: TimelineIndex, guest: Guest, obstacle: Obstacle) -> Inter
     is_stranded = is_disk and bool(guest.landed or guest.came_from)
     is_reported = is_stranded or has_own_finding(unmet) or is_inactive_uplink(view, unmet.resource)
     return state_of_obstacle(obstacle, unmet.user.node, details, is_reported=is_reported)
+
+
+def _is_unapplied_bridge(view: TimelineIndex, resource: Resource) -> bool:
+    """Return whether a bridge is only in interfaces.new, where the web interface keeps changes until they are applied."""
+    if resource.kind is not ResourceKind.BRIDGE:
+        return False
+    pending = (edit for edit in find_edits(view) if edit.is_pending and edit.node == resource.node)
+    added = (edit for edit in pending if edit.is_about("interface") and edit.key == SECTION_KEY and not edit.old)
+    return any(edit.name == resource.name and edit.evidence[0].path.endswith(".new") for edit in added if edit.evidence)
 
 
 def _why_cleared(view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom) -> str:

@@ -26,6 +26,7 @@ class TaskError(Struct, frozen=True):
     """The final error of the task."""
     hook_status: str = ""
     hook: str = ""
+    hook_error: str = ""
     argument: str = ""
     option: str = ""
     unparsed: str = ""

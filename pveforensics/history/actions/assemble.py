@@ -31,6 +31,7 @@ SOURCES: tuple[Callable[[TimelineIndex], Iterable[Action]], ...] = (
     collected.find_network_runs,
     collected.find_storage_commands,
     collected.find_web_requests,
+    collected.find_monitor_resumes,
     collected.find_updates_without_journal,
 )
 """Each source yields what it sees, even if another one shows the same action."""

@@ -2,6 +2,8 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from itertools import filterfalse
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -14,7 +16,9 @@ from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.changes.logged import changes_zfs_setup
 from pveforensics.history.changes.packages import find_package_changes
 from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_requests import guest_requests
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
+from pveforensics.history.storage.resumed_writers import find_resume_by_monitor
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes
@@ -33,6 +37,7 @@ _PROXY_RETRY_US = 10 * SECOND
 """pveproxy replaces failed workers every 5 seconds, so a denial that persists is logged again within this time."""
 _RETRY_US = 10 * MINUTE
 _WRITTEN_BY_PMXCFS = "/etc/corosync/corosync.conf"
+_WRITTEN_BY_RELOAD = ("/etc/network/interfaces.d/sdn", "/etc/iproute2/rt_tables.d/ifupdown2_")
 _SUFFIX_OF_COPY = LazyPattern(r"(?:\.~\d+)?~$|[._-](?:bak|backup|old|orig|save)(?:[._-]?\d[\d._-]*)?$")
 _SAVED_GUEST_FILE = LazyPattern(r"/root/\d+\.conf")
 _GUEST_VOLUME = LazyPattern(r"(?<![a-z])(?:vm|base|subvol)-(?P<vmid>\d+)-")
@@ -78,13 +83,24 @@ def find_changed_files(view: TimelineIndex) -> Iterator[Action]:
         node: min((log.start.us for log in view.coverage_of(node)), default=FOREVER_US) for node in view.nodes
     }
     compared = {(edit.node, edit.file, edit.at.us) for edit in find_edits(view) if edit.at}
-    for listed in _without_saved_copies(list(_changes_apart_from_boots(view, "changed_files"))):
+    changes = _without_saved_copies(list(_changes_apart_from_boots(view, "changed_files")))
+    for listed in filterfalse(partial(_is_part_of_reload, view), changes):
         at, node, row, _ = listed
         if row["path"] == _WRITTEN_BY_PMXCFS or at.us < logs_begin_us.get(node, FOREVER_US):
             continue
         is_unpacked = not _was_written(row) and upgrades[node].any_between(at.us - MINUTE, at.us + MINUTE)
         if not is_unpacked and (node, row["path"], at.us) not in compared:
             yield _file_action(listed, ResourceKind.FILE)
+
+
+def _is_part_of_reload(view: TimelineIndex, listed: _DatedRow) -> bool:
+    """Return whether the task that applies the network configuration renamed or generated a file."""
+    path = listed.row["path"]
+    is_renamed = path == "/etc/network/interfaces" and not _was_written(listed.row)
+    if not is_renamed and not path.startswith(_WRITTEN_BY_RELOAD):
+        return False
+    tasks = (task for task in tasks_of_node(view, listed.node) if (task.type, task.tid) == ("srvreload", "networking"))
+    return any(_began_within(task, listed.at.us - _SAME_LINE_US, listed.at.us + SECOND) for task in tasks)
 
 
 def _without_saved_copies(changes: Sequence[_DatedRow]) -> Iterator[_DatedRow]:
@@ -231,6 +247,16 @@ def find_web_requests(view: TimelineIndex) -> Iterator[Action]:
                 yield Action(
                     request.at, "", verb, resource, ActionTrace.REQUEST, request.evidence, request.user, detail=detail
                 )
+
+
+def find_monitor_resumes(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the monitor commands that likely ended a pause."""
+    resumes = (task for task in guest_requests(view) if task.type == "qmresume" and task.has_succeeded)
+    for resume in resumes:
+        if command := find_resume_by_monitor(view, resume):
+            guest = guest_resource(resume.guest)
+            action = Action(command.at, resume.node, Verb.RESUME, guest, ActionTrace.REQUEST, command.evidence)
+            yield replace(action, actor=command.user, detail="with a monitor command (likely)", is_inferred=True)
 
 
 def find_updates_without_journal(view: TimelineIndex) -> Iterator[Action]:

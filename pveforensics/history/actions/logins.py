@@ -29,6 +29,7 @@ def find_logins(view: TimelineIndex) -> tuple[Login, ...]:
     return tuple(sorted(logins, key=lambda login: login.start.us))
 
 
+@remembered
 def find_collections(view: TimelineIndex) -> tuple[Instant, ...]:
     """Return when somebody logged in to collect a bundle, in order of time."""
     sessions = (login for node in view.nodes for login in _logged_sessions(view, node))

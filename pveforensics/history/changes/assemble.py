@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.changes.boots import find_boot_changes
 from pveforensics.history.changes.edits import find_edits
@@ -39,6 +40,7 @@ _SUBJECTS_OF_REQUESTS = (
     (r"cluster/replication", "file:/etc/pve/replication.cfg"),
     (r"storage", f"file:{STORAGE_CFG}"),
 )
+_DELETED_IMAGE = LazyPattern(rf"{_NODE}/storage/[^/]+/content/(?P<volume>[\w.-]+:iso/.+)")
 _WRITE_SECONDS = (-2, -1, 0, 1)
 """A request is logged when it has ended, so the file is saved at these offsets from its time."""
 
@@ -46,11 +48,21 @@ _WRITE_SECONDS = (-2, -1, 0, 1)
 def find_changes(view: TimelineIndex, intervals: Sequence[Interval]) -> tuple[Change, ...]:
     """Return all changes sorted by time, with undated ones last."""
     logged = [*find_package_changes(view), *find_boot_changes(view, intervals), *find_logged_changes(view)]
+    logged += _deleted_images(view)
     outcomes = {(change.node, change.subject, change.new) for change in logged if change.key}
     edits = [edit for edit in find_edits(view) if (edit.node, edit.subject, edit.new) not in outcomes]
     every = list(_without_compared_files(view, add_authors(view, [*logged, *edits, *find_modified_files(view)])))
     every.sort(key=lambda change: (change.at is None, change.at.us if change.at else 0, change.node, change.what))
     return tuple(without_side_effects(every))
+
+
+def _deleted_images(view: TimelineIndex) -> Iterator[Change]:
+    """Yield the ISO images that were deleted through the API, which does not check whether a guest refers to them."""
+    for at, user, method, path, lines in web_requests(view):
+        if method == "DELETE" and (found := _DELETED_IMAGE.fullmatch(path)):
+            what = f"the ISO image {found['volume']} was deleted"
+            node = view.resolve(found["node"])
+            yield Change(at, node, what, "task", lines, actor=user, subject=f"volume:{found['volume']}")
 
 
 def _without_compared_files(view: TimelineIndex, every: Sequence[Change]) -> Iterator[Change]:

@@ -6,6 +6,7 @@ from itertools import pairwise, takewhile
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.history.actions.logins import find_collections
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.episodes import end_of_logs_us, is_stopping
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US, STOPS
@@ -16,11 +17,12 @@ from pveforensics.history.guests.guest_requests import (
     is_stop_for_unlogged_reboot,
     requests_between,
 )
+from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event, Evidence, Interval
+from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.model.actions import HA
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import REBOOTING_TASKS, REMOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
@@ -229,6 +231,7 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     """Yield `guest:<sid>@<n>` exited for a process that ended unrequested, or left_stopped after a user's recent stop.
 
     The state is stayed_off if the guest recently stopped with its node or from inside, and nothing starts it again.
+    It is started_again if somebody has since undone such a stop.
     """
     node = down.fields["node_before"]
     subject = f"{down.subject}@{node}"
@@ -244,6 +247,41 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         yield replace(down, subject=subject, state="left_stopped", fields={**fields, "actor": actor})
     elif is_recent and (why := _why_left_off(down, setup)):
         yield replace(down, subject=subject, state="stayed_off", fields={"why": why})
+    elif is_recent and (why := _why_started_again(view, down, setup)):
+        fields |= {"actor": actor, "why": why, "closed_by": ClosedBy.BACK.value}
+        yield replace(down, subject=subject, state="started_again", fields=fields)
+
+
+def _why_started_again(view: TimelineIndex, down: Interval, setup: GuestSetup) -> str:
+    """Return why a guest was off until a start that worked at once, or an empty string.
+
+    Most such stops are routine. One can be the reason for a bundle only if an earlier bundle was collected before its end.
+    """
+    since, until = down.start, down.end
+    if since is None or until is None or not down.is_planned or until.us - since.us < MINUTE:
+        return ""
+    start = _only_start(view, setup.guest, since, until)
+    if start is None or not any(collected < until for collected in find_collections(view)):
+        return ""
+    if down.fields.get("request") == "stop" and "@" in down.fields.get("actor", "") and setup.should_run:
+        return "request"
+    is_due_to_boot = down.fields.get("request") == "node_shutdown" and not setup.has_ha
+    return "no_onboot" if is_due_to_boot and _was_left_out_at_boot(view, start, since) else ""
+
+
+def _only_start(view: TimelineIndex, guest: str, since: Instant, until: Instant) -> GuestRequest | None:
+    """Return the start of a guest in a period if it worked at the first attempt, and was not that of a boot."""
+    starts = [task for task in requests_between(view, guest, since.us, until.us) if task.type in STARTING_TASKS]
+    is_plain = len(starts) == 1 and starts[0].has_succeeded and starts[0].program != "pve-guests"
+    return starts[0] if is_plain else None
+
+
+def _was_left_out_at_boot(view: TimelineIndex, start: GuestRequest, stopped: Instant) -> bool:
+    """Return whether the node of a stopped guest booted well before a start, without being set to start the guest."""
+    boot = view.boot_at(start.node, start.at)
+    if boot is None or boot.start is None or not stopped.us < boot.start.us < start.at.us - MINUTE:
+        return False
+    return starts_at_boot(view, start.guest, start.node, boot.start) is False
 
 
 def _why_left_off(down: Interval, setup: GuestSetup) -> str:

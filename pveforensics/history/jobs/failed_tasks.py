@@ -290,6 +290,11 @@ def _full_backup_storage(task: NodeTask) -> str:
     return task.target if any(_ARCHIVE_WRITER.search(line.text) for line in task.evidence) else ""
 
 
+def _quotable_error(task: NodeTask, reason: str) -> str:
+    """Return the reason of a failure, or else the line that says at least which hook of a container failed."""
+    return reason or task.details.get("hook_error", "")
+
+
 def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -> Interval:
     """Return the state of a failed task. Its `reason` is the original error, without the lines that passed it on."""
     error = shorten_command(task.status)[:300]
@@ -313,6 +318,7 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
         "from_node": "" if task.node in (task.target, UNKNOWN) else task.node,
         "target": task.target,
         "reason": reason,
+        "quote": _quotable_error(task, reason),
         "volume": _volume_in(reason),
         "full_storage": _full_backup_storage(task),
         **_missing_disk(reason),

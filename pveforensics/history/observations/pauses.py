@@ -7,18 +7,18 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
 from pveforensics.history.guests.paused_guests import paused_guests
-from pveforensics.history.storage.sampled_storages import find_exhaustion
+from pveforensics.history.storage.resumed_writers import (
+    PAUSE_TASKS,
+    REPAIR_S,
+    exhausted_storages,
+    find_resume_by_monitor,
+)
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.metrics.samples import MetricSubject, Quantity
+from pveforensics.metrics.samples import Quantity
 from pveforensics.model import Interval, cite_sample
 from pveforensics.model.dependencies import Defect, DefectKind
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
-from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import Meaning
-
-_TASKS = ("qmpause", "qmresume", "qmstart")
-_REPAIR_S = 1800
-"""The steps of one repair follow each other within this time."""
 
 
 def observe_pauses(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observation]:
@@ -26,7 +26,7 @@ def observe_pauses(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Obser
 
     A task that resumes a running VM also succeeds, so a pause needs a second sign: its request, or a full storage.
     """
-    relevant = (task for task in guest_requests(view) if task.type in _TASKS and task.has_succeeded)
+    relevant = (task for task in guest_requests(view) if task.type in PAUSE_TASKS and task.has_succeeded)
     for tasks in group_by_key((task.guest, task) for task in relevant).values():
         for previous, task, following in zip((None, *tasks), tasks, (*tasks[1:], None), strict=False):
             if task.type != "qmresume":
@@ -49,21 +49,18 @@ def _on_full_storage(
     view: TimelineIndex, previous: GuestRequest | None, resume: GuestRequest, following: GuestRequest | None
 ) -> Iterator[Observation]:
     """Yield the pause before a resume, if a storage of the VM had filled up, and whether that resume helped."""
-    # The repair may have moved the disk away before the resume.
-    times = (resume.at.plus(-_REPAIR_S), resume.at)
-    disks = (disk for at in times for disk in setup_of(view).disks(resume.guest, at).value or ())
-    for storage in sorted({disk.storage for disk in disks}):
-        subject = MetricSubject("storage", storage, resume.node)
-        full = find_exhaustion(view.timeline.metric_store, subject, previous.at if previous else None, resume.at)
-        if full is None:
-            continue
+    for storage, full in exhausted_storages(view, resume, previous.at if previous else None, resume.at):
         defect = Defect(DefectKind.FULL, actual=storage, evidence=(cite_sample(full.first, Quantity.DISK_USED),))
         pause = replace(_of_task(resume, Effect.PAUSED), at=resume.at.meant_as(Meaning.DETECTED), defect=defect)
         if full.last_free:
             lines = (cite_sample(full.last_free, Quantity.DISK_USED),)
             yield replace(pause, at=full.last_free.at.meant_as(Meaning.LAST_LINE), evidence=lines)
         yield pause
-        yield from _end_of_pause(view, resume, following, is_still_full=full.persists)
+        if command := find_resume_by_monitor(view, resume):
+            cited = (*resume.evidence, *command.evidence)
+            yield Observation(pause.capability, command.at, None, cited, node=resume.node, actor=command.user)
+        else:
+            yield from _end_of_pause(view, resume, following, is_still_full=full.persists)
         return
 
 
@@ -75,7 +72,7 @@ def _end_of_pause(
         if resume.guest not in paused_guests(view):
             yield _of_task(resume, None)
         return
-    is_next_attempt = following.type != "qmpause" and following.at.seconds_since(resume.at) < _REPAIR_S
+    is_next_attempt = following.type != "qmpause" and following.at.seconds_since(resume.at) < REPAIR_S
     if not (is_still_full and is_next_attempt):
         yield _of_task(resume, None)
     elif following.type == "qmstart":

@@ -18,8 +18,16 @@ _TARGETS = ("iscsi", "iscsidirect")
 def storages_of_sign(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> Sequence[str]:
     """Return the IDs of the node's storages that a sign is about, as far as the configuration shows them."""
     if sign.by == "id":
-        return [sign.name]
+        return _storages_on_mount(view, node, sign.name, at) or [sign.name]
     return _find_storages(view, node, sign.by, sign.name, sign.kind, at)
+
+
+def _storages_on_mount(view: TimelineIndex, node: str, name: str, at: Instant | None) -> list[str]:
+    """Return the storages whose directory is on a file system, which `df` names only by its mount point."""
+    if not name.startswith("/"):
+        return []
+    users = setup_of(view).users_of(Resource(ResourceKind.MOUNT, name, node), at).or_else(())
+    return [user.name for user in users if user.kind is ResourceKind.STORAGE]
 
 
 def storages_mounted_by(view: TimelineIndex, event: Event) -> list[str]:

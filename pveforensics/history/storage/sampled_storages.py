@@ -32,6 +32,7 @@ class Exhaustion(NamedTuple):
 
     last_free: MetricSample | None
     first: MetricSample
+    last: MetricSample
     persists: bool
 
 
@@ -49,7 +50,7 @@ def find_exhaustion(
     free = newest_first[len(full) :]
     if free and free[0].is_average:
         del free[0]  # The storage may have filled up within the time of this average.
-    return Exhaustion(next(iter(free), None), full[-1], persists=full[0] is measured[-1])
+    return Exhaustion(next(iter(free), None), full[-1], full[0], persists=full[0] is measured[-1])
 
 
 def _is_exhausted(sample: MetricSample) -> bool:

@@ -6,11 +6,14 @@ from collections.abc import Iterable, Iterator
 from collections.abc import Set as AbstractSet
 
 from msgspec import Struct, convert
+from msgspec.structs import replace
 
+from pveforensics.common.marks import WITHHELD
 from pveforensics.model import Change, Finding, History, RequirementRow
 from pveforensics.model.changes import SECTION_KEY
 from pveforensics.model.dependencies import DefectKind, Resource, ResourceKind
 from pveforensics.resources import read_table
+from pveforensics.rulepack.errors import look_up_error
 from pveforensics.setup.service_table import SERVICES
 
 _INTERFACE_KINDS = ("bridge", "bond", "vlan", "nic", "card", "tag")
@@ -20,6 +23,7 @@ _SPECIFIC_WORD = re.compile(r"(?=.{4})(?:/.*|.*[a-z].*\d.*|[\d.]{7,})")
 _UNIT_FILE = re.compile(r"file:/etc/systemd/system/(?P<unit>[^/]+?)(?:\.service)?(?:\.d/.*)?")
 _WEAR = (DefectKind.DOWN, DefectKind.FAILED, DefectKind.FULL, DefectKind.NO_INODES, DefectKind.READ_ONLY)
 """These defects also arise without any change, in a resource that was configured correctly."""
+_ERRORS_THAT_QUOTE_AN_OPTION = ("bridge-missing", "volume-missing")
 _KEYS_OF_DEFECTS = {
     DefectKind.DISABLED: ("disable", "enabled", "bridge-vlan-aware"),
     DefectKind.RESTRICTED: ("nodes", "map", "strict", "restricted"),
@@ -53,10 +57,18 @@ class Footing(Struct, frozen=True):
     nodes: frozenset[str]
     terms: frozenset[str]
     need: RequirementRow | None = None
+    refusal: str = ""
+    """The error of a failed start, if it names something that the guest refers to and that is not there."""
+    missing_volume: str = ""
+    missing_bridge: str = ""
 
     def is_touched_by(self, change: Change) -> bool:
         """Return whether a change concerns one of the things or parts, on a node where that matters."""
         if self.has_wear and _only_sets_up_storage(change):
+            return False
+        if change.is_about("volume"):
+            return self.is_explained_by(change)
+        if self._is_beside_refusal(change):
             return False
         is_local = not change.node or change.node in self.nodes
         if change.guest:
@@ -66,12 +78,21 @@ class Footing(Struct, frozen=True):
             return self.need is None or not change.file or self.has_wear or self.is_explained_by(change)
         return self._is_of_a_part(change, is_local=is_local)
 
+    def _is_beside_refusal(self, change: Change) -> bool:
+        """Return whether an option of a guest got a value that has nothing to do with what its start lacked."""
+        is_known_value = bool(change.guest and change.key and change.new) and WITHHELD not in change.new
+        return bool(self.refusal) and is_known_value and terms_in(self.refusal).isdisjoint(terms_in(change.new))
+
     def _is_of_a_part(self, change: Change, *, is_local: bool) -> bool:
         parts = (part for part in self.parts if is_local or part.spans_cluster)
         return any(change.subject.startswith((*part.settings, *part.software)) for part in parts)
 
     def is_explained_by(self, change: Change) -> bool:
         """Return whether a change brought in the value that is wrong, or took away the one that is needed."""
+        if change.is_about("volume"):
+            return change.subject == self.missing_volume
+        if change.guest and self.missing_bridge and f"bridge={self.missing_bridge}" in change.new.split(","):
+            return self.missing_bridge not in terms_in(change.old)
         if change.kind != "config":
             return self.need is not None and change.kind == "package" and change.subject == name_thing(self.need.needs)
         # Without the old value, a name in the new one may have been there, and working, all along.
@@ -166,7 +187,9 @@ def footing_of_need(need: RequirementRow, finding: Finding) -> Footing:
     nodes = {subject.rpartition("@")[2] for subject in subjects if "@" in subject} | set(finding.nodes)
     # A service on the way down works as far as its own files and packages go.
     things = frozenset(name_thing(subject) for subject in subjects if not subject.startswith("service:"))
-    return Footing(things | _with_files([need.needs]), parts_of(below), frozenset(nodes), terms, need)
+    footing = Footing(things | _with_files([need.needs]), parts_of(below), frozenset(nodes), terms, need)
+    is_volume_missing = need.defect == DefectKind.MISSING and need.needs.startswith("volume:")
+    return replace(footing, missing_volume=name_thing(need.needs)) if is_volume_missing else footing
 
 
 def footing_of_fault(fault: Finding, history: History) -> Footing:
@@ -182,7 +205,20 @@ def footing_of_fault(fault: Finding, history: History) -> Footing:
     if PARTS["firewall"] in parts:
         things |= {f"firewall:{node}" for node in fault.nodes}
     terms = _names_in(fault, history, with_addresses=PARTS["cluster"] in parts)
-    return Footing(things, parts, frozenset(fault.nodes), terms)
+    return _with_refusal(Footing(things, parts, frozenset(fault.nodes), terms), fault)
+
+
+def _with_refusal(footing: Footing, fault: Finding) -> Footing:
+    """Return a footing with what a first failed start reported as missing. The repair may have removed the reference."""
+    reason = fault.facts[0].first.fields.get("reason", "") if fault.rule == "guest-start-failed" and fault.facts else ""
+    known = look_up_error(reason)
+    if known is None or known.meaning.id not in _ERRORS_THAT_QUOTE_AN_OPTION:
+        return footing
+    footing = replace(footing, missing_bridge=known.fields.get("bridge", ""))
+    if volume := known.fields.get("volume"):
+        footing = replace(footing, things=footing.things | {f"volume:{volume}"}, missing_volume=f"volume:{volume}")
+    # The tools of a storage have other names for a volume than the configuration does.
+    return replace(footing, refusal=reason) if not volume or ":" in volume else footing
 
 
 def excluding_rules(finding: Finding) -> list[str]:

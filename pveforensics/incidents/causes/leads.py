@@ -18,6 +18,7 @@ from pveforensics.incidents.failed_objects import find_objects, first_of_last_bu
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, nodes_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US
+from pveforensics.incidents.unlogged_changes import full_storage_of
 from pveforensics.model import LIKELY, CauseBasis, Finding
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Login, Verb
 from pveforensics.model.changes import REWRITTEN_FILES, ChangeRole
@@ -68,6 +69,8 @@ def has_open_cause(incident: AssessedIncident) -> bool:
     """Return whether it is unknown why the first fault of an incident happened."""
     root = incident.cause.finding
     if not incident.has_failed or any(candidate.role is ChangeRole.CAUSE for candidate in incident.changes):
+        return False
+    if full_storage_of(root):
         return False
     if incident.cause.basis is CauseBasis.UNKNOWN:
         return True

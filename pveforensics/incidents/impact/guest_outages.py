@@ -12,7 +12,7 @@ from msgspec.structs import asdict, replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failure, withholds_quorum
+from pveforensics.incidents.failures import is_failure, is_lasting_stop, withholds_quorum
 from pveforensics.incidents.impact.guest_surroundings import (
     find_obstacles,
     has_delayed_start,
@@ -137,7 +137,7 @@ class _OutageFinder:
 
     @cached_property
     def _requested_stops(self) -> Mapping[str, Sequence[Finding]]:
-        stops = (finding for finding in self._index.case.findings if finding.class_ == "guest_stopped")
+        stops = filter(is_lasting_stop, self._index.case.findings)
         return group_by_key((guest, stop) for stop in stops for guest in stop.guests)
 
     @cached_property

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.guests.records import EndOfLogs, GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failed_start, is_failure, withholds_quorum
+from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, withholds_quorum
 from pveforensics.incidents.impact.disk_losses import DiskLoss
 from pveforensics.model import FailureHarm, Finding, GuestAtEnd, GuestState, NodeAtEnd, NodeState
 from pveforensics.model.wording import sort_names
@@ -76,7 +76,7 @@ def _affected_guests(index: CaseIndex) -> tuple[set[str], set[str]]:
     case = index.case
     affected = {hit.guest for incident in case.incidents for hit in incident.guests if hit.planned is not True}
     in_doubt = set(affected)
-    affected.update(guest for stop in case.findings if stop.class_ == "guest_stopped" for guest in stop.guests)
+    affected.update(guest for stop in filter(is_lasting_stop, case.findings) for guest in stop.guests)
     for failure in filter(is_failure, case.findings):
         affected.update(failure.guests)
         if _raises_doubt(index, failure):

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import duration_of, joint_data_age, joint_duration
-from pveforensics.incidents.failures import is_failure, is_risk
+from pveforensics.incidents.failures import is_failure, is_lasting_stop, is_risk, is_undone_stop
 from pveforensics.model import Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
 from pveforensics.model.wording import count_words
 from pveforensics.resources import read_table
@@ -51,7 +51,9 @@ def rate_impact(
 
 
 def _why_no_failure(findings: Sequence[Finding]) -> str:
-    if {finding.class_ for finding in findings} == {"guest_stopped"}:
+    if findings and all(map(is_undone_stop, findings)):
+        return "Nothing failed, and the logs do not show whether the downtime was intended."
+    if findings and all(map(is_lasting_stop, findings)):
         return "The stop was requested, but the logs do not show whether it was meant to last."
     is_only_risk = bool(findings) and all(map(is_risk, findings))
     return "This is a risk, not a failure." if is_only_risk else "No failure was found that affected a guest."

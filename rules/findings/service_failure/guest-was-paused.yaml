@@ -1,7 +1,7 @@
 id: guest-was-paused
 class: service_failure
 title: "{guests} had to be resumed[[ on {node}]]"
-summary: "{guests} had to be resumed at {pause.end}.[[ {pause.fields.actor} ran that task.]][[ Storage {pause.fields.storage} had been full shortly before, which pauses a VM that writes to it.]]"
+summary: "{guests} had to be resumed at {pause.end}.[[ {pause.fields.actor} requested that.]][[ Storage {pause.fields.storage} had been full shortly before, which pauses a VM that writes to it.]]"
 headline:
   subject: "{guests}"
   says: "was paused"

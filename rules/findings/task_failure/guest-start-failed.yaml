@@ -5,7 +5,7 @@ summary: "{guests} could not be started[[ on {node}]][[ at {task.end}]][[: “{t
 headline:
   subject: "{guests}"
   says: "could not be started[[ on {node}]]"
-  detail: "[[{task.fields.reason}]]"
+  detail: "[[{task.fields.quote}]]"
 check: "Failed guest start tasks"
 course: event
 impact: {effect: unknown, text: "Start failed"}

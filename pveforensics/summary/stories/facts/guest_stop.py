@@ -1,5 +1,8 @@
 """The facts about a guest that a user stopped, or whose process ended without a request."""
 
+from pveforensics.model.action_wording import describe_actions
+from pveforensics.model.actions import Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
@@ -8,6 +11,7 @@ FACTS = {
     "request": "`stop`, `shutdown`, `rollback` or `hibernation`, if the task shows which of them was requested.",
     "is_unmanaged": "The HA configuration is in the bundle and does not list the guest.",
     "stays_down": "No later start is logged.",
+    "restart": "A clause that says who started the guest again.",
 }
 
 _REQUEST_OF_TASK = {
@@ -35,7 +39,17 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "request": _find_request(context),
         "is_unmanaged": not is_managed and context.configuration.resources is not None,
         "stays_down": StoryFact(stop.end is None, guests=(guest,)),
+        "restart": _find_restart(context, guest),
     }
+
+
+def _find_restart(context: StoryContext, guest: str) -> StoryFact | None:
+    stop = context.finding
+    if stop.start is None or stop.end is None:
+        return None
+    actions = context.index.actions.on_resource(Resource(ResourceKind.GUEST, guest), stop.start.us, stop.end.us)
+    start = next((action for action in reversed(actions) if action.verb is Verb.START), None)
+    return StoryFact(describe_actions([start]), start.evidence, start.at) if start else None
 
 
 def _find_request(context: StoryContext) -> str | None:

@@ -222,7 +222,7 @@ def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[st
     """
     if fields["result"] != "error":
         return {}
-    if fields["type"] in ("qmstart", "vzstart"):
+    if fields["type"] in ("qmstart", "vzstart", "vzreboot"):
         return details_of_failed_start(lines)
     if fields["type"] != "vzdump":
         return {"guest_stopped": "yes"} if has_lost_guest(lines) else {}

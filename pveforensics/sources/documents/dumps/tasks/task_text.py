@@ -75,10 +75,11 @@ _START_DETAILS = (
     LazyPattern(rf"(?m)^kvm: -\S+ \S*?\b(?:id=|drive-)(?P<option>{_NUMBERED_OPTION})\b\S*: (?!warning|info)"),
     LazyPattern(r'(?:at line "|parse config: |config key "|configuration key ")(?P<option>lxc\.[\w.-]{1,80})'),
     LazyPattern(r"Failed to run (?:lxc\.hook\.)?(?P<hook>autodev|mount|pre-mount|pre-start|start-host|start)\b"),
+    LazyPattern(r"(?P<hook_error>Failed to run (?:lxc\.hook\.[a-z-]{1,20}|[a-z-]{1,20} hooks))"),
     LazyPattern(r"unable to parse value of '(?P<unparsed>\w{1,30})'"),
     LazyPattern(r"expected sequence number (?P<sync_step>\d{1,2})\b"),
 )
-START_DETAILS = ("hook_status", "hook", "argument", "option", "unparsed", "sync_step")
+START_DETAILS = ("hook_status", "hook", "hook_error", "argument", "option", "unparsed", "sync_step")
 
 
 class TaskText(Struct, frozen=True):
@@ -422,6 +423,7 @@ def details_of_failed_start(lines: Sequence[str]) -> dict[str, str]:
     `hook` is the LXC hook that failed, and `hook_status` the exit status of the pre-start hook. `argument` is the name
     of the argument that QEMU refused, and `option` the key of the guest's configuration that the error names.
     `unparsed` is the first key with an invalid value, and `sync_step` the number of the step at which LXC gave up.
+    `hook_error` has the words with which LXC reported the hook.
     """
     text = "\n".join(line[:_LONGEST_START_LINE] for line in lines[:_MOST_START_LINES])
     matches = filter(None, (pattern.search(text) for pattern in _START_DETAILS))

@@ -1,0 +1,70 @@
+id: guest-started-again
+class: guest_stopped
+title: "{guests} was stopped and started again[[ on {node}]]"
+summary: "{guests} was down[[ on {node}]] from {stop.start} to {stop.end} because {stop.fields.why}."
+phrases:
+  stop.fields.why:
+    request: "{stop.fields.actor} stopped it"
+    no_onboot: "“Start at boot” was not enabled when the node rebooted"
+headline:
+  subject: "{guests}"
+  says: "went down"
+  since: "has been down"
+  since_many: "have been down"
+  now: "is stopped"
+  now_many: "are stopped"
+  recovered: "was started again"
+  because: "{stop.fields.why}"
+check: {name: "Stops that somebody undid", fallback: true}
+course: outage
+criticality: info
+severity_reason: "a stop on request is not a failure"
+confidence: 0.97
+per: node
+find:
+  - {as: stop, state: guest.started_again, on: same}
+guests: "{stop.fields.guest}"
+why: |
+  A stop that was not meant to last looks like planned work in the logs. It leads the report only if it is the last
+  event, and an earlier bundle was collected during it or after all outages.
+not_to_confuse:
+  - "A guest whose start failed after the stop."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-qm.html#qm_startup_and_shutdown
+examples:
+  - name: a bundle is collected while the VM is stopped
+    lines:
+      alpha: |
+        Mar 14 02:00:01 alpha CRON[2302]: (root) CMD (true)
+        Mar 14 02:09:58 alpha pvedaemon[731]: <helpdesk@pve> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve:
+        Mar 14 02:10:02 alpha pvedaemon[731]: <helpdesk@pve> end task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve: OK
+        Mar 14 02:12:00 alpha sshd[3000]: Accepted publickey for root from 192.0.2.9 port 40022 ssh2
+        Mar 14 02:12:02 alpha systemd[1]: Started systemd-timedated.service - Time & Date Service.
+        Mar 14 02:12:30 alpha sshd[3000]: pam_unix(sshd:session): session closed for user root
+        Mar 14 02:14:58 alpha pvedaemon[731]: <ops@pve> starting task UPID:alpha:0000138F:000C5B48:69B4C4A2:qmstart:103:ops@pve:
+        Mar 14 02:15:02 alpha pvedaemon[731]: <ops@pve> end task UPID:alpha:0000138F:000C5B48:69B4C4A2:qmstart:103:ops@pve: OK
+        Mar 14 02:17:01 alpha CRON[2302]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |
+        cores: 2
+        memory: 2048
+        onboot: 1
+    expect: {fires: {nodes: [alpha]}}
+  - name: a routine stop and start
+    lines:
+      alpha: |
+        Mar 14 02:00:01 alpha CRON[2302]: (root) CMD (true)
+        Mar 14 02:09:58 alpha pvedaemon[731]: <helpdesk@pve> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve:
+        Mar 14 02:10:02 alpha pvedaemon[731]: <helpdesk@pve> end task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve: OK
+        Mar 14 02:14:58 alpha pvedaemon[731]: <ops@pve> starting task UPID:alpha:0000138F:000C5B48:69B4C4A2:qmstart:103:ops@pve:
+        Mar 14 02:15:02 alpha pvedaemon[731]: <ops@pve> end task UPID:alpha:0000138F:000C5B48:69B4C4A2:qmstart:103:ops@pve: OK
+        Mar 14 02:17:01 alpha CRON[2302]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |
+        cores: 2
+        memory: 2048
+        onboot: 1
+    expect: {fires: false}
+  - name: no logs
+    base: three-nodes
+    expect: {could_not_check: true}

@@ -1,0 +1,138 @@
+"""What the report says about a guest that was paused, was left stopped, or did not start."""
+
+import pytest
+from collected_state import DAY, case_of, log, output
+from invariants import SUMMARY_CHECKS
+
+from pveforensics.case.document import make_document
+from pveforensics.report.terminal import terminal_answer
+from pveforensics.timebase import SECOND, parse_moment
+
+START = parse_moment(f"{DAY}T09:30:00Z")
+CONFIGURATION = "cores: 1\nmemory: 512\nonboot: 1\nscsi0: ssd:100/vm-100-disk-0.qcow2,size=8G\n"
+ISO = "local:iso/setup.iso"
+
+
+def clock(second):
+    return START.plus(second).iso()[11:19]
+
+
+def task(second, kind, result="OK", user="root@pam"):
+    began = START.us // SECOND + second
+    upid = f"UPID:oak:{began % 65536:08X}:{(second + 9000) * 100:08X}:{began:08X}:{kind}:100:{user}:"
+    messages = (f"starting task {upid}", f"end task {upid} {result}")
+    return [(second, f"pvedaemon[900]: <{user}> {message}") for message in messages]
+
+
+def collection(second):
+    return [
+        (second, f"sshd[{second + 2000}]: Accepted publickey for root from 192.0.2.9 port 40022 ssh2"),
+        (second + 2, "systemd[1]: Started systemd-timedated.service - Time & Date Service."),
+        (second + 20, f"sshd[{second + 2000}]: pam_unix(sshd:session): session closed for user root"),
+    ]
+
+
+def requests(*calls):
+    rows = (
+        f"time={START.us // SECOND + second}\tuser=ops@pve\tmethod={method}\tpath=nodes/oak/{path}\tstatus=200\n"
+        for second, method, path in calls
+    )
+    return {"oak/commands/web-changes.txt": output("query web_changes", "".join(rows), at=clock(900))}
+
+
+def usage(full_until):
+    used = ((START.us // SECOND + at, 1000 if 0 < at < full_until else 600) for at in range(-100, 900, 10))
+    samples = "".join(f"update /var/lib/rrdcached/db/pve2-storage/oak/ssd {at}:1000:{size}\n" for at, size in used)
+    return {"oak/var/lib/rrdcached/journal/rrd.journal.1777000000.0": samples}
+
+
+def analyzed(folder, lines, files=()):
+    logged = (f"{clock(second)} {text}" for second, text in (*task(-900, "qmstart"), *lines))
+    listing = "      VMID NAME  STATUS     MEM(MB)    BOOTDISK(GB) PID\n       100 web   running    512   8.00 0\n"
+    bundle = {
+        "oak/var/log/syslog": log(*logged, until=clock(900)),
+        "oak/etc/pve/nodes/oak/qemu-server/100.conf": CONFIGURATION,
+        "oak/commands/qm-list.txt": output("qm list", listing, at=clock(900)),
+    }
+    case = case_of(folder, bundle | dict(files))
+    assert [(check.__name__, fault) for check in SUMMARY_CHECKS for fault in check(case)] == []
+    return case
+
+
+def screen_of(case):
+    return " ".join(terminal_answer(make_document(case), width=100).split())
+
+
+def test_a_monitor_command_ends_the_pause_that_a_resume_on_the_full_storage_did_not(tmp_path):
+    files = usage(500) | requests((400, "POST", "qemu/100/monitor"), (555, "POST", "qemu/100/monitor"))
+    case = analyzed(tmp_path, task(305, "qmresume"), files)
+    assert [(row.effect, row.duration_s) for row in case.downtimes] == [("hung", 555)]
+    (incident,) = case.summary.incidents
+    assert [(step.actor, step.result) for step in incident.response if step.actor] == [
+        ("root@pam", "no_effect"),
+        ("ops@pve", "ended"),
+    ]
+    assert "storage ssd filled up" in screen_of(case)
+    assert "Leads:" not in screen_of(case)
+
+
+@pytest.mark.parametrize(("full_until", "commands"), [(300, [555]), (500, range(310, 900, 60))])
+def test_a_monitor_command_after_a_resume_that_worked_or_from_a_tool_prolongs_no_pause(tmp_path, full_until, commands):
+    files = usage(full_until) | requests(*((second, "POST", "qemu/100/monitor") for second in commands))
+    case = analyzed(tmp_path, task(305, "qmresume"), files)
+    assert [(row.effect, row.duration_s) for row in case.downtimes] == [("hung", 305)]
+
+
+STOP_AND_START = [*task(300, "qmstop", user="ci@pve"), *task(600, "qmstart", user="ops@pve")]
+OUTAGE = [*task(-500, "qmshutdown"), *task(-495, "qmstart", "bridge 'vmbr7' does not exist"), *task(-300, "qmstart")]
+
+
+@pytest.mark.parametrize("before", [collection(400), [*OUTAGE, *collection(400)], [*OUTAGE, *collection(0)]])
+def test_an_undone_stop_leads_if_the_bundle_can_only_be_about_it(tmp_path, before):
+    case = analyzed(tmp_path, sorted([*before, *STOP_AND_START], key=lambda line: line[0]))
+    assert "for 5 min because ci@pve stopped it" in case.summary.headline
+    assert "ops@pve started VM 100 on oak" in screen_of(case)
+    assert "Still stopped" not in screen_of(case)
+    assert case.repairs == ()
+    assert case.downtimes[-1].planned is True
+
+
+@pytest.mark.parametrize(
+    ("before", "headline"),
+    [
+        ([], "No failure was found"),
+        (collection(0), "No failure was found"),
+        (OUTAGE, "could not be started"),
+        ([*OUTAGE, *collection(-400)], "could not be started"),
+    ],
+)
+def test_a_routine_stop_displaces_nothing(tmp_path, before, headline):
+    case = analyzed(tmp_path, sorted([*before, *STOP_AND_START], key=lambda line: line[0]))
+    assert headline in case.summary.headline
+    assert "ci@pve" not in screen_of(case)
+
+
+def test_a_guest_that_the_boot_left_out_leads_after_its_manual_start(tmp_path):
+    stop = [(second, text.replace("pvedaemon", "pve-guests")) for second, text in task(2, "qmshutdown")]
+    lines = [(0, "systemd-logind[700]: System is rebooting."), *stop, (20, "systemd-journald[3]: Journal stopped")]
+    lines += [(60, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP"), *collection(300)]
+    files = {"oak/etc/pve/nodes/oak/qemu-server/100.conf": CONFIGURATION.replace("onboot: 1", "onboot: 0")}
+    case = analyzed(tmp_path, [*lines, *task(602, "qmstart", user="ops@pve")], files)
+    assert "for 10 min because “Start at boot” was not enabled" in case.summary.headline
+    assert "ops@pve started VM 100 on oak" in screen_of(case)
+
+
+def test_the_deletion_of_a_missing_image_is_the_cause_and_an_unrelated_edit_is_none(tmp_path):
+    lines = [*task(0, "qmshutdown"), (3, "pvedaemon[900]: <root@pam> update VM 100: -memory 512")]
+    lines += [*task(5, "qmstart", f"volume '{ISO}' does not exist"), *task(100, "qmstart")]
+    deletions = ((-60, "DELETE", f"storage/local/content/{volume}") for volume in (ISO, "local:iso/other.iso"))
+    case = analyzed(tmp_path, lines, requests(*deletions))
+    relevant = [(change.subject, change.actor, change.role) for change in case.history.changes if change.incident]
+    assert relevant == [(f"volume:{ISO}", "ops@pve", "cause")]
+
+
+def test_the_edit_that_named_a_missing_bridge_is_the_cause(tmp_path):
+    lines = [*task(0, "qmshutdown"), (3, "pvedaemon[900]: <ops@pve> update VM 100: -net1 virtio,bridge=vmbr7")]
+    lines += [*task(5, "qmstart", "bridge 'vmbr7' does not exist"), *task(100, "qmstart")]
+    case = analyzed(tmp_path, lines)
+    assert [(change.key, change.role) for change in case.history.changes if change.incident] == [("net1", "cause")]
