@@ -11,6 +11,7 @@ from pveforensics.sources.documents.lone_error import read_lone_error
 
 AT = "2026-03-14 02:13:07"
 UPID = "UPID:alpha:00003CEF:01EB9DE4:69B4C42B"
+MOUNT_HINT = "       dmesg(1) may have more information after failed mount system call."
 
 
 def finding_of(rule, text):
@@ -32,6 +33,13 @@ def test_each_entry_is_reachable_and_its_commands_are_safe(meaning):
         (["could not set a label", "VM is locked (clone)"], "job errors", "VM is locked (clone)", ""),
         (["cp: No space left on device"], "unable to copy the image", "cp: No space left on device", ""),
         (["could not set a label"], "start failed: the disk is odd", "the disk is odd", ""),
+        (
+            ["mount: /mnt/a: unknown filesystem type 'zfs'.", MOUNT_HINT],
+            "job errors",
+            "unknown filesystem type 'zfs'.",
+            "",
+        ),
+        ([MOUNT_HINT], "job errors", "job errors", ""),
     ],
 )
 def test_the_most_specific_error_is_the_reason(lines, closing, text, node):
