@@ -388,3 +388,23 @@
       Mar 14 02:10:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001002:00003770:69B4C378:qmstart:100:root@pam: bridge 'vmbr1' does not exist
       Mar 14 02:20:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001004:000121D0:69B4C5D0:qmstart:100:root@pam: OK
       Mar 14 03:00:00 alpha CRON[2201]: (root) CMD (true)
+- name: member-behind-firewall
+  base: three-nodes
+  files:
+    alpha/collect/cluster.tsv: "# pveforensics collect 0.4.0 --cluster\noutcome\twhat\twhy\nmissing\tgamma\tssh: connect to host 192.0.2.13 port 22: Connection timed out\n"
+    alpha/etc/pve/.members: |
+      {"nodename": "alpha", "version": 5, "cluster": {"name": "demo", "version": 3, "nodes": 3, "quorate": 1}, "nodelist": {
+      "alpha": {"id": 1, "online": 1, "ip": "192.0.2.11"}, "beta": {"id": 2, "online": 1, "ip": "192.0.2.12"},
+      "gamma": {"id": 3, "online": 1, "ip": "192.0.2.13"}}}
+    alpha/pvecm-status.txt: |
+      Quorum information
+      ------------------
+      Node ID:          0x00000001
+      Quorate:          Yes
+    alpha/etc/pve/firewall/cluster.fw: |
+      [OPTIONS]
+      enable: 1
+    alpha/etc/pve/nodes/gamma/host.fw: |
+      [RULES]
+      IN ACCEPT -source 192.0.20.0/24 -p tcp -dport 22,8006
+      IN DROP -p tcp -dport 22,8006

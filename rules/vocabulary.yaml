@@ -139,6 +139,7 @@ states:
     without_time: {fields: user needs purpose chain defect expected actual problem, shown_by: chrony_sources}
     without_link_address: {fields: user needs purpose chain defect expected actual problem address redundant iface file number peer peer_address stale_peers new_version lacks port master successor, shown_by: ip_addresses}
     closed_to_transfers: {fields: problem option subnet lacking ambiguous source peer peer_address has_failed jobs has_unknown_jobs announced file name number client clients, seen_by: any, shown_by: ip_addresses}
+    behind_firewall: {fields: problem file name number clients source ports users blocked, seen_by: any, shown_by: collect_manifest}
     unfit_to_join: {fields: user needs purpose chain defect expected actual problem file option peer peer_address, shown_by: unit_status}
     corosync_blocked: {fields: user needs purpose chain defect expected actual problem iface master file name number subnet program table client filter_chain base_chain owner peers, shown_by: ip_addresses}
     address_conflict: {fields: user needs purpose defect actual basis address family bridge users newest owner key nic type vmid disconnected sids, shown_by: qm_list pct_list}
@@ -267,9 +268,9 @@ states:
 
   bridge:
     without_port: {fields: bridge port how unconfigured successor iface file number unused address guests partly count closed_by}
-    lost_guest: {fields: bridge guest closed_by}
+    lost_guest: {fields: bridge guest restarted closed_by}
     regained_guest: {fields: bridge guest closed_by}
-    cuts_off_guests: {fields: guest_ports bridge how port host tag vlans guests, shown_by: ip_addresses}
+    cuts_off_guests: {fields: guest_ports bridge how restarted port host tag vlans guests, shown_by: ip_addresses}
 
   card:
     hung: {fields: card driver pci interface how condition count closed_by has_gap intermittent guests partly}

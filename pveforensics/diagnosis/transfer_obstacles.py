@@ -12,11 +12,12 @@ from pveforensics.model import Evidence, Interval, Member, join_names
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_ip, parse_subnets
 from pveforensics.setup.dependencies.corosync_setup import peer_facts, quorate_member
-from pveforensics.setup.dependencies.firewall import firewall_of
-from pveforensics.setup.dependencies.node_defects import newest_rows
+from pveforensics.setup.dependencies.firewall import HostFirewall, covers, firewall_of
+from pveforensics.setup.dependencies.listings import last_change_of
+from pveforensics.setup.dependencies.node_defects import is_recent_edit, last_web_clients, newest_rows
 from pveforensics.setup.dependencies.node_name import check_hosts_entry, management_address, subnet_of_name
-from pveforensics.setup.service_table import SSH_PORT
-from pveforensics.timebase import DAY, MINUTE, Instant
+from pveforensics.setup.service_table import SSH_PORT, WEB_PORT
+from pveforensics.timebase import DAY, MINUTE, Instant, Meaning
 
 _SERIES_US = 5 * MINUTE  # An earlier failure may have had another cause.
 _MOST_CITED = 4
@@ -41,7 +42,10 @@ _Obstacle = tuple[Member, dict[str, str], tuple[Evidence, ...]]
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield `node:<n>` closed_to_transfers. It is dated by the last transfers that failed in a fitting way, if any."""
+    """Yield `node:<n>` closed_to_transfers. It is dated by the last transfers that failed in a fitting way, if any.
+
+    A firewall that has so far stopped only the collection yields `behind_firewall` instead.
+    """
     source = quorate_member(view)
     if source is None:
         return
@@ -50,6 +54,8 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     obstacles = (*_unreachable_members(view, source, transfers), *_unusable_networks(view, source, targets))
     for target, facts, lines in obstacles:
         failures = [failure for failure in transfers if _can_explain(facts["problem"], target.name, failure)]
+        if not failures and facts["problem"] == "firewall":
+            yield from _lockout(view, source, target, facts, lines)
         if not failures and facts["problem"] in _NEEDS_FAILURE:
             continue
         others = (member.name for member in (source, *view.cluster.members) if member is not target)
@@ -63,6 +69,41 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         since = _start_of_last_series(failures)
         cited = distinct_lines(*lines, *_lines_of_newest(failures))
         yield Interval(f"node:{target.name}", "closed_to_transfers", since, None, fields, cited)
+
+
+def _lockout(
+    view: TimelineIndex, source: Member, target: Member, facts: dict[str, str], lines: tuple[Evidence, ...]
+) -> Iterator[Interval]:
+    """Yield a block of SSH that the collection ran into. One that is older than a week is probably intended."""
+    firewall = firewall_of(view, target.name, subnet_of_name(view, target.name), copy_on=source.name)
+    login = _failed_login(view, target)
+    if firewall is None or login is None or network_of(view, target.name).listing is not None:
+        return
+    _, login_facts, login_lines = login
+    changed = max(filter(None, (last_change_of(view, source.name, path[1:]) for path in firewall.files)), default=None)
+    is_old = changed is not None and not is_recent_edit(view, source.name, changed)
+    if is_old or login_facts["problem"] not in ("refused", "no_reply"):
+        return
+    fields = {**facts, "source": source.name, "ports": str(SSH_PORT), "blocked": "ssh"}
+    fields |= _blocked_web_users(view, source, firewall, facts["clients"], lines)
+    since = changed.meant_as(Meaning.DETECTED) if changed else None
+    yield Interval(f"node:{target.name}", "behind_firewall", since, None, fields, distinct_lines(*lines, *login_lines))
+
+
+def _blocked_web_users(
+    view: TimelineIndex, source: Member, firewall: HostFirewall, addresses: str, block: tuple[Evidence, ...]
+) -> dict[str, str]:
+    """Return the facts that change if the same line also shuts out the last users of a peer's web interface."""
+    users = last_web_clients(view, source.name)
+    if users is None or users.is_local:
+        return {}
+    web_block = firewall.find_block(users.network, WEB_PORT)
+    if web_block is None or web_block.evidence != block:
+        return {}
+    peers = parse_subnets(addresses.split(","))
+    admitted = (users.network, *(peer for peer in peers if not covers([users.network], peer)))
+    clients = ",".join(map(str, admitted)) if peers else ""
+    return {"users": str(users.network), "clients": clients, "ports": f"{SSH_PORT},{WEB_PORT}", "blocked": "both"}
 
 
 def _is_failed_transfer(interval: Interval) -> bool:

@@ -95,8 +95,8 @@ steps:
     acts: [reconnect nodes]
   - role: change
     when: [problem=firewall, clients]
-    text: Admit SSH from the other nodes ahead of line {number} of {file}. The rule applies within 10 seconds.
-    on: "{any_node}"
+    text: On the console, admit SSH from the other nodes ahead of line {number} of {file}. The rule applies within 10 seconds.
+    on: "{node}"
     command: pvesh create /nodes/{node}/firewall/rules --type in --action ACCEPT --proto tcp --dport 22 --source {clients} --enable 1
     acts: [reconnect nodes]
   - role: change

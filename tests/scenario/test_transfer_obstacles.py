@@ -5,6 +5,7 @@ import re
 
 import pytest
 from edited_cluster import FAULT, EditedCluster
+from query_outputs import query_output
 
 from pveforensics.case.document import make_document
 from pveforensics.report.terminal import terminal_answer
@@ -93,6 +94,34 @@ def test_the_firewall_of_a_node_that_was_not_collected_is_read_on_its_peer():
 
     assert "because the firewall (host.fw, line 2) blocks SSH to gamma" in headline
     assert re.search("written.*--dport 22 --source 192.0.2.11,192.0.2.12 .*schedule-now 100-0", commands)
+
+
+@pytest.mark.parametrize(("outcome", "remark"), [("missing", TIMEOUT), ("collected", "9 bytes")])
+def test_a_firewall_that_kept_out_the_collection_leads_without_any_transfer(outcome, remark):
+    cluster = cluster_with(outcome, remark)
+    if outcome == "missing":
+        cluster.files = {path: text for path, text in cluster.files.items() if not path.startswith("gamma/")}
+    clients = [{"network": "10.9.0.0/24", "last": int(cluster.time(FAULT).timestamp())}]
+    cluster.files |= {
+        "alpha/etc/pve/firewall/cluster.fw": "[OPTIONS]\nenable: 1\n",
+        "alpha/etc/pve/nodes/gamma/host.fw": "[RULES]\nIN DROP -p tcp -dport 22,8006\n",
+        "alpha/commands/web-clients.txt": query_output(
+            "alpha", "web_clients", clients, f"{cluster.time(FAULT):%FT%T%z}"
+        ),
+    }
+
+    case = cluster.analyze()
+
+    edits = [
+        (step.node, step.command) for repair in case.repairs for step in repair.steps if "sed" in (step.command or "")
+    ]
+    if outcome == "collected":
+        assert "member-behind-firewall" not in {finding.rule for finding in case.findings}
+        return
+    assert re.match(r"gamma .*SSH and the web interface.*\(host.fw, line 2\)", case.summary.headline)
+    ((node, command),) = edits
+    assert node == "alpha"
+    assert re.search("22,8006.*10.9.0.0/24,192.0.2.11/32,192.0.2.12/32 /etc/pve/nodes/gamma/host.fw", command)
 
 
 def test_an_outdated_address_is_announced_again_after_a_check():

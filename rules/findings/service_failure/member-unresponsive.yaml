@@ -36,7 +36,7 @@ why: |
   Corosync runs from locked memory, so it keeps its vote when the system disk or pmxcfs fails. Both the SSH keys of root
   and the status of the LRM are stored in /etc/pve.
 not_to_confuse:
-  - "A firewall that blocks SSH. The LRM of such a node keeps updating its status."
+  - "A firewall that blocks SSH (member-behind-firewall). The LRM of such a node keeps updating its status."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-pmxcfs.html
 examples:
