@@ -5,6 +5,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.diagnosis.network_restarts import with_network_restart
 from pveforensics.history.guests.bridges import bridges_of_guest, bridges_without_uplink
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.index.by_node import remembered
@@ -153,7 +154,9 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         is_logged = any((fault.node, resource.name) in logged for unmet in chains for resource in unmet.resources[2:])
         is_fault_of_node = is_inactive_uplink(view, chains[0].resources[1])
         if not is_logged and not is_fault_of_node and fault.how != "without_port":
-            yield _cut_off_interval(view, fault.bridge, fault.how, chains)
+            cut = _cut_off_interval(view, fault.bridge, fault.how, chains)
+            ports = [unmet.defect.actual for unmet in chains]
+            yield with_network_restart(view, cut, ports) if fault.how == "unplugged" else cut
 
 
 def _find_path_faults(

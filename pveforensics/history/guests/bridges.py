@@ -19,7 +19,7 @@ from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import GUEST_PORT, Guest
 from pveforensics.sources.task_types import STOPPING_TASKS
-from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _PORT_FOLLOWS_US = 5 * SECOND
 """A bridge disables a port within this time after its link was lost."""
@@ -43,6 +43,13 @@ def _port_messages(view: TimelineIndex, node: str) -> Mapping[str, Mapping[str, 
         vmid = of_guest["vmid"] if of_guest else ""
         by_owner.setdefault(vmid, {})[port] = TimeSequence(messages, lambda event: event.at)
     return by_owner
+
+
+def last_port_message(view: TimelineIndex, node: str, port: str) -> Event | None:
+    """Return what the kernel last logged about the port of a guest."""
+    of_guest = GUEST_PORT.fullmatch(port)
+    messages = _port_messages(view, node).get(of_guest["vmid"], {}).get(port) if of_guest else None
+    return messages.last_until(FOREVER_US) if messages else None
 
 
 def logged_bridges(view: TimelineIndex, node: str, vmid: str, at: Instant) -> set[str]:

@@ -100,7 +100,8 @@ class ChangeIndex:
             is_replaced = change.reverted_at is not None and change.reverted_at.us <= until_us
             if is_replaced or (change.is_pending and footing.has_wear) or not footing.is_touched_by(change):
                 continue
-            role = ChangeRole.CAUSE if footing.is_explained_by(change) else ChangeRole.CANDIDATE
+            is_cause = footing.is_explained_by(change) or _is_restart_behind(change, fault)
+            role = ChangeRole.CAUSE if is_cause else ChangeRole.CANDIDATE
             candidate = CandidateChange(at, change, fault, role, footing.need)
             if self._was_untried(candidate, footing, failed_us):
                 candidates.append(candidate._replace(boot=self._boot_of_effect(candidate, footing, failed_us)))
@@ -321,3 +322,9 @@ def _names_user_behind(candidate: CandidateChange, cause: CandidateChange) -> bo
     saves = not candidate.change.key and subject in (f"file:{cause.change.file}", cause.change.subject)
     is_anonymous = bool(candidate.change.actor) and not cause.change.actor
     return is_anonymous and (applies or saves) and candidate.at.us >= cause.at.us - 2 * SECOND
+
+
+def _is_restart_behind(change: Change, fault: Finding) -> bool:
+    """Return whether a change is the restart of a service to which the tracker of a fault has traced it."""
+    is_traced = any(match.first.fields.get("restarted") for match in fault.facts)
+    return is_traced and change.is_about("service") and not set(change.evidence).isdisjoint(fault.evidence)

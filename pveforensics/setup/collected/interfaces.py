@@ -118,6 +118,8 @@ class LiveInterface(Struct, frozen=True):
     addresses: tuple[str, ...]
     altnames: tuple[str, ...]
     is_vlan_aware: bool
+    index: int
+    """The kernel numbers the interfaces in the order in which they were created."""
     evidence: Evidence | None
 
 
@@ -261,5 +263,6 @@ def _live_interface(output: Snapshot, row: Mapping[str, str]) -> LiveInterface:
         addresses=tuple(row["addresses"].split()),
         altnames=tuple(row["altnames"].split()),
         is_vlan_aware=row["vlan_filtering"] in ("1", "yes"),
+        index=whole_number(row["index"]),
         evidence=output.line_of_row(row),
     )

@@ -12,7 +12,7 @@ headline:
   now: "is cut off from the network"
   now_many: "are cut off from the network"
   recovered: "had a connection again"
-  because: "bridge {port.fields.bridge} was taken down"
+  because: "bridge {port.fields.bridge} was taken down[[ by a restart of {port.fields.restarted}]]"
 criticality: high
 severity_reason: "running guests could not reach the network"
 confidence: 0.9

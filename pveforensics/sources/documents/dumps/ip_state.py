@@ -11,7 +11,7 @@ from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
 _IP = r"(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{0,4}:[0-9a-f:]{1,38})"
-_HEAD = LazyPattern(r"(?a)^\s*\d+: (?P<iface>[\w.-]{1,15})(?:@(?P<parent>\S+))?: <(?P<flags>[A-Z_,\d-]*)>")
+_HEAD = LazyPattern(r"(?a)^\s*(?P<index>\d+): (?P<iface>[\w.-]{1,15})(?:@(?P<parent>\S+))?: <(?P<flags>[A-Z_,\d-]*)>")
 _LOOPBACK_LINK = LazyPattern(r"^\s*1: lo: <.* mode DEFAULT ")
 _ADDRESS = LazyPattern(rf"(?a)^\s*inet6? (?P<address>{_IP}(?:/\d{{1,3}})?)\s")
 _ROUTE = LazyPattern(
@@ -65,6 +65,7 @@ def _interface_row(head: re.Match[str]) -> dict[str, str]:
     parent = head["parent"] or ""
     return {
         "iface": head["iface"],
+        "index": head["index"],
         "parent": "" if _OTHER_NAMESPACE.fullmatch(parent) else parent,
         "flags": head["flags"].replace(",", " "),
         **_values_after(head.string, "state", "mtu", "master"),
