@@ -1,6 +1,6 @@
 """Finds what the collected state shows to be working, and what it leaves open. An all-clear states both."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from pveforensics.index.evidence import distinct_lines, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
@@ -11,6 +11,7 @@ from pveforensics.model.scope import (
     FailedCheck,
     FirewallLimit,
     NetworkModel,
+    QuietUplink,
     UnevaluatedSetting,
     UnloggedLinkLoss,
 )
@@ -20,9 +21,15 @@ from pveforensics.setup.collected.interfaces import network_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.forwarding import find_unevaluated_forwarding
 from pveforensics.setup.dependencies.guest_networks import find_internal_vlan
+from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.setup.dependencies.network_users import is_spare_interface
 from pveforensics.setup.dependencies.node_defects import last_web_clients, listed_status, newest_rows
-from pveforensics.setup.dependencies.node_network import is_gateway_responding, is_isolated
+from pveforensics.setup.dependencies.node_network import (
+    default_routes,
+    has_recent_traffic,
+    is_gateway_responding,
+    is_isolated,
+)
 from pveforensics.setup.dependencies.remote_access import find_ssh_drop, find_unevaluated_access, host_firewall
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.dependencies.web_proxy import is_responding
@@ -38,6 +45,7 @@ def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScop
     results[CheckedArea.GUESTS] = {status == "running" if status else None for status in statuses}
     if not configuration.whole and not configuration.guests:
         results[CheckedArea.GUESTS] = {None}
+    link_losses = list(_unlogged_link_losses(view))
     return CheckedScope(
         working=tuple(area for area in CheckedArea if results[area] == {True}),
         unchecked=tuple(area for area in CheckedArea if None in results[area]),
@@ -46,7 +54,8 @@ def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScop
         firewall=next(_firewall_limits(view), None),
         closed_ssh=next(_closed_ssh_ports(view), None),
         unevaluated=tuple(_unevaluated_settings(view)),
-        link_loss=next(_unlogged_link_losses(view), None),
+        link_loss=next(iter(link_losses), None),
+        quiet_uplink=max(_quiet_uplinks(view, link_losses), key=lambda uplink: uplink.has_lost_link, default=None),
         failed=tuple(_failed_checks(view, by_node)),
     )
 
@@ -161,3 +170,19 @@ def _unlogged_link_losses(view: TimelineIndex) -> Iterator[UnloggedLinkLoss]:
             is_logged = bool(view.events_with(node, "ifname", nic, "nic_link_down", "nic_link_up"))
             if not is_logged and not is_spare_interface(view, node, nic):
                 yield UnloggedLinkLoss(node, nic, whole_number(row["count"]), lines)
+
+
+def _quiet_uplinks(view: TimelineIndex, link_losses: Sequence[UnloggedLinkLoss]) -> Iterator[QuietUplink]:
+    """Yield the uplinks whose gateway has only a stale ARP entry. An idle node keeps that after its router is gone."""
+    for node in view.nodes:
+        routes = default_routes(view, node)
+        if len(routes) != 1 or has_recent_traffic(view, node) or _is_time_source_responding(view, node):
+            continue
+        interface, gateway = routes[0]["dev"], routes[0]["via"]
+        entry = listing_of(view, node, "ip_neighbors", "address", "dev").rows.get(f"{gateway}/{interface}")
+        if entry is None or entry["state"] != "STALE":
+            continue
+        nics = (interface, *network_of(view, node).live_ports(interface))
+        losses = [loss for loss in link_losses if loss.node == node and loss.nic in nics]
+        lines = distinct_lines(entry.line, *(line for loss in losses for line in loss.evidence))
+        yield QuietUplink(node, interface, gateway, bool(losses), lines)

@@ -46,6 +46,16 @@ class UnloggedLinkLoss(Struct, frozen=True):
     evidence: tuple[Evidence, ...]
 
 
+class QuietUplink(Struct, frozen=True):
+    """The interface with the default route of a node, on which no host is shown to have responded lately."""
+
+    node: str
+    interface: str
+    gateway: str
+    has_lost_link: bool
+    evidence: tuple[Evidence, ...]
+
+
 class NetworkModel(StrEnum):
     """The checks that predict traffic from settings, of which they know only the common ones."""
 
@@ -81,4 +91,5 @@ class CheckedScope(Struct, frozen=True):
     closed_ssh: ClosedSshPort | None = None
     unevaluated: tuple[UnevaluatedSetting, ...] = ()
     link_loss: UnloggedLinkLoss | None = None
+    quiet_uplink: QuietUplink | None = None
     failed: tuple[FailedCheck, ...] = ()

@@ -26,6 +26,7 @@ TOPICS = {
     "collect": "What to collect",
     "requested_time": "Around the requested time",
     "new_messages": "New messages",
+    "later_work": "Later network work",
     "latest_evidence": "Latest evidence",
     "accepted": "Accepted findings",
 }

@@ -145,7 +145,7 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     brief = f"{brief} {describe_ongoing_accepted(case)}".strip()
     lead_status = lead.status if lead else opening.status
     steps = arrange_steps(case, leading, status if is_stop_over else lead_status, lead)
-    steps = choose_prevention(steps, lead, case.prevention_done)
+    steps = (*opening.steps, *choose_prevention(steps, lead, case.prevention_done))
     return replace(
         case,
         summary=replace(summary, facts=(*summary.facts, *describe_accepted(case)), news_status=news_status),

@@ -109,7 +109,7 @@ def describe_scope(scope: CheckedScope) -> Iterator[KeyFact]:
         yield KeyFact("not_checked", "The current state of guests, storages, network and services.")
     elif scope.working or scope.unchecked:
         unchecked = _as_list([*(_AREAS[area] for area in scope.unchecked), *_OUT_OF_SIGHT])
-        obstacles = (scope.firewall, scope.closed_ssh, scope.link_loss, *scope.unevaluated[:1])
+        obstacles = (scope.firewall, scope.closed_ssh, scope.link_loss, scope.quiet_uplink, *scope.unevaluated[:1])
         lines = tuple(line for obstacle in obstacles if obstacle for line in obstacle.evidence)
         yield KeyFact("not_checked", unchecked, " ".join(_possible_obstacles(scope)), evidence=lines)
 
@@ -138,6 +138,8 @@ def _possible_obstacles(scope: CheckedScope) -> Iterator[str]:
     if loss := scope.link_loss:
         times = "once" if loss.count == 1 else f"{loss.count} times"
         yield f"NIC {loss.nic} on {loss.node} has lost and regained its link {times} since the boot. No log shows when."
+    if quiet := scope.quiet_uplink:
+        yield f"Nothing shows recent traffic between {quiet.node} and the network of its gateway {quiet.gateway}."
     if scope.modified_files:
         names = [path.rpartition("/")[2] for path in scope.modified_files]
         yield f"Package files were modified or removed ({join_names(names, 3)}), with no known effect."

@@ -17,6 +17,7 @@ from pveforensics.incidents.failed_objects import (
     find_obstructions,
     is_unfinished_task,
 )
+from pveforensics.incidents.notable import find_later_network_work
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Case, KeyFact, Status
 from pveforensics.model.action_wording import describe_actions, describe_login, name_resource
@@ -57,8 +58,19 @@ def add_leads(case: Case, assessment: Assessment, messages: ErrorMessages, view:
     facts = list(as_key_fact("latest_evidence", list(map(_word_obstruction, obstructions))))
     if is_all_clear:
         facts += as_key_fact("new_messages", word_leads(finder.new_at_last_boot()))
+    later = _describe_later_work(case, assessment)
     steps = without_answered_checks(case, {sign.node for sign in obstructions if isinstance(sign, WaitingProcess)})
-    return replace(case, steps=steps, summary=replace(summary, incidents=entries, facts=(*facts, *summary.facts)))
+    return replace(
+        case, steps=steps, summary=replace(summary, incidents=entries, facts=(*facts, *summary.facts, *later))
+    )
+
+
+def _describe_later_work(case: Case, assessment: Assessment) -> Iterator[KeyFact]:
+    """Yield the work on the network after the leading incident, unless a time or a guest was asked for."""
+    index, incidents = assessment
+    lead = next((incident for incident in incidents if incident.id == case.summary.incident), None)
+    if lead is not None and not case.options.at and case.guest_story is None:
+        yield from as_key_fact("later_work", word_leads(find_later_network_work(index, lead)))
 
 
 def as_key_fact(topic: str, leads: Sequence[Lead]) -> Iterator[KeyFact]:

@@ -11,7 +11,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import is_same_failure
-from pveforensics.incidents.notable import find_network_restart, is_same_round
+from pveforensics.incidents.notable import find_network_edits, find_network_restart, is_same_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import is_new_at_requested_time
@@ -28,12 +28,13 @@ from pveforensics.model import (
     Status,
     StoryRow,
 )
+from pveforensics.model.advice import AdvisedStep, Purpose, Remedy
 from pveforensics.model.scope import CheckedArea
 from pveforensics.model.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.headline import MOST_WORDS, count_headline_words, quote_within, state_failure, write_headline
 from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.timebase import DAY, Instant, duration_words, parse_moment
+from pveforensics.timebase import DAY, FOREVER_US, Instant, duration_words, parse_moment
 
 _SHORTEST_QUOTE = 5
 """A quotation of fewer words is left out."""
@@ -63,6 +64,8 @@ class Opening(Struct, frozen=True):
     timeline: tuple[StoryRow, ...] = ()
     counted: Sequence[AssessedIncident] = ()
     """The outages that the headline counts."""
+    steps: Sequence[AdvisedStep] = ()
+    """The checks for a headline that rests on no finding."""
 
 
 def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
@@ -74,6 +77,7 @@ def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequen
         or _unreachable_nodes(index)
         or _failed_check(index)
         or _network_restart(index, times)
+        or _unconfirmed_uplink(index)
         or _worst_risk(index, times, incidents)
         or _unrecognized_error(index, times, index.case.unresolved_errors)
         or _planned_work(index, times, incidents)
@@ -145,6 +149,20 @@ def _failed_check(index: CaseIndex) -> Opening | None:
             clause = Phrase(_FAILED_CHECKS[check.area].format(list_nodes(nodes)), strong=True)
             return Opening((clause, Phrase(" at the time of collection. The cause is unknown.")), Status.UNKNOWN)
     return None
+
+
+def _unconfirmed_uplink(index: CaseIndex) -> Opening | None:
+    """Return a headline about a node that may have been plugged into another network, where it would log no error."""
+    uplink = index.case.history.scope.quiet_uplink
+    if uplink is None or not uplink.has_lost_link or index.case.options.until:
+        return None
+    clause = Phrase(f"It is unknown whether {uplink.node} can be reached.", strong=True)
+    reason = f" Its uplink lost and regained its link, and no recent reply from gateway {uplink.gateway} is recorded."
+    expect = "replies. If there are none, check the cable, and whether the router or its subnet has changed."
+    command = f"ping -c 3 {uplink.gateway}"
+    check = Remedy("Check that the gateway responds", "look", command, node=uplink.node, expect=expect)
+    step = AdvisedStep(check, "doubtful", (), immediate=True, purpose=Purpose.NOW)
+    return Opening((clause, Phrase(reason)), Status.UNKNOWN, steps=(step,))
 
 
 def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
@@ -265,12 +283,29 @@ def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
     if incidents:
         remark = Phrase(" The errors around that time were side effects.")
         return Opening((*statement, remark), Status.NO_FAILURE, findings=stops)
+    if edited := _network_edit(index, times, stops):
+        return edited
     # Only `No failure was found` is emphasized in this headline.
     plain = tuple(Phrase(part.text, quiet=part.quiet) for part in statement)
     headline = (_NO_FAILURE, Phrase(". "), *plain)
     with_units = (*headline, *_failed_units(index.case))
     fits = count_headline_words(with_units) <= MOST_WORDS
     return Opening(with_units if fits else headline, Status.NO_FAILURE, findings=stops)
+
+
+def _network_edit(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]) -> Opening | None:
+    """Return a headline about an edit of the network configuration that is newer than the planned stops."""
+    edits = find_network_edits(index, max(stop.end.us if stop.end else FOREVER_US for stop in stops))
+    if not edits or (at := edits[-1].at) is None or _failed_units(index.case):
+        return None
+    node = edits[-1].node
+    clause = f"The network configuration of {node} was changed"
+    moved = (edit for edit in edits if edit.subject == "file:/etc/hosts" and edit.old)
+    address = next((f" Its address is now {edit.new} instead of {edit.old}." for edit in moved), "")
+    why = "This is when the file was last saved."
+    row = StoryRow(at, "", "", f"{clause}.", (node,), basis="inferred", why=why, evidence=edits[-1].evidence[:1])
+    headline = (_NO_FAILURE, Phrase(f". {clause}"), *times.at("at", at), Phrase(f".{address}"))
+    return Opening(headline, Status.NO_FAILURE, timeline=(row,))
 
 
 def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:

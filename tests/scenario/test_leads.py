@@ -296,6 +296,18 @@ def test_a_restart_of_the_network_below_a_running_guest_is_no_all_clear():
     assert summary.headline.startswith("The network was restarted on alpha at 06:20")
 
 
+def test_a_restart_of_the_firewall_after_the_leading_incident_is_named():
+    lines = log(
+        "06:00:00 systemd[1]: pvestatd.service: Main process exited, code=killed, status=11/SEGV",
+        "06:02:00 systemd[1]: Started pvestatd.service - PVE Status Daemon.",
+        "06:20:00 systemd[1]: Stopping pve-firewall.service - Proxmox VE firewall...",
+        "06:20:01 systemd[1]: Stopped pve-firewall.service - Proxmox VE firewall.",
+        "06:20:03 systemd[1]: Started pve-firewall.service - Proxmox VE firewall.",
+    )
+    (fact,) = (fact for fact in analyze(lines | WORKING).summary.facts if fact.topic == "later_work")
+    assert fact.answer.startswith("pve-firewall was restarted on alpha")
+
+
 def test_the_error_of_a_daemon_names_it_and_what_it_provides():
     case = analyze(log("06:20:00 pvescheduler[9]: ERROR: the queue is jammed"))
     assert case.summary.headline.startswith("pvescheduler (backup and replication jobs) on alpha")

@@ -46,6 +46,7 @@ from pveforensics.setup.references import parse_properties
 from pveforensics.timebase import duration_words
 
 _GUEST_MAC_PREFIX = "bc:24:11:"
+_IN_USE = frozenset({"REACHABLE", "DELAY"})
 _AGE = LazyPattern(r"([0-9]{1,5})([mhd]?)")
 _SECONDS_OF_UNIT = {"": 1, "m": 60, "h": 3600, "d": 86_400}
 
@@ -136,9 +137,17 @@ def is_gateway_responding(view: TimelineIndex, node: str) -> bool | None:
     neighbors = listing_of(view, node, "ip_neighbors", "address", "dev").rows
     entries = [neighbors.get(f"{route['via']}/{route['dev']}") for route in default_routes(view, node)]
     states = {entry["state"] if entry else "" for entry in entries}
-    if states & {"REACHABLE", "DELAY"}:
+    if states & _IN_USE:
         return True
     return False if states and states.issubset(UNANSWERED) else None
+
+
+def has_recent_traffic(view: TimelineIndex, node: str) -> bool:
+    """Return whether a host other than a guest is in use in the network of the gateway, as the one that collects by SSH."""
+    uplinks = {route["dev"] for route in default_routes(view, node)}
+    neighbors = listing_of(view, node, "ip_neighbors", "address", "dev").rows.values()
+    hosts = (row for row in neighbors if row["dev"] in uplinks and not _is_guest_mac(row["lladdr"]))
+    return any(row["state"] in _IN_USE for row in hosts)
 
 
 def is_isolated(view: TimelineIndex, node: str) -> bool:

@@ -574,6 +574,55 @@ def test_an_all_clear_states_its_scope(tmp_path):
     assert facts["not_checked"].detail == "The firewall of oak admits the web interface only from 10.0.0.0/24."
 
 
+@pytest.mark.parametrize(
+    ("other", "returned_nic", "status", "is_remarked"),
+    [
+        ("STALE", "nic0", "unknown", False),
+        ("STALE", "nic7", "no_failure", True),
+        ("REACHABLE", "nic0", "no_failure", False),
+    ],
+)
+def test_a_replugged_uplink_without_traffic_is_no_all_clear(tmp_path, other, returned_nic, status, is_remarked):
+    neighbors = (
+        f"10.0.0.1 dev vmbr0 lladdr 02:00:00:00:00:01 STALE\n10.0.0.9 dev vmbr0 lladdr 02:00:00:00:00:09 {other}\n"
+    )
+    changes = command("ip neigh", neighbors) | query("link_returns", {"iface": returned_nic, "count": 1})
+    summary = report_on(tmp_path, changes).summary
+    assert summary.status == status
+    assert summary.headline.startswith("It is unknown whether oak can be reached") == (status == "unknown")
+    assert any("Nothing shows recent traffic" in fact.detail for fact in summary.facts) == is_remarked
+
+
+def restarted_network(*lines, links):
+    restart = (
+        "10:10:00 systemd[1]: Stopped networking.service - Network initialization.",
+        "10:10:02 systemd[1]: Finished networking.service - Network initialization.",
+    )
+    return logged(*sorted((*restart, *lines))) | network(links=("nic0 master vmbr0", *links))
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_blamed"),
+    [
+        (["10:10:00 kernel: vmbr0: port 2(veth200i0) entered disabled state"], True),
+        (["09:10:00 kernel: vmbr0: port 2(veth200i0) entered disabled state"], False),
+    ],
+)
+def test_a_restart_of_the_network_is_blamed_only_for_the_ports_that_it_detached(tmp_path, lines, is_blamed):
+    headline = report_on(tmp_path, restarted_network(*lines, links=("veth200i0 ", "vmbr0 "))).summary.headline
+    assert "not attached" in headline
+    assert ("restart of networking.service" in headline) == is_blamed
+    assert ("since 10:10" in headline) == is_blamed
+
+
+def test_a_bridge_that_outlived_a_restart_of_the_network_has_lost_no_guest(tmp_path):
+    files = restarted_network(links=("vmbr0 ",))
+    (listing,) = (path for path in files if "ip-address" in path)
+    port = "4: veth200i0: <BROADCAST,UP,LOWER_UP> mtu 1500 master vmbr0 state UP\n"
+    files[listing] = files[listing].replace("/24 scope global\n", f"/24 scope global\n{port}")
+    assert report_on(tmp_path, files).impact == ()
+
+
 def test_an_all_clear_names_a_closed_ssh_port_and_a_link_loss_that_no_log_shows(tmp_path):
     changes = packet_filter({"dport": 22, "target": "DROP"}) | query("link_returns", {"iface": "nic0", "count": 1})
     (detail,) = (fact.detail for fact in report_on(tmp_path, changes).summary.facts if fact.topic == "not_checked")
