@@ -62,6 +62,13 @@ def is_refused_by_lock(finding: Finding) -> bool:
     return finding.class_ == "task_failure" and bool(reasons) and all(map(lock_in_error, reasons))
 
 
+def quoted_reason(finding: Finding) -> str:
+    """Return the error that a finding quotes, unless it only names the hook of a container, and not why that failed."""
+    tasks = (match.first.fields for match in finding.facts)
+    names_only_hook = any(task.get("hook_error") and not task.get("reason") for task in tasks)
+    return "" if names_only_hook else finding.headline.detail
+
+
 def confidence_word(confidence: float) -> str:
     """Return `confirmed`, `likely` or `possible`."""
     if confidence >= CONFIRMED:

@@ -5,7 +5,7 @@ from itertools import islice
 
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import failure_time, is_failure
+from pveforensics.incidents.failures import failure_time, is_failure, quoted_reason
 from pveforensics.incidents.incident_view import (
     IncidentView,
 )
@@ -34,7 +34,7 @@ def _is_similar_task(task: Finding, other: Finding) -> bool:
     """Return whether two tasks of one kind failed on different nodes for the same stated reason within minutes."""
     if other.rule != task.rule or not set(task.nodes).isdisjoint(other.nodes):
         return False
-    reason, other_reason = (finding.headline.because or finding.headline.detail for finding in (task, other))
+    reason, other_reason = (finding.headline.because or quoted_reason(finding) for finding in (task, other))
     failed, other_failed = failure_time(task), failure_time(other)
     if not reason or reason != other_reason or failed is None or other_failed is None:
         return False

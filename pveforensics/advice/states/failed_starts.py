@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.advice.states.guests_down import awaits_backup
-from pveforensics.incidents.failures import is_current_failed_start
+from pveforensics.incidents.failures import is_current_failed_start, quoted_reason
 from pveforensics.model import Finding
 
 
@@ -28,7 +28,7 @@ def _need(failure: Finding, guest: str, facts: RepairFacts) -> Need:
     fixes = fix_records(failure)
     # LXC shows what a hook printed only with debug output.
     is_in_hook = any("hook" in line.text for line in failure.evidence)
-    if not fixes and not is_in_hook and (failure.headline.because or failure.headline.detail):
+    if not fixes and not is_in_hook and (failure.headline.because or quoted_reason(failure)):
         # Another start would only print the error that the report quotes.
         hint = "" if facts["is_vm"] else "If it does not name the reason, add `--debug` to the next start."
         fixes = [{"fix": "Correct what the error of the failed start names", "look": "", "warning": hint}]

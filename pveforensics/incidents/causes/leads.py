@@ -15,7 +15,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.change_reach import PARTS
 from pveforensics.incidents.failed_objects import find_objects, first_of_last_burst, is_stated_by
-from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, nodes_of
+from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, nodes_of, quoted_reason
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US
 from pveforensics.incidents.unlogged_changes import full_storage_of
@@ -216,7 +216,7 @@ class LeadFinder:
 
     def _login_before(self, onset: _Onset, actions: Sequence[Action]) -> list[Login]:
         """Return the last login that no action accounts for. What is typed in a root shell leaves no line."""
-        if onset.fault.class_ == "task_failure" and onset.fault.headline.detail:
+        if onset.fault.class_ == "task_failure" and quoted_reason(onset.fault):
             return []  # The error says more, and whoever started the task had to log in.
         actors = {action.actor for action in actions if onset.at.us - action.at.us <= NEAR_US}
         logins = self._logins.touching(max(onset.since_us, onset.at.us - NEAR_US), onset.at.us)

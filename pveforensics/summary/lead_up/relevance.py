@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from pveforensics.incidents.failures import quoted_reason
 from pveforensics.metrics.samples import Quantity
 from pveforensics.model import NODE_ENDING_CLASSES, Boot, CauseBasis, Finding
 from pveforensics.summary.lead_up.gauges import SIZES, STORAGE, Behavior, GaugeCourse
@@ -27,7 +28,7 @@ class MetricRelevance(NamedTuple):
         if course.gauge is STORAGE:
             return True
         if course.gauge.quantity in SIZES:
-            is_unexplained = self.basis is CauseBasis.UNKNOWN and not self.fault.headline.detail
+            is_unexplained = self.basis is CauseBasis.UNKNOWN and not quoted_reason(self.fault)
             return self._can_be_overload() or is_unexplained
         # Any task can keep the CPUs busy for a moment.
         is_past_burst = course.gauge.quantity in _CPU_LOADS and course.behavior is Behavior.PEAKED

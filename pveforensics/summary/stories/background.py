@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Sequence
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.fences import describe_earlier_fault
 from pveforensics.incidents.causes.root_cause import cause_name, find_lead_up
-from pveforensics.incidents.failures import confidence_word, failure_time, is_failed_start, is_failure
+from pveforensics.incidents.failures import confidence_word, failure_time, is_failed_start, is_failure, quoted_reason
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -105,7 +105,7 @@ def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[State
 def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield what the logs leave open about the cause, and what would settle it."""
     root = incident.cause.finding
-    if root.headline.because or root.headline.detail or root.headline.known or incident.revealing_edit:
+    if root.headline.because or quoted_reason(root) or root.headline.known or incident.revealing_edit:
         return
     texts = list(_describe_open_reason(logs, incident))
     deciding = describe_deciding_evidence(incident.view.head, root)
