@@ -54,6 +54,31 @@ def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | No
     return min(incidents, key=attrgetter("rank"), default=None)
 
 
+class _Collections:
+    """When bundles were collected. An outage that had a bundle after its end is not what a later bundle is about."""
+
+    def __init__(self, index: CaseIndex, outages: Sequence[AssessedIncident]) -> None:
+        self._times = SortedTimes.build(index.case.history.collections)
+        ends_us = (outage.end.us if outage.end and not outage.ongoing else FOREVER_US for outage in outages)
+        self._outages_end_us = max(ends_us, default=None)
+
+    def are_about_repair(self, failure: AssessedIncident) -> bool:
+        """Return whether somebody attended to a failure that came after every outage was over and had been collected."""
+        if self._outages_end_us is None or failure.status is not Status.RECOVERED or not _has_touched_guests(failure):
+            return False
+        actions = failure.response.actions if failure.response else ()
+        is_attended = self._is_any_since(failure.start_us, failure) or any(judged.is_by_person for judged in actions)
+        return is_attended and self._times.any_between(self._outages_end_us, failure.start_us)
+
+    def are_about_stop(self, stop: AssessedIncident) -> bool:
+        """Return whether a stop came after every outage, and a bundle was collected since those or during the stop."""
+        quiet_since_us = stop.start_us if self._outages_end_us is None else self._outages_end_us
+        return quiet_since_us <= stop.start_us and self._is_any_since(quiet_since_us, stop)
+
+    def _is_any_since(self, since_us: int, incident: AssessedIncident) -> bool:
+        return self._times.any_between(since_us, incident.end.us if incident.end else incident.start_us)
+
+
 class _Situation:
     """What the standing of one incident depends on among the others."""
 
@@ -70,12 +95,9 @@ class _Situation:
         self._has_outage_today = any(failure.is_outage and self._age_us(failure) <= DAY for failure in failures)
         self._has_lasting_harm = any(failure.ongoing and _has_touched_guests(failure) for failure in failures)
         self._recoveries = SpanIndex(recovered, lambda failure: span_of_times(failure.end))
-        outages = [failure for failure in failures if failure.is_outage]
-        ends_us = (outage.end.us if outage.end and not outage.ongoing else FOREVER_US for outage in outages)
-        self._outages_end_us = max(ends_us, default=FOREVER_US)
-        self._has_outages = bool(outages)
+        outages = list(filter(attrgetter("is_outage"), failures))
         self._is_any_guest_in_doubt = _is_any_guest_in_doubt(incidents, outages)
-        self._collections = SortedTimes.build(index.case.history.collections)
+        self._collections = _Collections(index, outages)
         troubles_us = (incident.long_standing.since.us for incident in incidents if incident.long_standing)
         self._has_news = self._is_any_newer(failures, max(troubles_us, default=0))
 
@@ -94,10 +116,8 @@ class _Situation:
         """Return whether an undone stop is the last event, and a bundle was collected during it or after all outages."""
         if self._is_anything_ongoing or self._is_any_guest_in_doubt or stop.end is None:
             return False
-        quiet_since_us = self._outages_end_us if self._has_outages else stop.start_us
-        is_after_failures = stop.start_us >= max(self._newest_failure_us, quiet_since_us)
-        is_last_event = is_after_failures and stop.end.us > self._last_shutdown_us
-        return is_last_event and self._collections.any_between(quiet_since_us, stop.end.us)
+        is_last_event = stop.start_us >= self._newest_failure_us and stop.end.us > self._last_shutdown_us
+        return is_last_event and self._collections.are_about_stop(stop)
 
     def standing_of(self, incident: AssessedIncident) -> Standing:
         """Return the most significant part of an incident's sort key."""
@@ -118,21 +138,11 @@ class _Situation:
             return Standing.BACKGROUND
         if self._is_critical_now(incident):
             return Standing.CRITICAL_NOW
-        if incident.is_outage or self._is_repair_since_last_bundle(incident):
+        if incident.is_outage or self._collections.are_about_repair(incident):
             return Standing.FAILURE
         if incident.status is Status.RECOVERED or self._is_echo(incident):
             return Standing.REPAIRED
         return Standing.SIDE_ISSUE if self._is_side_issue(incident) else Standing.FAILURE
-
-    def _is_repair_since_last_bundle(self, incident: AssessedIncident) -> bool:
-        """Return whether somebody attended to a failure that came after every outage was over and had been collected."""
-        if incident.status is not Status.RECOVERED or not _has_touched_guests(incident):
-            return False
-        actions = incident.response.actions if incident.response else ()
-        end_us = incident.end.us if incident.end else incident.start_us
-        was_collected = self._collections.any_between(incident.start_us, end_us)
-        is_attended = was_collected or any(judged.is_by_person for judged in actions)
-        return is_attended and self._collections.any_between(self._outages_end_us, incident.start_us)
 
     def _age_us(self, incident: AssessedIncident) -> int:
         """Return how long ago an incident ended. One that is ongoing or undated has no age."""

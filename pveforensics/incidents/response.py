@@ -1,6 +1,6 @@
 """The response to an incident: its notification, its actions with their results, its milestones, and what is unknown."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import chain
 
 from msgspec import Struct
@@ -252,15 +252,19 @@ def _find_unlogged_repair(
         is_credited = any(judged.result.is_credited for judged in own)
         refusal = _find_overcome_refusal(failures, own) if is_credited else None
         change = _infer_step(index, failures, disruption, own, refusal)
-        if is_credited and has_known_change and refusal is None and change is None:
-            continue
+        is_explained = is_credited and has_known_change and refusal is None
         period = _between_attempts(own, refusal) if is_credited else _around_recovery(disruption)
-        if period or change:
+        if change or (period and not is_explained):
             nodes = reach.nodes | {change.attempt.node} if change else reach.nodes
-            open_logins = index.actions.logins.touching(*period) if period else ()
-            logins = [login for login in open_logins if login.node in nodes]
-            return UnloggedRepair(disruption, logins, is_after_retry=is_credited, change=change)
+            return UnloggedRepair(
+                disruption, _logins_in(index, period, nodes), is_after_retry=is_credited, change=change
+            )
     return None
+
+
+def _logins_in(index: CaseIndex, period: Span | None, nodes: Collection[str]) -> list[Login]:
+    open_logins = index.actions.logins.touching(*period) if period else ()
+    return [login for login in open_logins if login.node in nodes]
 
 
 def _infer_step(

@@ -374,16 +374,24 @@ def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     if alive is not None and (end is None or alive.us < end.us):
         outage.fields["restarted"] = "yes"
         return outage.as_interval(alive, ClosedBy.ALIVE)
-    # pve-guests runs once and cannot be started again, so its failure is over when its work has been done for it.
-    last_start = completed_autostart(view, node, last) if unit == AUTOSTART and last else None
-    if last_start and (end is None or last_start.at < end):
-        outage.evidence[4:] = last_start.evidence[:1]
-        return outage.as_interval(last_start.end or last_start.at, ClosedBy.SUCCEEDED)
+    if unit == AUTOSTART and (made_up_for := _close_failed_autostart(view, node, outage, end)):
+        return made_up_for
     if end is not None:
         return outage.as_interval(end, ClosedBy.BOOT_END)
     if _was_dismissed(view, node, outage):
         outage.note_lapse()
     return outage.as_interval(None, ClosedBy.NOTHING)
+
+
+def _close_failed_autostart(
+    view: TimelineIndex, node: str, outage: Episode, boot_end: Instant | None
+) -> Interval | None:
+    """End the outage of pve-guests when its guests were started in that boot. It runs once, and refuses a restart."""
+    last_start = completed_autostart(view, node, outage.last) if outage.last else None
+    if last_start is None or (boot_end is not None and boot_end <= last_start.at):
+        return None
+    outage.evidence[4:] = last_start.evidence[:1]
+    return outage.as_interval(last_start.end or last_start.at, ClosedBy.SUCCEEDED)
 
 
 def _was_dismissed(view: TimelineIndex, node: str, outage: Episode) -> bool:
