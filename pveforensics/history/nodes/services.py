@@ -365,12 +365,8 @@ def _boot_ended_between(view: TimelineIndex, node: str, outage: Episode, at: Ins
 
 def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     """End an outage without a logged restart: at the service's next log line, or else at the end of its boot."""
-    end, unit, last = boot_end_after(view, node, outage.last), outage.fields["unit"], outage.last
-    program = "pmxcfs" if unit == PMXCFS else unit
-    logged_at = (event.at for event in view.events_of_program(node, program) if event.at and event.kind not in FAILURES)
-    # A failing process still logs for a moment, so only a line more than two seconds later shows it running again.
-    later = (at for at in logged_at if last is not None and at.us > last.us + 2 * SECOND)
-    alive = next((at for at in later if not _fails_around(view, node, unit, at)), None)
+    end, unit = boot_end_after(view, node, outage.last), outage.fields["unit"]
+    alive = _next_sign_of_life(view, node, unit, outage.last) if outage.last else None
     if alive is not None and (end is None or alive.us < end.us):
         outage.fields["restarted"] = "yes"
         return outage.as_interval(alive, ClosedBy.ALIVE)
@@ -381,6 +377,14 @@ def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     if _was_dismissed(view, node, outage):
         outage.note_lapse()
     return outage.as_interval(None, ClosedBy.NOTHING)
+
+
+def _next_sign_of_life(view: TimelineIndex, node: str, unit: str, failed: Instant) -> Instant | None:
+    program = "pmxcfs" if unit == PMXCFS else unit
+    logged_at = (event.at for event in view.events_of_program(node, program) if event.at and event.kind not in FAILURES)
+    # A failing process still logs for a moment, so only a line more than two seconds later shows it running again.
+    later = (at for at in logged_at if at.us > failed.us + 2 * SECOND)
+    return next((at for at in later if not _fails_around(view, node, unit, at)), None)
 
 
 def _close_failed_autostart(
