@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
+from pveforensics.checks.replica_names import set_aside_datasets
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
@@ -135,7 +136,7 @@ class CopyFault(NamedTuple):
 
 
 def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield the `diverged` and `orphan` states of `volume:<name>@<target>`, and the `replica` state of each job.
+    """Yield the `diverged` and `orphan` states of `volume:<name>@<target>`, and `replica` and `set_aside` of each job.
 
     The field `rule` identifies the check that a volume failed.
     """
@@ -170,6 +171,7 @@ def _faults_on_target(
         for pair, fault in faults:
             yield _diverged(pair, fault, ha)
         yield _replica_state(configuration, guest, job, pairs, [fault for _, fault in faults])
+        yield from _set_aside(configuration, guest, job)
     has_no_job = job is None and configuration.jobs is not None
     for disk, volume, lines in _copies_without_job(configuration, guest, target, on_zfs=has_no_job):
         fields = {
@@ -206,6 +208,18 @@ def _replica_state(
     fields = {"jobid": job.id, "guest": guest.sid, "target": job.target, "unchanged": unchanged}
     lines = distinct_lines(job.evidence, *(pair.away.listing.evidence.get(pair.dataset) for pair in pairs))
     return Interval(f"job:{job.id}@{guest.node}", "replica", None, None, fields, lines)
+
+
+def _set_aside(configuration: Configuration, guest: Guest, job: ReplicationJob) -> Iterator[Interval]:
+    """Yield a state for each renamed disk of an earlier replica. It has the time of the last run that updated it."""
+    listing = configuration.listing(job.target)
+    for dataset in set_aside_datasets(listing, guest, job.id):
+        runs = copied_runs(listing.snapshots[dataset], job.id)
+        last_run = max(runs)
+        synced = Instant(last_run * SECOND, SECOND)
+        fields = {"jobid": job.id, "guest": guest.sid, "target": job.target, "volume": dataset}
+        lines = distinct_lines(listing.evidence.get(dataset), runs[last_run])
+        yield Interval(f"job:{job.id}@{guest.node}", "set_aside", synced, synced, fields, lines)
 
 
 def _is_exact_copy(pair: VolumePair) -> bool:

@@ -36,6 +36,13 @@ def replaceable_datasets(configuration: Configuration, guest: Guest, job: str, s
     return sorted(filter(None, configured | others))
 
 
+def set_aside_datasets(listing: NodeDatasets, guest: Guest, job: str) -> list[str]:
+    """Return the sorted datasets that have snapshots of a job, and a prefix before the name of a disk of its guest."""
+    leaves = ((dataset, dataset.rpartition("/")[2]) for dataset in listing.datasets_of_job(job))
+    disks = ((dataset, _OWNED.search(leaf)) for dataset, leaf in leaves)
+    return sorted(dataset for dataset, disk in disks if disk and disk.start() > 0 and disk["vmid"] == guest.vmid)
+
+
 def _is_owned(volume: str, guest: Guest) -> bool:
     found = _OWNED.match(volume.rpartition("/")[2])
     return found is not None and found["vmid"] == guest.vmid

@@ -79,11 +79,13 @@ def find_disruptions(
     every = [*_join_alike(chain.from_iterable(by_resource.values())), *downtimes]
     if all(disruption.is_of_job for disruption in every):
         return every or list(_of_unknown_function(failures[0], first_sign))
-    return [replace(disruption, is_side_effect=_follows_others(disruption)) for disruption in every]
+    return [replace(disruption, is_side_effect=_follows_others(disruption, failures[0])) for disruption in every]
 
 
-def _follows_others(disruption: Disruption) -> bool:
+def _follows_others(disruption: Disruption, first_fault: Finding) -> bool:
     """Return whether something has no repair of its own while more is out. pve-guests is over when its guests run."""
+    if disruption.aspect is Aspect.JOB and first_fault.class_ == "replication_divergence":
+        return False  # A diverged replica never recovers together with something else.
     return disruption.is_of_job or (disruption.resource.name == AUTOSTART and disruption.end is not None)
 
 

@@ -54,6 +54,7 @@ _DELIVERY_US = 2 * MINUTE
 _KILLS = ("operator", "out_of_memory")
 """A service that was ended by one of these causes needs no more than a start."""
 _RETRIES = (Verb.START, Verb.RESTART, Verb.REBOOT, Verb.RESUME, Verb.BOOT, *STOPS)
+_DATED_BY_SUCCESS = ("job-failing-by-state", "replica-is-stale")
 _HA_MANAGER = "pve-ha-crm"
 _JOB_RUNNERS = ("pvescheduler", "pvedaemon", "vzdump", "pvesr")
 _REPORTED_ASPECTS = (Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB, Aspect.POOL)
@@ -90,9 +91,15 @@ class IncidentResponse(Struct, frozen=True):
         restarts = [action for action in credited if action.verb in (Verb.START, Verb.RESTART)]
         needed = [disruption for disruption in self.disruptions if disruption.is_downtime] or self.disruptions
         is_complete = {restart.resource for restart in restarts} >= {disruption.resource for disruption in needed}
+        return restarts if is_complete and self._is_unaided(credited) else []
+
+    def _is_unaided(self, credited: Sequence[Action]) -> bool:
+        """Return whether nobody had a part in these actions, or in a change that the logs do not show."""
+        if self.unlogged and self.unlogged.change:
+            return False
         # A guest that starts at boot has waited for its node, which somebody may have repaired.
         unaided = AUTOMATIC_ACTORS - {START_AT_BOOT} if self.unlogged else AUTOMATIC_ACTORS
-        return restarts if is_complete and all(action.actor in unaided for action in credited) else []
+        return all(action.actor in unaided for action in credited)
 
 
 def find_response(
@@ -100,7 +107,7 @@ def find_response(
 ) -> IncidentResponse | None:
     """Return the response to a failure, or None if there is no dated failure or no log that could show one."""
     failures = list(filter(is_failure, view.problems))
-    first_sign = min((failure.start for failure in failures if failure.start), default=None)
+    first_sign = _find_first_sign(failures)
     has_read_logs = any(node.logs for node in index.case.nodes) or bool(index.case.history.actions)
     if first_sign is None or status is Status.NO_FAILURE or not has_read_logs:
         return None
@@ -121,6 +128,12 @@ def find_response(
         notification=notification,
         unlogged=_find_unlogged_repair(index, reach, failures, by_disruption),
     )
+
+
+def _find_first_sign(failures: Sequence[Finding]) -> Instant | None:
+    """Return when something first failed. The status of a job is dated by its last success, so it is the last resort."""
+    dated = [(failure.rule in _DATED_BY_SUCCESS, failure.start) for failure in failures if failure.start]
+    return min(dated)[1] if dated else None
 
 
 def _find_milestones(

@@ -10,11 +10,11 @@ from pveforensics.diagnosis.guests.task_errors import TaskError
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.model import Evidence, Finding
+from pveforensics.model import Evidence, Finding, Interval
 from pveforensics.model.actions import SCHEDULER, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.rulepack.errors import look_up_error
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.timebase import DAY, FOREVER_US, Instant
 
 _NO_SUCH_FILE = "No such file or directory"
 _KINDS_OF_MISSING = {
@@ -45,6 +45,8 @@ class Difference(Enum):
     """The storage that had been full had enough space."""
     REBUILT = auto()
     """The replica that had diverged was gone, so its job sent everything."""
+    SET_ASIDE = auto()
+    """The replica that had diverged had another name, so its job sent everything."""
 
 
 class UnloggedChange(NamedTuple):
@@ -66,10 +68,15 @@ def infer_change(index: CaseIndex, failure: Finding, attempt: Action) -> Unlogge
 
 
 def find_rebuilt_replica(index: CaseIndex, failures: Sequence[Finding], synced: Instant) -> UnloggedChange | None:
-    """Return the removal of a diverged replica. A job begins a full sync only if its target lacks the volume."""
+    """Return what became of a diverged replica. A job begins a full sync only if its target lacks the volume."""
     for failure in failures:
         if failure.class_ != "replication_divergence" or failure.start is None:
             continue
+        # The renamed disks remain after the next run has overwritten the log of the full sync.
+        for disk in find_set_aside_disks(index, failure):
+            job = Resource(ResourceKind.JOB, disk.fields["jobid"])
+            run = Action(synced, disk.node, Verb.RUN, job, ActionTrace.EFFECT, disk.evidence[:1], SCHEDULER)
+            return UnloggedChange(run, Difference.SET_ASIDE, job, run.evidence)
         syncs = (sync for node in index.nodes for sync in index.events(node, "replication.sync_full"))
         for sync in syncs:
             if sync.at and failure.start < sync.at and sync.fields["jobid"] in failure.jobs:
@@ -92,6 +99,16 @@ def find_unlock(index: CaseIndex, failures: Sequence[Finding], own: Sequence[Jud
     if refusal is None or is_still_locked or first.resource is None:
         return None
     return UnloggedChange(first, Difference.UNLOCKED, first.resource, refusal.proof[:1])
+
+
+def find_set_aside_disks(index: CaseIndex, divergence: Finding) -> list[Interval]:
+    """Return the renamed disks of the replica that diverged. One with an older last sync is from another occasion."""
+    failed = divergence.start
+    if failed is None:
+        return []
+    subjects = (f"job:{job}@{node}" for job in divergence.jobs for node in divergence.nodes)
+    disks = (disk for subject in subjects for disk in index.intervals(subject, "set_aside"))
+    return [disk for disk in disks if disk.start and 0 < failed.us - disk.start.us <= DAY]
 
 
 def met_config_lock(failure: Finding) -> bool:

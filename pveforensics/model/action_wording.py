@@ -35,7 +35,9 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     ending = nodes + detail if first.verb in (Verb.START, Verb.FORCE) else detail + nodes
     has_failed = first.has_succeeded is False
     participle = _participle(first.verb)
-    if first.actor and first.actor != START_AT_BOOT and not first.login:
+    if first.is_unconfirmed_migration:
+        return f"The migration of {thing}{ending} was requested{_by_whom(first)}"
+    if _has_logged_actor(first):
         actor = first.actor.capitalize() if first.actor == SCHEDULER else first.actor
         past = "ran" if first.verb is Verb.RUN else participle
         return f"{actor} {f'tried to {first.verb}' if has_failed else past} {thing}{ending}"
@@ -81,6 +83,14 @@ def _begins_with_name(resource: Resource | None) -> bool:
     if resource is None or resource.kind is ResourceKind.FUNCTION:
         return False
     return resource.kind in _KINDS_WITH_PLAIN_NAME and resource.name != NETWORKING
+
+
+def _has_logged_actor(action: Action) -> bool:
+    return bool(action.actor) and action.actor != START_AT_BOOT and not action.login
+
+
+def _by_whom(action: Action) -> str:
+    return f" by {action.actor}" if _has_logged_actor(action) else _circumstance(action)
 
 
 def _circumstance(action: Action) -> str:

@@ -125,6 +125,11 @@ class Action(Struct, frozen=True):
         return is_whole_guest and self.verb in (Verb.ADD, Verb.REMOVE, Verb.DISABLE, Verb.ENABLE)
 
     @property
+    def is_unconfirmed_migration(self) -> bool:
+        """Whether a migration was requested, and no task of this record shows that it took place."""
+        return self.verb is Verb.MIGRATE and self.trace < ActionTrace.TASK and self.has_succeeded is None
+
+    @property
     def last_us(self) -> int:
         """The time until which it is known to have been in progress."""
         return max(self.at.us, self.end.us) if self.end else self.at.us

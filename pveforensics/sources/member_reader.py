@@ -54,6 +54,7 @@ from pveforensics.sources.logs.scan.short_search import search_for_short_files
 from pveforensics.sources.members import MadeMember, TextMember
 from pveforensics.sources.readings import Document, ScannedLog, WrittenStamp
 from pveforensics.sources.relayed_lines import without_relayed_states
+from pveforensics.sources.replication_jobs import name_jobs
 from pveforensics.sources.routine_tasks import RoutineTasks
 from pveforensics.sources.saved_text.member import RestoredMember, convert_log_format, restore_member
 from pveforensics.sources.saved_text.own_outputs import is_own_output
@@ -617,6 +618,5 @@ def _reading_of(stored: TextMember, scan: ScannedLog | None, document: Document 
         "sha256": sys.intern(stored.sha256),  # Thousands of task logs have the same content.
         "mtime": stored.mtime,
     }
-    return MemberReading(
-        replace(mark_senders(scan), **metadata) if scan else None, replace(document, **metadata) if document else None
-    )
+    log = replace(name_jobs(mark_senders(scan)), **metadata) if scan else None
+    return MemberReading(log, replace(document, **metadata) if document else None)

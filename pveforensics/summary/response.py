@@ -38,6 +38,9 @@ _UNLOGGED_CHANGES = {
     Difference.UNLOCKED: "By this time, {guest} had been unlocked.",
     Difference.FREED: "By this time, space had likely been freed on {name}.",
     Difference.REBUILT: "By this time, the diverged replica had been removed, and {name} began a full sync from {node}.",
+    Difference.SET_ASIDE: (
+        "By this time, the diverged replica had been renamed, and {name} had begun a full sync from {node}."
+    ),
     Difference.RESTORED: "By this time, {name} had likely been restored.",
     Difference.UNREFERENCED: (
         "By this time, the configuration of {guest} had likely been changed. It no longer refers to {name}."
@@ -121,7 +124,8 @@ def _wording_key(judged: JudgedAction) -> Hashable:
     quoted = action.command if action.verb is Verb.RUN else ""
     origin = action.login.address if action.login else None
     has_failed = action.has_succeeded is False
-    return judged.result, action.actor, origin, action.verb, kind, action.part, action.detail, quoted, has_failed
+    outcome = (has_failed, action.is_unconfirmed_migration)
+    return judged.result, action.actor, origin, action.verb, kind, action.part, action.detail, quoted, outcome
 
 
 def _write_step(group: _Group) -> ResponseStep:
@@ -240,13 +244,21 @@ def _describe_resolution(response: IncidentResponse) -> str:
     elif not response.actions:
         sentences.append("No attempt at a repair is logged.")
     first_sign, restored = response.milestones.first_sign, response.milestones.restored
-    if first_sign and restored and restored.us > first_sign.us:
+    if first_sign and restored and restored.us > first_sign.us and not _is_start_of_full_sync(response, restored):
         when = f"{'by' if restored.meaning.is_latest else 'at'} {restored.utc_words()}"
         delay = duration_words((restored.us - _onset_us(response, first_sign)) / SECOND)
         is_of_jobs = all(disruption.is_of_job for disruption in response.disruptions)
         outcome = "The failure was over" if is_of_jobs else "Service was restored"
         sentences.append(f"{outcome} {when}, {delay} after the first sign.")
     return " ".join(sentences)
+
+
+def _is_start_of_full_sync(response: IncidentResponse, restored: Instant) -> bool:
+    """Return whether a recovery is dated by the start of a full sync, which can take hours."""
+    change = response.unlogged.change if response.unlogged else None
+    if change is None or change.difference not in (Difference.REBUILT, Difference.SET_ASIDE):
+        return False
+    return restored.us <= change.attempt.at.us
 
 
 def _onset_us(response: IncidentResponse, first_sign: Instant) -> int:

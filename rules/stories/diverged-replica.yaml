@@ -6,6 +6,8 @@ sentences:
   - role: trigger
     text: "Job {job} replicates {guests} from {nodes} to {target}."
     when: rule=no-common-snapshot
+  - text: "{restored.at}, {guests} was restored from a backup. That gave it new disks without snapshots, while the replica of its earlier disks remained[[ on {target}]]."
+    link: restored from a backup
   - text:
       - {text: "{volumes.at}, job {job} found no common snapshot of {volumes} on the source and the replica.", when: is_first}
       - "{failure.at}, {failure}[[{reason}]]."
@@ -19,6 +21,9 @@ sentences:
   - role: recovery
     text: "Replication was working again {recovered.at}."
     link: working again
+  - role: recovery
+    text: "The earlier replica is still on {set_aside_on} as {set_aside}. It uses space until you destroy it, so check first that its data is not needed."
+    link: earlier replica
 examples:
   - name: the job finds no common snapshot
     lines:

@@ -18,6 +18,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.rulepack.reasons import FailureReason, find_reason, is_relayed, is_specific, is_vague, ssh_target
 from pveforensics.setup.dated import setup_of
+from pveforensics.sources.replication_jobs import JOB_PREFIX
 from pveforensics.timebase import HOUR, SECOND, Instant
 
 FAILED = "replication.job_failed"
@@ -95,13 +96,12 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
     successes_of = cache(partial(_successes, view, node))
     for at, event in events_of_kinds(view, node, FAILED, *REFUSED):
         jobid = event.fields.get("jobid", "")
-        # A refusal counts only if a service logged it for a job. In the job's own log, FAILED follows and is counted.
-        if event.kind in REFUSED and not (event.program and jobid):
+        key = (f"job:{jobid}@{node}", "failed")
+        earlier = episodes.going_on.get(key)
+        if not _is_failed_run(event, at, earlier):
             continue
         reason = _reason_fields(view, at, _error_of(event))
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
-        key = (f"job:{jobid}@{node}", "failed")
-        earlier = episodes.going_on.get(key)
         moves = moves_of(view, name_guest(view, fields["guest"]))  # A job moves with its guest.
         if earlier and (success := _success_between(successes_of(jobid), earlier.last, at)):
             earlier.fields.update(recovered="yes", failed_again="yes", succeeded_at=success.utc_words())
@@ -116,6 +116,23 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
             episode.fields.update(reason)
     reasons = _reasons_of_last_runs(view, node)
     return [_with_error_from_job_log(each, reasons) for each in episodes.close()]
+
+
+def _is_failed_run(event: Event, at: Instant | None, earlier: Episode | None) -> bool:
+    """Return whether a line counts as a failed run. In the job's own log, FAILED follows a refusal and is counted."""
+    if event.kind == FAILED:
+        return True
+    if not _is_run_of_migration(event):
+        return bool(event.program and event.fields.get("jobid"))
+    # A migration repeats its error, and the job's own log has it too until the next run.
+    is_repetition = earlier and earlier.last and at and at.us - earlier.last.us <= _SAME_ERROR_US
+    return not is_repetition and replication_cause(_error_of(event)) == "diverged"
+
+
+def _is_run_of_migration(event: Event) -> bool:
+    """Return whether an error of a job is from the log of a migration, which begins with a run of that job."""
+    is_of_job = event.kind == "replication.divergence" and bool(event.fields.get("jobid"))
+    return is_of_job and not event.program and not any(JOB_PREFIX.search(line.text) for line in event.evidence[:1])
 
 
 def _successes(view: TimelineIndex, node: str, jobid: str) -> list[Instant]:
@@ -134,6 +151,9 @@ def _success_between(successes: Sequence[Instant], failed: Instant | None, again
 
 def _error_of(event: Event) -> str:
     """Return the error of a failed run. If the event has no field for it, it is in the text of the line."""
+    if _is_run_of_migration(event):
+        line = event.evidence[0]
+        return line.text[line.match[0] if line.match else 0 :]
     return event.fields.get("error") or event.text.partition("replication job error - ")[2]
 
 
@@ -284,7 +304,7 @@ def _runs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
     runs: dict[tuple[str, str], list[tuple[Instant | None, Event]]] = {}
     journal_failure_us: dict[str, int] = {}
     for at, event in events_of_kinds(view, node, *RUN, FAILED, *REFUSED):
-        jobid = event.fields.get("jobid", "")
+        jobid = "" if _is_run_of_migration(event) else event.fields.get("jobid", "")
         if jobid and event.evidence and not event.program:
             runs.setdefault((event.evidence[0].path, jobid), []).append((at, event))
         elif jobid and at is not None:

@@ -1,7 +1,8 @@
 """Finds the changes on which a failed thing depends, and which took effect after it last worked."""
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
@@ -16,8 +17,10 @@ from pveforensics.incidents.causes.change_reach import (
 )
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.model import Change, Finding, GuestOutage, History, RequirementRow
+from pveforensics.model.actions import Action, Verb
 from pveforensics.model.changes import ChangeRole
-from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
+from pveforensics.model.outages import Aspect, Capability
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
 
 _LOOKED_BACK = 64  # At most this many changes of one thing, the latest ones, are considered for a failure.
 _SETTLING_US = 5 * MINUTE
@@ -85,6 +88,28 @@ class ChangeIndex:
         found.sort(key=lambda candidate: (candidate.role is ChangeRole.CANDIDATE, -candidate.at.us))
         return [equal[0] for equal in group_by_key((candidate.change, candidate) for candidate in found).values()]
 
+    def restore_behind(self, fault: Finding) -> Action | None:
+        """Return the restore that left a guest without the snapshots of its replica.
+
+        Most successful runs leave no trace, so their absence counts only for an hour.
+        """
+        if fault.rule != "no-common-snapshot" or fault.start is None or len(fault.guests) != 1:
+            return None
+        restores = self._restores.get(fault.guests[0], ())
+        recent = [restore for restore in restores if 0 < fault.start.us - restore.last_us <= HOUR]
+        if not recent or not fault.jobs:
+            return None
+        restore = recent[-1]
+        jobs = (Capability(Aspect.JOB, job) for job in fault.jobs)
+        runs = filter(None, (self._history.outages.first_success(job, restore.last_us) for job in jobs))
+        return None if any(run.at.us < fault.start.us for run in runs) else restore
+
+    @cached_property
+    def _restores(self) -> Mapping[str, Sequence[Action]]:
+        """The successful restores of each guest, in order of time."""
+        restores = (action for action in self._history.actions if action.verb is Verb.RESTORE and action.has_succeeded)
+        return group_by_key((restore.guest, restore) for restore in restores)
+
     def _needs_of(self, finding: Finding) -> Sequence[RequirementRow]:
         return finding.earlier.requirements if finding.earlier else self._needs.get(finding.id, ())
 
@@ -100,12 +125,16 @@ class ChangeIndex:
             is_replaced = change.reverted_at is not None and change.reverted_at.us <= until_us
             if is_replaced or (change.is_pending and footing.has_wear) or not footing.is_touched_by(change):
                 continue
-            is_cause = footing.is_explained_by(change) or _is_restart_behind(change, fault)
+            is_cause = footing.is_explained_by(change) or self._is_work_behind(fault, at, change)
             role = ChangeRole.CAUSE if is_cause else ChangeRole.CANDIDATE
             candidate = CandidateChange(at, change, fault, role, footing.need)
             if self._was_untried(candidate, footing, failed_us):
                 candidates.append(candidate._replace(boot=self._boot_of_effect(candidate, footing, failed_us)))
         return _narrow_to_cause(list(self._without_unproven(candidates)))
+
+    def _is_work_behind(self, fault: Finding, at: Instant, change: Change) -> bool:
+        """Return whether a change has no value, but is a restart or a restore whose effect explains a fault."""
+        return _is_restart_behind(change, fault) or _is_task_of(self.restore_behind(fault), at, change)
 
     def _without_unproven(self, candidates: Sequence[CandidateChange]) -> Iterator[CandidateChange]:
         """Yield the candidates. An edit with which its guest may already have started counts for less, or not at all.
@@ -269,6 +298,13 @@ def _narrow_to_cause(candidates: list[CandidateChange]) -> list[CandidateChange]
         return since_boot or candidates
     cause = max(causes, key=lambda candidate: candidate.at.us)
     return [cause, *(candidate for candidate in candidates if _names_user_behind(candidate, cause))]
+
+
+def _is_task_of(action: Action | None, at: Instant, change: Change) -> bool:
+    """Return whether a change is the record of the task behind an action. It has only the second of its start."""
+    if action is None or change.kind != "task" or change.guest != action.guest:
+        return False
+    return action.at.us - SECOND < at.us <= action.last_us
 
 
 def _keys_of(change: Change) -> Iterator[object]:

@@ -1,5 +1,6 @@
 """The facts of a replication job that cannot update its replica."""
 
+from pveforensics.incidents.unlogged_changes import find_set_aside_disks
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, first_event
 
@@ -7,6 +8,9 @@ FACTS = {
     "job": "The ID of the job.",
     "target": "The node of the replica, if the job still runs on the node of the failure.",
     "volumes": "The volumes without a common snapshot.",
+    "restored": "The time of the restore that gave the guest disks without the snapshots of its replica.",
+    "set_aside": "The renamed disks of the diverged replica.",
+    "set_aside_on": "The node that has those disks.",
 }
 
 
@@ -16,11 +20,23 @@ def find_facts(context: StoryContext) -> StoryFacts:
     if len(ids) != 1:
         return {}
     job_id = ids.pop()
+    restore = context.index.changes.restore_behind(context.finding)
     return {
+        **_find_set_aside(context),
+        "restored": StoryFact(evidence=restore.evidence, at=restore.at) if restore else None,
         "job": job_id,
         "target": _find_target(context, job_id),
         "volumes": first_event(context.cited_events("replication.divergence"), "volids"),
     }
+
+
+def _find_set_aside(context: StoryContext) -> StoryFacts:
+    disks = find_set_aside_disks(context.index, context.finding)
+    if not disks:
+        return {}
+    volumes = [disk.fields["volume"] for disk in disks]
+    lines = [line for disk in disks for line in disk.evidence]
+    return {"set_aside": StoryFact(volumes, lines), "set_aside_on": disks[0].fields["target"]}
 
 
 def _find_target(context: StoryContext, job_id: str) -> StoryFact | None:
