@@ -26,10 +26,18 @@ steps:
     otherwise: Compare /etc/corosync/corosync.conf and the MTU on all nodes, and check the links for packet loss.
   - {include: before-power-on}
   - role: change
-    unless: are_peers_running
+    when: stopped_peers
+    text: >-
+      Power on {stopped_peers}, which left the cluster in a planned stop, but not a node that was removed from the
+      cluster. If one is running but stays disconnected, check its corosync service and its network. Quorum returns automatically.
+    acts: [reconnect nodes]
+    changes: [quorum]
+  - role: change
+    unless: [are_peers_running, stopped_peers]
     text: Power on the missing nodes if they are off, except for any that were removed from the cluster.
     acts: [reconnect nodes]
   - role: change
+    unless: stopped_peers
     text: >-
       Restore the corosync network connection[[ of {node}]][[ on {links}]]. Check the cable, the switch port and its VLAN,
       and that UDP ports 5405 to 5412 are open, also in iptables and nftables on the peers. Quorum returns automatically.

@@ -41,7 +41,7 @@ steps:
     when: [starts_by_itself, is_ha]
     on: "{any_node}"
     command: ha-manager status
-    expect: The state is `started` within two minutes.
+    expect: The state is `started` within two minutes, and the LRM of that node is `active`.
     otherwise: Read the error of the start task, and collect again.
 afterward:
   - text: If the storage is late at every boot, delay the start of the guests with `pvenode config set --startall-onboot-delay 120`. If a guest serves it, give that guest the first startup order and a delay.

@@ -37,5 +37,5 @@ steps:
     when: is_ha
     on: "{any_node}"
     command: ha-manager status
-    expect: The state is `started` within two minutes.
+    expect: The state is `started` within two minutes, and the LRM of that node is `active`.
     otherwise: Read the error of the start task, and collect again.

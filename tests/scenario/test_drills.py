@@ -77,3 +77,8 @@ def test_the_key_rows_of_a_fence_leave_out_the_quorum_losses_that_passed():
     key_rows = [row for row in case.story if row.key and row.incident == case.summary.incident]
     assert [row.at.utc_words()[11:19] for row in key_rows if "lost quorum" in row.text] == ["13:28:01"]
     assert not [row.text for row in key_rows if "regained" in row.text]
+
+
+def test_nodes_that_were_stopped_one_after_another_do_not_share_one_time():
+    opening = shared_case(archive_of("two-nodes-shut-down")).summary.narrative[0].text
+    assert opening.startswith("Between 2026-12-29 17:06:36 UTC and 2026-12-29 17:06:48 UTC, pve2 and pve3 left")

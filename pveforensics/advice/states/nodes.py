@@ -135,6 +135,19 @@ def find_stopped_corosync(context: StateContext) -> Iterator[Need]:
             yield Need("corosync-down", subject=node, facts=facts, findings=tuple(of_node), nodes=(node,))
 
 
+def _stopped_peers(context: StateContext, inquorate: Sequence[str]) -> list[str]:
+    """Return the other nodes if each was last seen in a planned stop, so that nothing points to the network."""
+    peers = sort_names(context.nodes.keys() - set(inquorate))
+    for peer in peers:
+        departures = context.index.intervals(f"node:{peer}", "unreachable")
+        last = next((gap for gap in reversed(departures) if gap.fields.get("manner")), None)
+        if context.nodes[peer].state is not NodeState.UNKNOWN or last is None or last.fields["manner"] != "clean":
+            return []
+        if last.start is None or context.index.returns_of(peer).after(last.start.us):
+            return []
+    return list(peers)
+
+
 def find_lost_quorum(context: StateContext) -> Iterator[Need]:
     """Yield one need for all running nodes that may still have no quorum."""
     if _is_quorum_lost_to_stops(context):
@@ -155,6 +168,7 @@ def find_lost_quorum(context: StateContext) -> Iterator[Need]:
         "links": network_of(context.view, node).interfaces_with(addresses),
         "may_be_back": context.nodes[node].state is NodeState.UNKNOWN,
         "are_peers_running": len(context.nodes) > 1 and not context.nodes_in(*_OFF, NodeState.UNKNOWN),
+        "stopped_peers": _stopped_peers(context, nodes),
         "is_cut_off": any(finding.rule == "node-cut-off" for finding in findings),
         "has_qdevice": cluster.qdevice,
     }

@@ -98,8 +98,8 @@ def missing_votes_clause(index: CaseIndex, group: Sequence[Finding]) -> str:
     For a loss of quorum without a fence, it is also empty unless several faults combined.
     """
     losses = [_loss_of_votes(index, finding, node) for finding in group for node in finding.nodes]
-    clauses = {_describe_votes(each.fields) if each else "" for each in losses}
     is_fence = group[0].class_ == "fencing"
+    clauses = {_describe_votes(each.fields, is_fence=is_fence) if each else "" for each in losses}
     is_compound = all(each and each.fields["faults"] == "several" for each in losses)
     return clauses.pop() if len(clauses) == 1 and (is_fence or is_compound) else ""
 
@@ -143,7 +143,7 @@ def _loss_of_votes(index: CaseIndex, finding: Finding, node: str) -> Interval | 
     return None
 
 
-def _describe_votes(loss: Mapping[str, str]) -> str:
+def _describe_votes(loss: Mapping[str, str], *, is_fence: bool) -> str:
     """Return a clause such as `pve2 was rebooted while pve3 was unreachable` for the fields of a loss of votes.
 
     `how` is what happened to the nodes whose votes were lost last. The clause is empty if they kept running, which is a
@@ -152,12 +152,21 @@ def _describe_votes(loss: Mapping[str, str]) -> str:
     lost, earlier = loss["lost"].split(), _earlier_faults(loss)
     if loss["how"] == "running" or (loss["how"] == "unknown" and not earlier):
         return ""
+    if _are_all_planned_stops(loss):
+        stops = f"{list_nodes((*lost, *loss['away'].split()))} had left the cluster as planned"
+        return f"quorum was lost after {stops}" if is_fence else stops
     verb = {"down": "went down unexpectedly", "unknown": "became unreachable"}.get(loss["how"])
     if verb is None:
         is_reboot = set(lost) <= set(loss["rebooted"].split())
         verb = f"{_was(lost)} rebooted" if is_reboot else "left the cluster as planned"
     last = f"{list_nodes(lost)} {verb}"
     return f"{last} while {earlier}" if earlier else f"quorum was lost when {last}"
+
+
+def _are_all_planned_stops(loss: Mapping[str, str]) -> bool:
+    """Return whether the votes were lost in a series of planned stops, none of which was a reboot."""
+    has_other_reason = loss["absent"] or loss["qdevice"] or loss["rebooted"]
+    return loss["how"] == "planned" and bool(loss["away"]) and not has_other_reason
 
 
 def _earlier_faults(loss: Mapping[str, str]) -> str:

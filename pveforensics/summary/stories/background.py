@@ -10,6 +10,7 @@ from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Course, Finding, NarrativeRole
+from pveforensics.model.actions import Action
 from pveforensics.model.wording import list_guests, list_nodes, without_parentheses
 from pveforensics.summary.accepted_findings import mark_if_accepted
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
@@ -89,6 +90,13 @@ def _tell_lead_up(
             first = "first " if finding.intermittent or len(group) > 1 else ""
             text = as_sentence(f"{clause}, {first}{sentence_time(finding.start)}, {lead} before the outage")
             yield Statement(role, text, lines_of(group))
+
+
+def tell_requester(requests: Sequence[Action]) -> Iterator[Statement]:
+    """Yield who asked for the planned shutdowns that the previous sentence reports."""
+    if requests:
+        lines = [line for request in requests for line in request.evidence[:1]]
+        yield Statement(NarrativeRole.TRIGGER, f"This was requested by {requests[0].actor}.", lines, "requested by")
 
 
 def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:

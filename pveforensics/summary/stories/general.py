@@ -25,6 +25,7 @@ from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _LEAD_UP_US = 5 * MINUTE
+_TOGETHER_US = 5 * SECOND
 
 _Group = Sequence[Finding]
 
@@ -95,7 +96,7 @@ class GeneralForm:
         lines = lines_of(group)
         if at is not None:
             lines = [*logs.lines_at(at, lines), *lines]
-            clause = f"{opening_time(at)}, {in_mid_sentence(clause, logs.nodes)}"
+            clause = f"{_period_of_stops(group) or opening_time(at)}, {in_mid_sentence(clause, logs.nodes)}"
         text = as_sentence(f"{clause}{reason}")
         headline = group[0].headline
         phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
@@ -168,6 +169,14 @@ class GeneralForm:
         """Yield sentences that rest on the last minute before the fences of the main failure."""
         lines = [line for minute in self._incident.fence.last_minutes for line in minute.evidence]
         yield from (Statement(role, text, lines or lines_of(self._view.group)) for text in texts)
+
+
+def _period_of_stops(group: _Group) -> str:
+    """Return the words that open a sentence on nodes that were stopped one after another, or else nothing."""
+    starts = [stop.start for stop in group if stop.class_ == "planned_shutdown" and stop.start]
+    if len(starts) < len(group) or max(starts).us - min(starts).us <= _TOGETHER_US:
+        return ""
+    return f"Between {min(starts).utc_words()} and {max(starts).utc_words()}"
 
 
 def describe_own_reason(incident: AssessedIncident, group: _Group) -> str:

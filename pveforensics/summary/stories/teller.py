@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
+from pveforensics.incidents.causes.requesters import find_stop_requests
 from pveforensics.incidents.failures import is_failed_start, role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
@@ -143,6 +144,8 @@ class _Narration:
         first = plot.with_equals(view, self._incident.cause.finding)
         between = [self._tell(group) for group in plot.find_steps_between(view, [*self._covered.values(), *first])]
         opening = self._tell(first)
+        if opening:
+            opening += background.tell_requester(find_stop_requests(self._index, first))
         for obstacle in list(filter(role_of_requirement, view.findings))[:_MOST_OBSTACLES]:
             main += self._tell([obstacle])
         fault = self._incident.interrupted_fault
