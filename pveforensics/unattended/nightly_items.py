@@ -62,18 +62,20 @@ def needs_action(finding: Finding, report: ComparedReport) -> bool:
 
 
 def join_by_incident(items: Iterable[NewsItem], report: ComparedReport) -> list[NewsItem]:
-    """Return the items with the new events of each incident as one."""
+    """Return the items with the new events of each incident, and the state behind them, as one."""
     groups = group_by_key((_shared_incident(item, report), item) for item in items)
     joined = [_join_items(group, report) for incident, group in groups.items() if incident]
     return [*joined, *groups[""]]
 
 
 def _shared_incident(item: NewsItem, report: ComparedReport) -> str:
-    """Return the ID of the incident that stands for an item. A state outlasts its incident, so it has none."""
-    if item.kind != "new" or item.main.kind == "state":
-        return ""
+    """Return the ID of the incident that stands for an item, or the empty text if it needs its own entry."""
     incident = report.incident_of.get(item.main.id)
-    return incident.incident if incident else ""
+    if item.kind != "new" or incident is None:
+        return ""
+    # A state outlasts its incident, so it shares the entry only as the cause of one that is ongoing.
+    is_ongoing_cause = incident.status == "ongoing" and incident.cause.finding == item.main.id
+    return incident.incident if item.main.kind != "state" or is_ongoing_cause else ""
 
 
 def _join_items(items: Sequence[NewsItem], report: ComparedReport) -> NewsItem:

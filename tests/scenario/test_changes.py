@@ -25,6 +25,7 @@ from pveforensics.setup.versions.baselines import files_to_store
 from pveforensics.unattended.nightly_analysis import MOST_BASELINES, store_baseline
 from pveforensics.unattended.nightly_memory import CheckMemory
 from pveforensics.unattended.nightly_news import find_news
+from pveforensics.unattended.nightly_text import news_mail
 
 NIC = "virtio=BC:24:11:00:00:01,bridge={}"
 RESTORE = f"qm set 101 --net0 {NIC.format('vmbr0')}"
@@ -233,6 +234,20 @@ def test_the_nightly_check_warns_once_of_an_edit_that_is_not_in_effect(node, exa
         counts.append(len(news.items))
     assert (counts, case.at_end.ongoing) == ([1, 0], ())
     assert [repair.procedure[:5] for repair in case.repairs] == ["undo-"]
+
+
+def test_the_nightly_mail_has_one_entry_for_a_failed_start_and_the_state_behind_it(node, examine):
+    memory = find_news(CheckMemory(), make_document(examine()), node.now * 10**6).memory
+    node.now += DAY
+    node.update(101, "net0", NIC.format("vmbr7"))
+    node.start(101, fails=True)
+    document = make_document(examine())
+    now_us = node.now * 10**6
+    mail = news_mail(find_news(memory, document, now_us), memory, document, {}, now_us)
+    assert mail.subject == "Check of alpha (1 new): VM 101 could not be started on alpha"
+    text = " ".join(mail.text.split())
+    assert text.count("Change: ") == 1
+    assert "In the same incident: VM 101 cannot start because bridge vmbr7 does not exist." in text
 
 
 def test_an_all_clear_names_the_last_change_but_no_refused_request_and_no_secret(node, examine, tmp_path):
