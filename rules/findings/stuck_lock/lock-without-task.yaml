@@ -9,7 +9,7 @@ headline:
   says: "was left with a stale {lock.fields.lock} lock"
   since: "has had a stale {lock.fields.lock} lock"
   now: "has a stale {lock.fields.lock} lock"
-  because: "[[its task failed with “{lock.fields.error}”]]"
+  because: "[[the task failed with “{lock.fields.error}”]]"
   consequence: "It blocks starts, migrations and backups."
   reason: "{lock.fields.guest} was left with a stale {lock.fields.lock} lock"
 phrases:
