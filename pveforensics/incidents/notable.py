@@ -103,6 +103,13 @@ def find_network_edits(index: CaseIndex, since_us: int) -> list[Change]:
     return [edit for edit in edits if edit.node == last.node] if last else []
 
 
+def has_just_restarted_network(index: CaseIndex, node: str) -> bool:
+    """Return whether the network of a running node was stopped or restarted close to the end of the logs."""
+    end_us = index.end.us if index.end else 0
+    restarts = (change for change in index.case.history.changes if change.subject == f"service:{NETWORKING}")
+    return any(restart.node == node and restart.at and end_us - restart.at.us <= NEAR_US for restart in restarts)
+
+
 def find_later_network_work(index: CaseIndex, lead: AssessedIncident) -> list[Action]:
     """Return a recent stop or restart of the firewall or the network after an incident, with the edits around it.
 

@@ -11,7 +11,12 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import is_same_failure
-from pveforensics.incidents.notable import find_network_edits, find_network_restart, is_same_round
+from pveforensics.incidents.notable import (
+    find_network_edits,
+    find_network_restart,
+    has_just_restarted_network,
+    is_same_round,
+)
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import is_new_at_requested_time
@@ -156,6 +161,8 @@ def _unconfirmed_uplink(index: CaseIndex) -> Opening | None:
     uplink = index.case.history.scope.quiet_uplink
     if uplink is None or not uplink.has_lost_link or index.case.options.until:
         return None
+    if has_just_restarted_network(index, uplink.node):
+        return None  # That emptied the ARP table, so even a stale entry shows a recent reply.
     clause = Phrase(f"It is unknown whether {uplink.node} can be reached.", strong=True)
     reason = f" Its uplink lost and regained its link, and no recent reply from gateway {uplink.gateway} is recorded."
     expect = "replies. If there are none, check the cable, and whether the router or its subnet has changed."

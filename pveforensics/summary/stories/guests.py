@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import joint_data_age, joint_duration
-from pveforensics.incidents.failures import failure_time
+from pveforensics.incidents.failures import failure_time, quoted_reason
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, join_names
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, sort_names
@@ -140,7 +140,7 @@ class GuestPart:
     def _tell_second_start(self, row: ImpactRow) -> Statement:
         failure = self.failed_starts[row.guest][0]
         at = _time_of_return([row])
-        reason = stated_reason(failure) or ("" if failure.headline.detail else " for a reason that is not in the logs")
+        reason = stated_reason(failure) or ("" if quoted_reason(failure) else " for a reason that is not in the logs")
         text = (
             f"{_label([row])} first failed to start{reason}. "
             f"It came up{self._destination([row])} {sentence_time(at)}{_describe_downtime([row])}."
