@@ -126,11 +126,11 @@ def below_the_heading(fields):
     return {key: str(int(value) + 2) if key.endswith("_line") else value for key, value in fields.items()}
 
 
-@given(
-    st.lists(st.one_of(st.sampled_from(OUTPUTS), st.text(max_size=40).map(lambda text: text + "\n")), max_size=3).map(
-        "".join
-    )
-)
+# A file counts as binary by its share of NUL bytes, which a heading lowers.
+ANY_LINE = st.text(st.characters(codec="utf-8", exclude_characters="\0"), max_size=40).map(lambda text: text + "\n")
+
+
+@given(st.lists(st.one_of(st.sampled_from(OUTPUTS), ANY_LINE), max_size=3).map("".join))
 def test_around_any_output_the_heading_changes_no_more_than_time_and_place(output):
     bare = read_document("x/a.txt", output.encode("utf-8", "surrogatepass"), None)
     headed = read_document(

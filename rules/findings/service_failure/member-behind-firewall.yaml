@@ -12,7 +12,7 @@ headline:
   says: "could not be reached through {block.fields.blocked}"
   since: "has been unreachable through {block.fields.blocked}"
   now: "is unreachable through {block.fields.blocked}"
-  because: "its firewall blocks the connections ({block.fields.name}, line {block.fields.number})"
+  because: "a firewall rule blocks the connections ({block.fields.name}, line {block.fields.number})"
   consequence: "It is still a cluster member."
 criticality: medium
 severity_reason: "the node cannot be managed remotely, and guests cannot be migrated or replicated to it"
