@@ -10,7 +10,7 @@ from pveforensics.diagnosis.guests.task_errors import TaskError
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.model import Evidence, Finding, Interval
+from pveforensics.model import Event, Evidence, Finding, Interval
 from pveforensics.model.actions import SCHEDULER, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.rulepack.errors import look_up_error
@@ -73,18 +73,21 @@ def find_rebuilt_replica(index: CaseIndex, failures: Sequence[Finding], synced: 
         if failure.class_ != "replication_divergence" or failure.start is None:
             continue
         # The renamed disks remain after the next run has overwritten the log of the full sync.
-        for disk in find_set_aside_disks(index, failure):
-            job = Resource(ResourceKind.JOB, disk.fields["jobid"])
-            run = Action(synced, disk.node, Verb.RUN, job, ActionTrace.EFFECT, disk.evidence[:1], SCHEDULER)
-            return UnloggedChange(run, Difference.SET_ASIDE, job, run.evidence)
+        if disks := find_set_aside_disks(index, failure):
+            return _change_before_run(Difference.SET_ASIDE, disks[0], synced)
         syncs = (sync for node in index.nodes for sync in index.events(node, "replication.sync_full"))
         for sync in syncs:
             if sync.at and failure.start < sync.at and sync.fields["jobid"] in failure.jobs:
-                job = Resource(ResourceKind.JOB, sync.fields["jobid"])
                 began = min(sync.at, synced)  # A job dates its success by the start of that run.
-                run = Action(began, sync.node, Verb.RUN, job, ActionTrace.EFFECT, sync.evidence[:1], SCHEDULER)
-                return UnloggedChange(run, Difference.REBUILT, job, run.evidence)
+                return _change_before_run(Difference.REBUILT, sync, began)
     return None
+
+
+def _change_before_run(difference: Difference, trace: Event | Interval, began: Instant) -> UnloggedChange:
+    """Return a change that preceded a run of the replication job that a trace names."""
+    job = Resource(ResourceKind.JOB, trace.fields["jobid"])
+    run = Action(began, trace.node, Verb.RUN, job, ActionTrace.EFFECT, trace.evidence[:1], SCHEDULER)
+    return UnloggedChange(run, difference, job, run.evidence)
 
 
 def find_unlock(index: CaseIndex, failures: Sequence[Finding], own: Sequence[JudgedAction]) -> UnloggedChange | None:

@@ -51,8 +51,10 @@ def _is_full_copy(root: str, dumps: Sequence[Snapshot]) -> bool:
     if not root.endswith("etc/pve") or any("lacks_files" in dump.fields for dump in dumps):
         return False
     kinds = {dump.kind for dump in dumps}
+    missing = _KINDS_OF_FULL_COPY - kinds
+    is_recursive = kinds >= _KINDS_OF_RECURSIVE_COPY
     # Where HA was never used, its resources.cfg does not exist.
-    return kinds >= _KINDS_OF_FULL_COPY or kinds >= (_KINDS_OF_FULL_COPY - {"ha_resources"}) | _KINDS_OF_RECURSIVE_COPY
+    return not missing or (is_recursive and missing == {"ha_resources"})
 
 
 def _outdated_roots(files: Mapping[str, Sequence[Snapshot]], is_outdated: Callable[[Snapshot], bool]) -> set[str]:
