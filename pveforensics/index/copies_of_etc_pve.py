@@ -24,6 +24,10 @@ _KINDS_OF_RECURSIVE_COPY = frozenset({"lrm_status", "vmlist"})
 """The daemons keep these files for themselves. Nobody selects them by hand, so they come with the whole directory."""
 
 
+_KINDS_OF_HA_STATUS = frozenset({"manager_status", "lrm_status"})
+"""These files have rows only after HA has managed a guest."""
+
+
 def copy_of_file(dump: Snapshot) -> str:
     """Return the root directory of the copy of /etc/pve to which a file belongs."""
     path = dump.evidence[0].path if dump.evidence else ""
@@ -53,8 +57,9 @@ def _is_full_copy(root: str, dumps: Sequence[Snapshot]) -> bool:
     kinds = {dump.kind for dump in dumps}
     missing = _KINDS_OF_FULL_COPY - kinds
     is_recursive = kinds >= _KINDS_OF_RECURSIVE_COPY
-    # Where HA was never used, its resources.cfg does not exist.
-    return not missing or (is_recursive and missing == {"ha_resources"})
+    # Where HA was never used, its resources.cfg does not exist. Where it was, somebody left the file out.
+    was_ha_used = any(dump.rows for dump in dumps if dump.kind in _KINDS_OF_HA_STATUS)
+    return not missing or (is_recursive and missing == {"ha_resources"} and not was_ha_used)
 
 
 def _outdated_roots(files: Mapping[str, Sequence[Snapshot]], is_outdated: Callable[[Snapshot], bool]) -> set[str]:
