@@ -288,11 +288,14 @@ def _infer_step(
     refusal: Finding | None,
 ) -> UnloggedChange | None:
     """Return the step that a recovery presupposes, although it left no line."""
-    if not any(judged.result.is_credited for judged in own):
-        return (
-            find_rebuilt_replica(index, failures, disruption.end) if disruption.is_of_job and disruption.end else None
-        )
-    return find_unlock(index, failures, own) or (infer_change(index, refusal, own[-1].action) if refusal else None)
+    is_credited = any(judged.result.is_credited for judged in own)
+    if not is_credited and disruption.is_of_job and disruption.end:
+        return find_rebuilt_replica(index, failures, disruption.end)
+    if not is_credited:
+        return None
+    if unlock := find_unlock(index, failures, own):
+        return unlock
+    return infer_change(index, refusal, own[-1].action) if refusal else None
 
 
 def _find_overcome_refusal(failures: Sequence[Finding], own: Sequence[JudgedAction]) -> Finding | None:

@@ -17,7 +17,7 @@ from pveforensics.incidents.failed_objects import (
     find_obstructions,
     is_unfinished_task,
 )
-from pveforensics.incidents.notable import find_later_network_work
+from pveforensics.incidents.network_work import find_later_network_work
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Case, KeyFact, Status
 from pveforensics.model.action_wording import describe_actions, describe_login, name_resource

@@ -11,12 +11,8 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import is_same_failure
-from pveforensics.incidents.notable import (
-    find_network_edits,
-    find_network_restart,
-    has_just_restarted_network,
-    is_same_round,
-)
+from pveforensics.incidents.network_work import find_network_edits, find_network_restart, has_just_restarted_network
+from pveforensics.incidents.notable import is_same_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import is_new_at_requested_time
@@ -36,6 +32,7 @@ from pveforensics.model import (
 from pveforensics.model.advice import AdvisedStep, Purpose, Remedy
 from pveforensics.model.scope import CheckedArea
 from pveforensics.model.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
+from pveforensics.setup.versions.settings import HOSTS
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.headline import MOST_WORDS, count_headline_words, quote_within, state_failure, write_headline
 from pveforensics.summary.times import Sentence, TimePhrases
@@ -307,7 +304,7 @@ def _network_edit(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]
         return None
     node = edits[-1].node
     clause = f"The network configuration of {node} was changed"
-    moved = (edit for edit in edits if edit.subject == "file:/etc/hosts" and edit.old)
+    moved = (edit for edit in edits if edit.subject == f"file:{HOSTS}" and edit.old)
     address = next((f" Its address is now {edit.new} instead of {edit.old}." for edit in moved), "")
     why = "This is when the file was last saved."
     row = StoryRow(at, "", "", f"{clause}.", (node,), basis="inferred", why=why, evidence=edits[-1].evidence[:1])

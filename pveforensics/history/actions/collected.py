@@ -27,6 +27,7 @@ from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Event, Evidence
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
+from pveforensics.setup.versions.settings import INTERFACES
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _LONGEST_COMMAND = 200
@@ -96,7 +97,7 @@ def find_changed_files(view: TimelineIndex) -> Iterator[Action]:
 def _is_part_of_reload(view: TimelineIndex, listed: _DatedRow) -> bool:
     """Return whether the task that applies the network configuration renamed or generated a file."""
     path = listed.row["path"]
-    is_renamed = path == "/etc/network/interfaces" and not _was_written(listed.row)
+    is_renamed = path == INTERFACES and not _was_written(listed.row)
     if not is_renamed and not path.startswith(_WRITTEN_BY_RELOAD):
         return False
     tasks = (task for task in tasks_of_node(view, listed.node) if (task.type, task.tid) == ("srvreload", "networking"))
