@@ -17,7 +17,7 @@ from pveforensics.rulepack.clauses import EventClause, Rule, VerdictClause, all_
 CHECKOUT = Path(__file__).resolve().parents[1]
 SCENARIOS = "tests/scenario/test_scenarios.py"
 CODE_CHECKS = ("tests/unit/test_complexity.py", "tests/unit/test_names.py", "tests/unit/test_field_names.py")
-RECONSTRUCTION_PACKAGES = ("index", "setup", "checks", "diagnosis", "outlook", "reconstruction")
+RECONSTRUCTION_PACKAGES = ("index", "setup", "checks", "diagnosis", "outages", "outlook", "reconstruction")
 
 TESTS_BY_PREFIX = {
     "pveforensics/inventory/collect_parts/": ("tests/collector",),

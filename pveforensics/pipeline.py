@@ -39,7 +39,6 @@ from pveforensics.findings.errors.unexplained import account_for_errors, drop_li
 from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.history.nodes.metric_samples import load_snapshots
-from pveforensics.history.outages import with_findings
 from pveforensics.incidents.assess import Assessment, assess_case, findings_of_outages
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.earlier_failures import (
@@ -57,6 +56,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Case, Event, Facts, Finding, History, Options, Timeline, Verdicts
 from pveforensics.model.known_secrets import KnownSecrets
+from pveforensics.outages.fold import with_findings
 from pveforensics.reconstruction import Reconstruction, reconstruct_boots, reconstruct_with_state
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import RulePack

@@ -16,7 +16,6 @@ from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.remedies import extend_until
 from pveforensics.findings.same_steps import split_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.history.outages import outages_of
 from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.recovery import is_over
 from pveforensics.model import (
@@ -34,6 +33,7 @@ from pveforensics.model import (
     join_names,
 )
 from pveforensics.model.wording import name_guests
+from pveforensics.outages.fold import outages_of
 from pveforensics.rulepack.vocabulary import HASTES
 from pveforensics.timebase import Instant, parse_moment
 

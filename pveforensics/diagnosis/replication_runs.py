@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from pveforensics.history.observations.views import last_failure_of_job
+from pveforensics.history.jobs.replication import last_failure_of_job
 from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.meanings import replication_cause

@@ -14,7 +14,6 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.history.nodes.last_period import CURRENT_US
-from pveforensics.history.outages import outages_of
 from pveforensics.incidents.action_reach import ActionIndex
 from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
@@ -26,6 +25,7 @@ from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSerie
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import Case, Ending, Event, Evidence, Finding, GuestOutage, Incident, Interval, working_things
 from pveforensics.model.outages import Aspect, Capability, Outages, SeenIn
+from pveforensics.outages.fold import outages_of
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _SAME_TIME_US = 3 * SECOND // 2

@@ -14,10 +14,10 @@ from pveforensics.history.storage.sampled_storages import cite_storage_usage
 from pveforensics.index.timeline_index import TimelineIndex, index_timeline
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Belief, Cluster, History, Interval, Partition, Timeline
+from pveforensics.outages.observe import add_observations, add_tracked_outages
 from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.outlook.cluster_state.build import build_cluster_state
 from pveforensics.reconstruction.from_configuration import add_configuration
-from pveforensics.reconstruction.observations import add_observations, add_tracked_outages
 from pveforensics.setup.collected.standalone import is_standalone
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.quorum_votes import choose_cluster_configuration

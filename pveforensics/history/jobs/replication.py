@@ -322,3 +322,17 @@ def _runs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], "last": last_step, "died": died}
         evidence = (*first_event.evidence[:1], *last_event.evidence[:1])
         yield Interval(f"job:{jobid}@{node}", "unfinished", started, None, fields, evidence)
+
+
+def last_failure_of_job(failed: Interval) -> Instant | None:
+    """Return when a replication job last failed within an interval, or None if it is undated or another state.
+
+    An interval that was closed because the errors stopped (`quiet`) or by a success ends at its last failure. Any other
+    may end later, so its latest dated line is used.
+    """
+    if failed.state != "failed" or not failed.is_about("job"):
+        return None
+    if failed.fields.get("closed_by") in (ClosedBy.QUIET, ClosedBy.SUCCEEDED):
+        return failed.end
+    times = (failed.start, *(line.at for line in failed.evidence))
+    return max(filter(None, times), key=lambda at: at.us, default=failed.end)

@@ -5,13 +5,13 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import time_order
-from pveforensics.history.outages import outages_of
 from pveforensics.incidents.linking.grouping import group_findings, surrounding_findings
 from pveforensics.incidents.linking.in_effect import CausePeriods, ResumedProblems
 from pveforensics.incidents.linking.links import drop_implied_links, find_links, related_pairs
 from pveforensics.incidents.linking.order import count_recurrences, make_incident
 from pveforensics.incidents.linking.requirements import RequirementLinks
 from pveforensics.model import Criticality, Finding, History, Incident, Link
+from pveforensics.outages.fold import outages_of
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.timebase import FOREVER_US
 

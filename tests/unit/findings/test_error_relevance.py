@@ -3,9 +3,9 @@
 import pytest
 
 from pveforensics.findings.errors.relevance import ErrorJudge
-from pveforensics.history.outages import fold_outages
 from pveforensics.model import Cluster, Event, Evidence, Facts, History, Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
+from pveforensics.outages.fold import fold_outages
 from pveforensics.timebase import SECOND, Instant
 
 

@@ -3,12 +3,12 @@
 import pytest
 from lived_in import lived_in_case
 
-from pveforensics.history.outages import outages_of
 from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.linking.links import units_of
 from pveforensics.incidents.recovery import is_over
 from pveforensics.model import AtEnd, Cause, Change, Cluster, Criticality, Ending, Finding, History, Interval
+from pveforensics.outages.fold import outages_of
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant
 

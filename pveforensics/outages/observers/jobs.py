@@ -2,8 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.jobs.replication import FAILED, REFUSED, TARGET_MAY_BE_DOWN
-from pveforensics.history.observations.views import last_failure_of_job
+from pveforensics.history.jobs.replication import FAILED, REFUSED, TARGET_MAY_BE_DOWN, last_failure_of_job
 from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval

@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.observations.states import observe_states
 from pveforensics.model import Finding, History
 from pveforensics.model.outages import ANY_SIGN, RELAPSE_US, Aspect, Capability, Observation, Outage, Outages, SeenIn
+from pveforensics.outages.observers.states import observe_states
 from pveforensics.timebase import MINUTE, SECOND
 
 _CAN_RELAPSE = (Aspect.ONLINE, Aspect.RUNNING, Aspect.STORAGE, Aspect.SERVICE, Aspect.PMXCFS, Aspect.WEB)

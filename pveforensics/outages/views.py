@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.history.jobs.replication import last_failure_of_job
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.model.outages import Aspect, Capability, Observation, Outage, Outages, SeenIn
 from pveforensics.timebase import HOUR, Instant, Meaning
@@ -81,17 +82,3 @@ def _recovery_fields(job: Capability, last_failure: Instant, outages: Outages) -
     if outages.by_capability[job][-1].worked_again is None:
         fields["failed_again"] = "yes"
     return fields
-
-
-def last_failure_of_job(failed: Interval) -> Instant | None:
-    """Return when a replication job last failed within an interval, or None if it is undated or another state.
-
-    An interval that was closed because the errors stopped (`quiet`) or by a success ends at its last failure. Any other
-    may end later, so its latest dated line is used.
-    """
-    if failed.state != "failed" or not failed.is_about("job"):
-        return None
-    if failed.fields.get("closed_by") in (ClosedBy.QUIET, ClosedBy.SUCCEEDED):
-        return failed.end
-    times = (failed.start, *(line.at for line in failed.evidence))
-    return max(filter(None, times), key=lambda at: at.us, default=failed.end)

@@ -2,19 +2,19 @@
 
 from msgspec.structs import replace
 
-from pveforensics.diagnosis.observations.jobs import observe_jobs
-from pveforensics.diagnosis.observations.logins import observe_logins
-from pveforensics.diagnosis.observations.output import observe_output
-from pveforensics.history.observations.logs import observe_backups, observe_ha, observe_tasks, observe_units
-from pveforensics.history.observations.pauses import observe_pauses
-from pveforensics.history.observations.states import observe_states
-from pveforensics.history.observations.storages import observe_storages
-from pveforensics.history.observations.views import close_failed_jobs, states_of_outages
-from pveforensics.history.outages import fold_outages
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import History
 from pveforensics.model.outages import Observation
+from pveforensics.outages.fold import fold_outages
+from pveforensics.outages.observers.jobs import observe_jobs
+from pveforensics.outages.observers.logins import observe_logins
+from pveforensics.outages.observers.logs import observe_backups, observe_ha, observe_tasks, observe_units
+from pveforensics.outages.observers.output import observe_output
+from pveforensics.outages.observers.pauses import observe_pauses
+from pveforensics.outages.observers.states import observe_states
+from pveforensics.outages.observers.storages import observe_storages
+from pveforensics.outages.views import close_failed_jobs, states_of_outages
 
 OBSERVERS = (
     observe_tasks,
