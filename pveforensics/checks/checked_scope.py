@@ -178,6 +178,8 @@ def _quiet_uplinks(view: TimelineIndex, link_losses: Sequence[UnloggedLinkLoss])
         routes = default_routes(view, node)
         if len(routes) != 1 or has_recent_traffic(view, node) or _is_time_source_responding(view, node):
             continue
+        if is_gateway_responding(view, node) is not None:
+            continue
         interface, gateway = routes[0]["dev"], routes[0]["via"]
         entry = listing_of(view, node, "ip_neighbors", "address", "dev").rows.get(f"{gateway}/{interface}")
         if entry is None or entry["state"] != "STALE":

@@ -12,6 +12,7 @@ from pveforensics.outages.observers.logins import observe_logins
 from pveforensics.outages.observers.logs import observe_backups, observe_ha, observe_tasks, observe_units
 from pveforensics.outages.observers.output import observe_output
 from pveforensics.outages.observers.pauses import observe_pauses
+from pveforensics.outages.observers.start_page import observe_start_page
 from pveforensics.outages.observers.states import observe_states
 from pveforensics.outages.observers.storages import observe_storages
 from pveforensics.outages.views import close_failed_jobs, states_of_outages
@@ -25,6 +26,7 @@ OBSERVERS = (
     observe_jobs,
     observe_pauses,
     observe_logins,
+    observe_start_page,
     observe_output,
 )
 

@@ -740,6 +740,33 @@
         code: '595'
   not:
     - 'pveproxy: ::ffff:192.0.2.40 - root@pam [14/03/2026:02:13:07 +0100] "GET /api2/json/nodes/beta/storage HTTP/1.1" 200 595'
+- id: access-start-page-failed
+  kind: web.page_failed
+  says: The web interface responded to a request for its start page with a server error.
+  program: [pveproxy]
+  match: '\] "GET / HTTP/1\.[01]" (?P<code>5\d\d) '
+  versions: PVE 3-9
+  source: 'proxmox/pve-http-server:src/PVE/APIServer/AnyEvent.pm (handle_request)'
+  severity: warning
+  samples:
+    - line: 'pveproxy: ::ffff:192.0.2.40 - - [14/03/2026:02:13:07 +0100] "GET / HTTP/1.1" 500 -'
+      fields:
+        code: '500'
+  not:
+    - 'pveproxy: ::ffff:192.0.2.40 - - [14/03/2026:02:13:07 +0100] "GET /robots.txt HTTP/1.1" 500 -'
+- id: access-start-page-served
+  kind: web.page_served
+  says: The web interface served its start page.
+  program: [pveproxy]
+  match: '\] "GET / HTTP/1\.[01]" 200 '
+  routine: true
+  versions: PVE 3-9
+  source: 'proxmox/pve-http-server:src/PVE/APIServer/AnyEvent.pm (handle_request)'
+  severity: info
+  samples:
+    - line: 'pveproxy: ::ffff:192.0.2.40 - - [14/03/2026:02:13:07 +0100] "GET / HTTP/1.1" 200 830'
+  not:
+    - 'pveproxy: ::ffff:192.0.2.40 - - [14/03/2026:02:13:07 +0100] "GET / HTTP/1.1" 500 200'
 - id: access-change
   kind: web.change
   says: A user changed a setting or started an action through the web interface or API.

@@ -72,6 +72,10 @@
 - kinds: [cert.mismatch, cert.renew_failed]
   verdict: trouble
   diagnose: [certificate, cluster-services]
+- kinds: [web.page_failed]
+  verdict: depends
+  when: A single error is harmless. If it repeats, nobody can open the web interface.
+  diagnose: [proxy-log]
 - kinds: [cert.tls_error, web.peer_unreachable]
   verdict: depends
   when: >-
@@ -111,6 +115,7 @@
     - service.scheduler_shutdown
     - cert.renewed
     - web.change
+    - web.page_served
   verdict: harmless
 - kinds: [mail.undelivered]
   verdict: depends

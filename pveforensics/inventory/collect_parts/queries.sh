@@ -61,6 +61,7 @@ software_queries() {
 trace_queries() {
     query run changed-files 10
     [ ! -d var/log/pveproxy ] || query run web-changes 10
+    [ ! -d var/log/pveproxy ] || query run web-statuses 15
     [ ! -d var/log/ifupdown2 ] || query run network-runs 10
     [ ! -d etc/lvm/archive ] || query run lvm-commands 10
     [ ! -d "$gathered/etc/pve/sdn" ] || query run_pve sdn-running 10
@@ -73,6 +74,7 @@ network_queries() {
     query run packet-filter 10 iptables-legacy-save
     query run forwarding 10
     query run gateway-routes 10 ip
+    query run gateway-replies 20 ping # This follows `ip neigh`, whose entries it changes.
     query run name-servers 10
     query run link-returns 10
 }

@@ -133,13 +133,23 @@ def default_routes(view: TimelineIndex, node: str) -> list[ListedRow]:
 
 
 def is_gateway_responding(view: TimelineIndex, node: str) -> bool | None:
-    """Return whether the neighbor table has a gateway of the node. It has no entry for one that was not used lately."""
-    neighbors = listing_of(view, node, "ip_neighbors", "address", "dev").rows
-    entries = [neighbors.get(f"{route['via']}/{route['dev']}") for route in default_routes(view, node)]
-    states = {entry["state"] if entry else "" for entry in entries}
-    if states & _IN_USE:
+    """Return whether a gateway of the node responds, or None if it was neither asked nor used lately."""
+    entries = [_gateway_entry(view, node, route) for route in default_routes(view, node)]
+    if any(entry["replies"] == "yes" or entry["state"] in _IN_USE for entry in entries if entry):
         return True
-    return False if states and states.issubset(UNANSWERED) else None
+    return False if entries and all(entry and entry["state"] in UNANSWERED for entry in entries) else None
+
+
+def _gateway_entry(view: TimelineIndex, node: str, route: ListedRow) -> ListedRow | None:
+    """Return what the ping of the collection script showed, or else the gateway's entry in the neighbor table.
+
+    A lost ping alone shows nothing, because routers filter them. The ARP request that it causes does.
+    """
+    name = f"{route['via']}/{route['dev']}"
+    probe = listing_of(view, node, "gateway_replies", "address", "dev").rows.get(name)
+    if probe and (probe["replies"] == "yes" or probe["state"] in ("REACHABLE", *UNANSWERED)):
+        return probe
+    return listing_of(view, node, "ip_neighbors", "address", "dev").rows.get(name)
 
 
 def has_recent_traffic(view: TimelineIndex, node: str) -> bool:
@@ -161,6 +171,9 @@ def is_isolated(view: TimelineIndex, node: str) -> bool:
         return False
     network = network_of(view, node)
     gateways = {parse_ip(stanza.gateway) for stanza in network.stanzas.values()}
+    neighbors = listing_of(view, node, "ip_neighbors", "address", "dev").rows.values()
+    if any(row["lladdr"] and parse_ip(row["address"]) in gateways for row in neighbors):
+        return False  # Its MAC address shows that the gateway has responded.
     return not any(ip in gateways or _is_remote(network, ip) for ip in _known_peers(view, node))
 
 
@@ -299,7 +312,7 @@ def _find_missing_route(
 def _check_gateway(view: TimelineIndex, node: str, facts: dict[str, str], *, is_outside: bool) -> NodeDefect | None:
     """Return a gateway that does not respond to ARP. Without a current ARP entry, one that served the time is suspect."""
     gateway = facts["gateway"]
-    neighbor = listing_of(view, node, "ip_neighbors", "address").rows.get(gateway)
+    neighbor = _gateway_entry(view, node, default_routes(view, node)[0])
     silent = distinct_lines(*(source.line for source in _lost_time_sources(view, node) if source["source"] == gateway))
     if neighbor is not None and is_gateway_responding(view, node) is False:
         lines = distinct_lines(neighbor.line, *silent)

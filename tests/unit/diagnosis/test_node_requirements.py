@@ -593,6 +593,21 @@ def test_a_replugged_uplink_without_traffic_is_no_all_clear(tmp_path, other, ret
     assert any("Nothing shows recent traffic" in fact.detail for fact in summary.facts) == is_remarked
 
 
+@pytest.mark.parametrize(
+    ("replies", "state", "status"),
+    [("yes", "DELAY", "no_failure"), ("no", "REACHABLE", "no_failure"), ("no", "FAILED", "ongoing")],
+    ids=["replies", "filters pings", "is gone"],
+)
+@pytest.mark.parametrize("has_lost_link", [False, True])
+def test_a_ping_settles_whether_a_stale_gateway_responds(tmp_path, replies, state, status, has_lost_link):
+    neighbors = "".join(f"10.0.0.{host} dev vmbr0 lladdr 02:00:00:00:00:0{host} STALE\n" for host in (1, 9))
+    probe = query("gateway_replies", {"address": "10.0.0.1", "dev": "vmbr0", "replies": replies, "state": state})
+    link = query("link_returns", {"iface": "nic0", "count": 1}) if has_lost_link else {}
+    case = report_on(tmp_path, command("ip neigh", neighbors) | NO_TIME_SOURCES | probe | link)
+    assert case.summary.status == status
+    assert any(finding.rule == "no-route-out" for finding in case.findings) == (status == "ongoing")
+
+
 def restarted_network(*lines, links):
     restart = (
         "10:10:00 systemd[1]: Stopped networking.service - Network initialization.",

@@ -2,6 +2,9 @@
 
 my $MOST_FILTER_RULES = 5000;
 my $MOST_SOURCES = 50;
+my $MOST_GATEWAYS = 2;
+# The kernel waits 5 seconds before it doubts a stale neighbor, and then asks for it three times.
+my $NEIGHBOR_SECONDS = 10;
 my %IPTABLES_COLUMNS = (
     '-p' => 'proto', '-s' => 'source', '-d' => 'dest', '-i' => 'in', '-o' => 'out',
     '--dport' => 'dport', '--dports' => 'dport', '--state' => 'states', '--ctstate' => 'states',
@@ -106,6 +109,36 @@ sub query_gateway_routes {
         my %route = join(' ', try_command(qw(ip route get), $gateway)) =~ /\b(dev|table) (\S+)/g;
         row(address => $gateway, %route{'dev', 'table'});
     }
+}
+
+sub default_gateways {
+    my @gateways = map { /^default via ([\da-f.:]+) dev ([\w.-]+)/ ? { address => $1, dev => $2 } : () } try_command('ip', @_, 'route');
+    return grep { defined } @gateways[0 .. $MOST_GATEWAYS - 1];
+}
+
+sub neighbor_state {
+    my ($gateway) = @_;
+    my ($entry) = try_command(qw(ip neigh show to), $gateway->{address}, dev => $gateway->{dev});
+    return ($entry // '') =~ /\b([A-Z]{5,})\b/ ? $1 : '';
+}
+
+sub is_unsettled { return $_[0]{state} =~ /^(?:DELAY|PROBE|INCOMPLETE)$/ }
+
+# Send one ping to each default gateway. A router may filter pings, but then it still answers the kernel's ARP request.
+sub query_gateway_replies {
+    my @gateways = default_gateways();
+    @gateways = default_gateways('-6') if !@gateways;
+    for my $gateway (@gateways) {
+        try_command(qw(ping -n -q -c 1 -W 1 -I), $gateway->{dev}, $gateway->{address});
+        $gateway->{replies} = $? ? 'no' : 'yes';
+        $gateway->{state} = neighbor_state($gateway);
+    }
+    for (1 .. $NEIGHBOR_SECONDS) {
+        my @awaited = grep { $_->{replies} eq 'no' && is_unsettled($_) } @gateways or last;
+        sleep 1;
+        $_->{state} = neighbor_state($_) for @awaited;
+    }
+    row(%$_{qw(address dev replies state)}) for @gateways;
 }
 
 sub query_name_servers {

@@ -3,6 +3,7 @@
 my $MOST_CHANGED_FILES = 1000;
 my $MOST_FILES_IN_ETC = 50_000;
 my $MOST_REQUESTS = 2000;
+my $MOST_STATUS_ROWS = 1440;
 my $MOST_LVM_COMMANDS = 200;
 my $SEARCHED_LOG_BYTES = 64 << 20;
 my $USUAL_LOG_COMPRESSION = 20;
@@ -74,37 +75,85 @@ sub query_changed_files {
     print_newest($MOST_CHANGED_FILES, @rows);
 }
 
-# Return the row of a request that a logged-in user made. The address of the client and the query string are dropped.
-sub parse_request {
-    my ($user, $date, $zone, $method, $path, $status) =
-        $_[0] =~ m{^\S+ \S+ (\S+@\S+) \[(\S+) ([+-]\d{4})\] "(\w+) /api2/\w+/+([^\s?#;"]+)\S* HTTP/[\d.]+" (\d+)} or return;
-    return if $path =~ $PASSING_REQUEST;
-    my ($day, $month, $year, $hour, $minute, $second) = $date =~ m{^(\d+)/(\w+)/(\d+):(\d+):(\d+):(\d+)$} or return;
+# Return the seconds since 1970 for a time of the access log, or nothing if it is damaged.
+sub time_of_request {
+    my ($day, $month, $year, $hour, $minute, $second, $zone) = $_[0] =~ m{^(\d+)/(\w+)/(\d+):(\d+):(\d+):(\d+) ([+-]\d{4})$} or return;
     $month = 1 + index('JanFebMarAprMayJunJulAugSepOctNovDec', $month) / 3 if $month =~ /\D/;
+    require Time::Local;
     my $local = eval { Time::Local::timegm($second, $minute, $hour, $day, $month - 1, $year) } // return;
     my $zone_hours = int($zone / 100);
-    my $offset = $zone_hours * 3600 + ($zone - $zone_hours * 100) * 60;
-    return [time => $local - $offset, user => $user, method => $method, path => substr($path, 0, 200), status => $status];
+    return $local - $zone_hours * 3600 - ($zone - $zone_hours * 100) * 60;
 }
 
+# Return whether they cover all access logs, and a shell command that prints each, the newest first.
 # Monitoring can write gigabytes of GET requests each day, so only the newest part of the logs is searched.
-sub query_web_changes {
-    require Time::Local;
+sub access_log_readers {
     my $bytes_left = $SEARCHED_LOG_BYTES;
-    my @rows;
-    for my $path (grep { -f && modified($_) >= $since } glob 'var/log/pveproxy/access.log{,.[1-9]*}') {
+    my @readers;
+    for my $path (grep { /log(?:\.\d(?:\.gz)?)?$/ && -f && modified($_) >= $since } glob 'var/log/pveproxy/access.log{,.[1-9]*}') {
         my $is_compressed = $path =~ /\.gz$/;
-        my $reader = $is_compressed ? 'gzip -cd' : "tail -c $bytes_left";
+        my $reader = $is_compressed ? "gzip -cd $path" : "tail -c $bytes_left $path";
         $bytes_left -= (stat $path)[7] * ($is_compressed ? $USUAL_LOG_COMPRESSION : 1);
-        last if $is_compressed && $bytes_left < 0;
-        my @lines = try_command('sh', '-c', qq{$reader "\$0" | grep -a -E '"(POST|PUT|DELETE) '}, $path);
+        push @readers, $reader if !$is_compressed || $bytes_left >= 0;
+        last if $bytes_left < 0;
+    }
+    return ($bytes_left >= 0, @readers);
+}
+
+# Return the row of a request that a logged-in user made. The address of the client and the query string are dropped.
+sub parse_request {
+    my ($user, $stamp, $method, $path, $status) =
+        $_[0] =~ m{^\S+ \S+ (\S+@\S+) \[([^\]]+)\] "(\w+) /api2/\w+/+([^\s?#;"]+)\S* HTTP/[\d.]+" (\d+)} or return;
+    return if $path =~ $PASSING_REQUEST;
+    my $time = time_of_request($stamp) // return;
+    return [time => $time, user => $user, method => $method, path => substr($path, 0, 200), status => $status];
+}
+
+sub query_web_changes {
+    my ($is_whole, @readers) = access_log_readers();
+    my @rows;
+    for my $reader (@readers) {
+        my @lines = try_command('sh', '-c', qq{$reader | grep -a -E '"(POST|PUT|DELETE) '});
         while (@lines && @rows <= $MOST_REQUESTS) {
             unshift @rows, parse_request(pop @lines);
         }
-        last if $bytes_left < 0 || @rows > $MOST_REQUESTS;
+        last if @rows > $MOST_REQUESTS;
     }
     print_newest($MOST_REQUESTS, @rows);
-    print "Older requests were not searched.\n" if $bytes_left < 0;
+    print "Older requests were not searched.\n" if !$is_whole;
+}
+
+# Print how often each status occurred in each minute, and each series of equal responses to the start page.
+# Only that page shows whether the interface works. pveproxy also responds with 5xx to a refused task or an unknown file.
+sub query_web_statuses {
+    my (undef, @readers) = access_log_readers();
+    my (%counts, @series);
+    for my $reader (reverse @readers) {
+        open(my $log, '-|', "$reader 2>/dev/null") or next;
+        while (my $line = <$log>) {
+            my ($minute, $second, $zone, $request, $status) = $line =~ /^\S+ \S+ \S+ \[(\S+):(\d\d) (\S+)\] "(.*)" (\d{3}) / or next;
+            $counts{"$minute:00 $zone"}{$status}++;
+            next if $request !~ m{^GET / HTTP/};
+            push @series, { status => $status, first => "$minute:$second $zone" } if !@series || $series[-1]{status} != $status;
+            $series[-1]{last} = "$minute:$second $zone";
+            $series[-1]{requests}++;
+        }
+    }
+    my (@minutes, @pages);
+    for my $minute (keys %counts) {
+        my $time = time_of_request($minute) // next;
+        push @minutes, [time => $time, counts => join ' ', map { "$_:$counts{$minute}{$_}" } sort keys %{ $counts{$minute} }];
+    }
+    for my $responses (@series) {
+        my ($first, $last) = map { scalar time_of_request($_) } @$responses{qw(first last)};
+        push @pages, [time => $first, last => $last, page => '/', %$responses{qw(status requests)}] if $first && $last;
+    }
+    @minutes = sort { $a->[1] <=> $b->[1] } grep { $_->[1] >= $since } @minutes;
+    @pages = grep { $_->[3] >= $since } @pages;
+    for my $rows (\@minutes, \@pages) {
+        splice(@$rows, 0, -$MOST_STATUS_ROWS) if @$rows > $MOST_STATUS_ROWS;
+        row(@$_) for @$rows;
+    }
 }
 
 # The debug log of a run has the commands of hooks, so it stays on the node. ifquery writes one too, but changes nothing.

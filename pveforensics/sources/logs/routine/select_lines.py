@@ -85,6 +85,7 @@ def select_routine_lines(
         chosen.difference_update(find_updates(log, index).tolist())
         chosen |= places[number]
         chosen.update(_ports_after_teardowns(scans[number], log, index))
+        chosen.update(_pages_around_errors(scans[number], log, index))
         counted = count_by_hour(log, index, np.array(sorted(chosen), np.int64), news[number].are_near(log))
         selected[number] = _copy_lines(log, counted)
         log.unload()
@@ -202,6 +203,18 @@ def _ports_after_teardowns(scan: ScannedLog, log: RoutineLog, index: SignatureIn
     lines = log.columns.line[ports]
     for line in teardowns:
         yield from ports[lines > line][:_PORT_LINES].tolist()
+
+
+def _pages_around_errors(scan: ScannedLog, log: RoutineLog, index: SignatureIndex) -> list[int]:
+    """Return the start pages that pveproxy served last before and first after each of its errors."""
+    served = log.places_of(index, lambda signature: signature.kind == "web.page_served")
+    if not len(served):
+        return []
+    repeated = log.places_of(index, lambda signature: signature.kind == "web.page_failed")
+    errors = [record.line for record in scan.records if record.kind == "web.page_failed"]
+    following = np.searchsorted(log.columns.line[served], [*errors, *log.columns.line[repeated]])
+    neighbors = np.concatenate((following - 1, following)).clip(0, len(served) - 1)
+    return list(served[neighbors].tolist())
 
 
 def _rare_lines(log: RoutineLog, index: SignatureIndex) -> Iterator[int]:
