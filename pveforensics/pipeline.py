@@ -215,7 +215,7 @@ def _run_stages(
     earlier = [_date_earlier(collection, options) for collection in sources.earlier]
     given = _DatedInput(sources, names, dated.common, alarms, cut_paths, earlier)
     case = _draw_conclusions(given, pack, options, entries)
-    case = replace(case, annotations=make_annotations(case, options.notes))
+    case = replace(case, annotations=make_annotations(case, options.notes, options.cause))
     case.history.dependencies.release_sources()
     return_free_memory()
     if redactor:

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
+from pveforensics.clocks.dating.typed_notes import clean_cause
 from pveforensics.clocks.manual import parse_clock_offset
 from pveforensics.errors import InputError, UsageError
 from pveforensics.timebase import Instant
@@ -55,6 +56,15 @@ def note_list(notes: object) -> tuple[str, ...]:
     if not all(isinstance(note, str) for note in listed):
         raise UsageError("notes: Each note must be a text such as '01:05 Replaced the cable'.")
     return tuple(map(str, listed))
+
+
+def cause_text(cause: object) -> str | None:
+    """Return the cause on one line. Raises UsageError unless it is a text or None."""
+    if cause is None:
+        return None
+    if not isinstance(cause, str):
+        raise UsageError("cause: The cause must be a text such as 'The switch rebooted for a firmware update.'")
+    return clean_cause(cause)
 
 
 def run_time(now: str | datetime | None) -> str | None:

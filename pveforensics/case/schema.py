@@ -567,6 +567,7 @@ class Annotation(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     at: Time = None
     text: str = ""
     incident: str | None = None
+    kind: str = "note"
 
 
 class ExcerptLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -92,6 +92,15 @@ def checked_notes(notes: Sequence[str] | None) -> tuple[str, ...]:
     return tuple(notes or ())
 
 
+def check_cause(cause: str | None) -> str | None:
+    """Raise UsageError for an invalid cause, so that it does not have to wait for a collection."""
+    if cause is None:
+        return None
+    from pveforensics.clocks.dating.typed_notes import clean_cause
+
+    return clean_cause(cause)
+
+
 def reaches_level(severity: str, fail_on: str | None) -> bool:
     """Return whether a severity is that of `--fail-on` or higher. Without the option, none is."""
     return fail_on is not None and LEVELS.index(severity) >= LEVELS.index(fail_on)
@@ -273,5 +282,14 @@ Notes = Annotated[
         "--note",
         metavar="TEXT",
         help="Add what no log shows, such as '01:05 Replaced the cable'. The time is optional. Can be repeated.",
+    ),
+]
+Cause = Annotated[
+    str | None,
+    typer.Option(
+        "--cause",
+        metavar="TEXT",
+        callback=check_cause,
+        help="State the cause that you found, such as 'The switch rebooted.' It replaces the search for the cause.",
     ),
 ]

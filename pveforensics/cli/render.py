@@ -31,6 +31,7 @@ def render(
     downtime: arguments.Downtime = None,
     at: arguments.At = None,
     notes: arguments.Notes = None,
+    cause: arguments.Cause = None,
     no_logs: arguments.NoLogs = False,
     redact: Redact = False,
     redact_map: RedactMap = None,
@@ -52,9 +53,9 @@ def render(
         document = read_document(case, f"run: pveforensics analyze {shlex.quote(case)}")
     if at:
         document = _lead_with(document, at)
-    if notes:
+    if notes or cause:
         with redaction.learning_secrets():
-            document = _add_notes(document, notes)
+            document = _add_notes(document, notes or (), cause)
     if no_logs:
         document = keep_cited_lines(document)
     is_redacted = document.redaction is not None or redaction.redactor is not None
@@ -91,8 +92,8 @@ def _lead_with(document: "Document", time: str) -> "Document":
     return lead_with_time(document, at)
 
 
-def _add_notes(document: "Document", notes: Sequence[str]) -> "Document":
-    """Return a stored report with these notes in addition to its own. Raises UsageError."""
+def _add_notes(document: "Document", notes: Sequence[str], cause: str | None) -> "Document":
+    """Return a stored report with these notes and this cause in addition to its own. Raises UsageError."""
     from pveforensics.case.document import add_annotations
     from pveforensics.case.restore import restore_case, restore_summary
     from pveforensics.summary.annotations import make_annotations
@@ -100,8 +101,9 @@ def _add_notes(document: "Document", notes: Sequence[str]) -> "Document":
 
     if document.redaction is not None:
         raise UsageError(
-            "--note cannot be added to a redacted report, because the names in it could not be replaced. "
-            "Use the original report or the bundle with --redact."
+            f"{'--note' if notes else '--cause'} cannot be added to a redacted report, "
+            "because the names in it could not be replaced. Use the original report or the bundle with --redact."
         )
     document = complete_document(document)
-    return add_annotations(document, make_annotations(restore_summary(restore_case(document), document), notes))
+    case = restore_summary(restore_case(document), document)
+    return add_annotations(document, make_annotations(case, notes, cause))

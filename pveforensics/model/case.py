@@ -54,6 +54,8 @@ class Options(Struct, frozen=True):
     """The path of an earlier bundle, whose configuration shows the old values."""
     notes: tuple[str, ...] = ()
     """The values of `--note`."""
+    cause: str | None = None
+    """The value of `--cause`."""
 
     def manual_clocks(self) -> dict[str, dict[str, object]]:
         """Return the time zones and clock offsets that were set for single nodes, as `generator.options` has them."""
@@ -61,12 +63,16 @@ class Options(Struct, frozen=True):
         return {name: dict(by_node) for name, by_node in settings.items() if by_node}
 
 
+NOTE, CAUSE = "note", "cause"
+
+
 class Annotation(Struct, frozen=True):
-    """What an administrator knows and no log shows."""
+    """What an administrator knows and no log shows: a `NOTE`, or the `CAUSE` of an incident."""
 
     at: Instant | None
     text: str
     incident: str | None
+    kind: str = NOTE
 
 
 class NextFailure(Struct, frozen=True):

@@ -17,7 +17,7 @@ from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.guest_groups import GuestGroup, group_guests
-from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATUSES, label_of
+from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATED_CAUSE, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import times_in
 from pveforensics.report.repairs import (
@@ -27,7 +27,8 @@ from pveforensics.report.repairs import (
     find_preceding_steps,
     select_repairs,
 )
-from pveforensics.report.response import describe_note, with_notes
+from pveforensics.report.response import describe_note, quote_note, with_notes
+from pveforensics.report.stated_cause import close_questions, find_stated_causes
 from pveforensics.report.what_to_do import (
     ActionGroup,
     AdvisedAction,
@@ -106,7 +107,9 @@ class ReportContent:
     """A JSON report with its incident summary, and lookups into it. Raises UsageError if the report is damaged."""
 
     def __init__(self, document: AnyDocument) -> None:
-        self.doc = doc = describe_unnamed_nodes(complete_document(parse_document(document)))
+        stored = describe_unnamed_nodes(complete_document(parse_document(document)))
+        self.stated_causes = find_stated_causes(stored)
+        self.doc = doc = close_questions(stored, self.stated_causes)
         news = [problem for problem in doc.summary.other_problems if not problem.long_standing]
         self.summary = replace(doc.summary, status=doc.summary.news_status or doc.summary.status, other_problems=news)
         """The summary as people read it. Long-standing trouble has only the line `long_standing`."""
@@ -239,7 +242,21 @@ class ReportContent:
     def paragraphs(self) -> list[Paragraph]:
         """Return the narrative of the leading incident, without the effects that the headline has word for word."""
         news = [sentence for sentence in self.summary.narrative if not self._repeats_headline(sentence)]
-        return [*paragraphs_of(news, self.clock), *paragraph_of_leads(self.lead, self.clock, self.summary.facts)]
+        leads = paragraph_of_leads(self.lead, self.clock, self.summary.facts)
+        return self.with_stated_cause([*paragraphs_of(news, self.clock), *leads], self.lead_id)
+
+    def with_stated_cause(self, paragraphs: Sequence[Paragraph], incident: str) -> list[Paragraph]:
+        """Return the narrative of an incident with the administrator's cause directly after the events."""
+        if incident not in self.stated_causes:
+            return list(paragraphs)
+        sentence = schema.NarrativeSentence(text=quote_note(self.stated_causes[incident]))
+        stated = Paragraph(STATED_CAUSE, [sentence], self.clock)
+        return sorted([stated, *paragraphs], key=lambda paragraph: bool(paragraph.label))
+
+    def describe_stated_cause(self, incident: str) -> str:
+        """Return the administrator's cause of an incident with its label, or an empty string."""
+        cause = self.stated_causes.get(incident)
+        return f"{STATED_CAUSE}: {quote_note(cause)}" if cause else ""
 
     @property
     def unrecognized_errors(self) -> list[schema.UnexplainedLine]:

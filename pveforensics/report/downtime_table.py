@@ -51,7 +51,11 @@ def downtime_cells(report: ReportContent) -> list[DowntimeCells]:
     """Return the rows of the table, sorted by guest and time."""
     document = complete_downtimes(report.doc)
     titles = {finding.id: name_guests(finding.title) for finding in document.findings}
-    return [_cells_of(row, titles.get(row.finding, "")) for row in document.downtimes or ()]
+    cells = []
+    for row in document.downtimes or ():
+        stated = report.describe_stated_cause(row.incident) if row.incident else ""
+        cells.append(_cells_of(row, stated or titles.get(row.finding, "")))
+    return cells
 
 
 def _cells_of(row: schema.DowntimeRow, cause: str) -> DowntimeCells:

@@ -10,6 +10,7 @@ from pveforensics.timebase import duration_words
 STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown", "no_failure": "No failure"}
 
 LEADS = "Leads"
+STATED_CAUSE = "Cause, as stated by the administrator"
 LONG_STANDING = "Long-standing"
 OTHER_PROBLEMS = "Also wrong now"
 

@@ -157,6 +157,7 @@ class _Postmortem(MarkupWriter):
             "It is ongoing." if outage.status == "ongoing" else "",
             outage.impact,
             f"Cause: {outage.cause.brief}" if outage.cause.brief else "",
+            self.report.describe_stated_cause(outage.incident),
         )
         text = self._prose(" ".join(filter(None, sentences)), time_us(outage.start))
         return _labeled(capitalize(when_words(self.clock, outage)), text)
@@ -222,6 +223,7 @@ class _Postmortem(MarkupWriter):
     def _root_cause(self) -> Iterator[str]:
         outline = self.outline
         findings = self._bullets(map(self._finding, outline.cards))
+        yield self._prose(self.report.describe_stated_cause(self.report.lead_id))
         if failure := outline.failure:
             yield self._prose(failure.cause.text, time_us(failure.start))
             yield findings
@@ -261,7 +263,7 @@ class _Postmortem(MarkupWriter):
     def _reasoning(self, failure: schema.IncidentSummary) -> Iterator[str]:
         """Yield the causes that were weighed for the main failure of an incident, and those that were ruled out."""
         card = next((card for card in self.outline.cards if failure.head in card.ids), None)
-        if card is None:
+        if card is None or failure.incident in self.report.stated_causes:
             return
         items = []
         for cause in card.causes:

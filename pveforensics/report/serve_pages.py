@@ -80,7 +80,8 @@ def error_page(reason: str, case_id: str | None = None) -> str:
 
 def _has_scope(case: JsonObject) -> bool:
     """Return whether a case has an option that affects its analysis."""
-    return any(case[name] for name in ("guest", "timezone", "logs_since", "logs_until", "at", "accept", "notes"))
+    options = ("guest", "timezone", "logs_since", "logs_until", "at", "accept", "notes", "cause")
+    return any(map(case.get, options))
 
 
 def _render(name: str, **values: object) -> str:

@@ -9,7 +9,7 @@ from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence, worst_first
-from pveforensics.report.labels import LEADS, LONG_STANDING, OTHER_PROBLEMS, TOPICS, label_of
+from pveforensics.report.labels import LEADS, LONG_STANDING, OTHER_PROBLEMS, STATED_CAUSE, TOPICS, label_of
 from pveforensics.report.overview import describe_later_warning, overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
@@ -284,7 +284,7 @@ class _Screen(TextScreen):
         paragraphs = report.paragraphs_with_metrics if has_background else report.paragraphs
         for position, paragraph in enumerate(paragraphs):
             is_wanted = has_notes if paragraph.label else has_events
-            if not is_wanted and paragraph.label != LEADS:
+            if not is_wanted and paragraph.label not in (LEADS, STATED_CAUSE):
                 continue
             if position > 0 and not paragraph.label:
                 yield ""

@@ -115,7 +115,7 @@ class _Ticket(MarkupWriter):
             self._status_line(),
             self._brief(f"{LONG_STANDING}: {report.long_standing}") if report.long_standing else "",
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
-            self._story() if extent.has_story else "",
+            self._story() if extent.has_story else self._brief(report.describe_stated_cause(report.lead_id)),
             self._notes(extent),
             self._response(extent),
             self._overview(extent.outages),

@@ -139,6 +139,7 @@ def _make_options(chosen: CaseOptions) -> Options:
         until=chosen.logs_until,
         at=chosen.at,
         notes=chosen.note_list,
+        cause=chosen.cause,
         accept=ACCEPT_FILE if chosen.accept else None,
         accept_text=chosen.accept,
     )

@@ -89,7 +89,7 @@ def describe_case(record: CaseRecord, settings: ServerSettings) -> dict[str, Any
         "state": record.state.value,
         "complete": record.result.is_complete,
         **msgspec.structs.asdict(record.result),
-        **msgspec.structs.asdict(record.options),
+        **msgspec.structs.asdict(record.options.without_secrets()),  # An earlier release stored notes as typed.
         "reading": record.reading,
         "files": msgspec.to_builtins(record.files),
         "id": record.id,

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from pveforensics.clocks.dating.typed_notes import check_notes
+from pveforensics.clocks.dating.typed_notes import LONGEST_NOTE, check_notes
 from pveforensics.clocks.dating.window import check_incident_time, check_window
 from pveforensics.errors import UsageError
 from pveforensics.model import Options
@@ -26,6 +26,7 @@ LABELS = {
     "at": "incident time",
     "accept": "accept file",
     "notes": "list of notes",
+    "cause": "cause",
 }
 _LONGEST_WITH_LINES = {"accept": LONGEST_ACCEPT_FILE, "notes": 8_000}
 
@@ -48,7 +49,7 @@ def read_options(fields: Mapping[str, object], current: CaseOptions = CaseOption
         check_notes(options.note_list)
     except UsageError as error:
         raise bad_request(describe_window_error(error)) from None
-    return options
+    return options.without_secrets()
 
 
 def describe_window_error(error: UsageError) -> str:
@@ -73,7 +74,7 @@ def split_zones(text: str | None) -> tuple[str | None, dict[str, str]]:
 
 def longest_value(name: str) -> int:
     """Return how many characters an option may have."""
-    return _LONGEST_WITH_LINES.get(name, LONGEST_VALUE)
+    return LONGEST_NOTE if name == "cause" else _LONGEST_WITH_LINES.get(name, LONGEST_VALUE)
 
 
 def too_long(name: str) -> RefusedRequestError:

@@ -6,6 +6,9 @@ from enum import StrEnum
 from pathlib import Path
 
 from msgspec import Struct
+from msgspec.structs import replace
+
+from pveforensics.common.masking import mask_lines
 
 SCHEMA = "pveforensics.serve/1"
 REPORT, TICKET, DOCUMENT = "report.html", "ticket.md", "case.json"
@@ -67,6 +70,12 @@ class CaseOptions(Struct, frozen=True, kw_only=True):
     accept: str | None = None
     at: str | None = None
     notes: str | None = None
+    cause: str | None = None
+
+    def without_secrets(self) -> "CaseOptions":
+        """Return the options with the secrets in their free text masked."""
+        texts = {"notes": self.notes, "cause": self.cause}
+        return replace(self, **{name: "\n".join(mask_lines(text.splitlines())) for name, text in texts.items() if text})
 
     @property
     def note_list(self) -> tuple[str, ...]:

@@ -2,23 +2,43 @@
 
 from collections.abc import Iterable
 
-from pveforensics.clocks.dating.typed_notes import split_note
+from pveforensics.clocks.dating.typed_notes import clean_cause, split_note
+from pveforensics.clocks.dating.typed_times import read_time
 from pveforensics.clocks.dating.window import parse_incident_time
 from pveforensics.model import Case, IncidentCategory, IncidentSummary, Status
-from pveforensics.model.case import Annotation
-from pveforensics.timebase import FOREVER_US, HOUR, Instant
+from pveforensics.model.case import CAUSE, Annotation
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, SECOND, Instant
 
 
-def make_annotations(case: Case, notes: Iterable[str]) -> tuple[Annotation, ...]:
+def make_annotations(case: Case, notes: Iterable[str], cause: str | None = None) -> tuple[Annotation, ...]:
     """Return each note once, in order of time and with the undated ones last. Raises UsageError for an invalid one."""
-    first = min((start for node in case.nodes for start, _ in node.coverage), default=None)
-
-    def date(time: str) -> Instant:
-        return parse_incident_time(time, case.at_end.at, case.summary.clock, first, option="--note")
-
-    dated = dict.fromkeys(split_note(note, date) for note in notes)
-    annotations = (Annotation(at, text, _incident_at(case, at) if at else None) for at, text in dated)
+    dated = dict.fromkeys(split_note(note, lambda time: _date_note(case, time)) for note in notes)
+    annotations = [Annotation(at, text, _incident_at(case, at) if at else None) for at, text in dated]
+    if cause is not None:
+        annotations.append(Annotation(None, clean_cause(cause), case.summary.incident, CAUSE))
     return tuple(sorted(annotations, key=lambda note: note.at.us if note.at else FOREVER_US))
+
+
+def _date_note(case: Case, time: str) -> Instant:
+    """Return the time of a note. Without a date, it is the last or the next such time, whichever is nearer the incident.
+
+    Unlike `--at`, a note can be about work that was done after the logs were collected.
+    """
+    first = min((start for node in case.nodes for start, _ in node.coverage), default=None)
+    last, clock = case.at_end.at, case.summary.clock
+    past = parse_incident_time(time, last, clock, first, option="--note")
+    readings = read_time(time)
+    if last is None or not readings or any(typed.month or typed.days_back is not None for typed in readings):
+        return past
+    upcoming = parse_incident_time(time, last.plus(DAY / SECOND), clock, first, option="--note")
+    start_us, end_us = _period_of_interest(case, last)
+    return min(past, upcoming, key=lambda at: max(start_us - at.us, at.us - end_us, 0))
+
+
+def _period_of_interest(case: Case, last: Instant) -> tuple[int, int]:
+    """Return the time from the start of the leading incident to the end of the logs."""
+    starts = (incident.start for incident in case.summary.incidents if incident.incident == case.summary.incident)
+    return (next(starts, None) or last).us, last.us
 
 
 def _incident_at(case: Case, at: Instant) -> str | None:

@@ -54,6 +54,33 @@ def test_the_time_takes_no_word_of_the_text(time, text, expected):
     assert split(f"{time} {text}") == (expected, text)
 
 
+@pytest.mark.parametrize(
+    ("note", "expected"),
+    [
+        ("Friday deployments are now banned", (None, "Friday deployments are now banned")),
+        ("04:44 Sunday backup job was running", ("14T04:44", "Sunday backup job was running")),
+        ("04:44 Sunday HA tests ran", ("14T04:44", "Sunday HA tests ran")),
+        ("Midnight backups were moved", (None, "Midnight backups were moved")),
+        ("Yesterday we replaced the cable", ("13T00:00", "Yesterday we replaced the cable")),
+        ("2 hours ago the UPS failed", ("14T10:00", "2 hours ago the UPS failed")),
+        ("22:00 Friday Ceph was updated", ("13T22:00", "Friday Ceph was updated")),
+        ("22:00 Friday: updated Ceph", ("13T22:00", "updated Ceph")),
+        ("Friday 22:00 updated Ceph", ("13T22:00", "updated Ceph")),
+    ],
+)
+def test_a_word_that_may_belong_to_the_sentence_stays_in_it(note, expected):
+    assert split(note) == expected
+
+
+@pytest.mark.parametrize(
+    ("time", "expected"),
+    [("06:30", "02T06:30"), ("22:00", "01T22:00"), ("yesterday 06:30", "01T06:30"), ("today 23:00", "02T23:00")],
+)
+def test_a_time_without_a_date_is_the_one_nearest_to_the_incident(directory, time, expected):
+    case = pveforensics.analyze(directory / "bundle", notes=f"{time} Replaced the cable")
+    assert case.document.annotations[0].at[8:16] == expected
+
+
 @pytest.mark.parametrize("note", ["", "01:05", "25:61 Done", "2026-13-01 Done", "long " * 500], ids=len)
 def test_an_invalid_note_is_refused(note):
     with pytest.raises(UsageError, match="--note"):

@@ -18,6 +18,7 @@ CHOSEN = {
     "logs_until": "2026-03-14 03:00",
     "at": "02:15",
     "notes": "02:20 Replaced the cable\n\nTicket 7",
+    "cause": "The switch rebooted.",
     "accept": "- rule: one-corosync-link\n  reason: Known",
 }
 UPLOADS = {
@@ -40,6 +41,15 @@ def test_every_kind_of_upload_passes_its_options_to_the_analysis(client):
         case = finished(client, upload(client, CHOSEN))
         assert {name: case[name] for name in CHOSEN} == CHOSEN
         assert client.get(case["postmortem"]).json() == CHOSEN
+
+
+def test_secrets_in_notes_are_neither_shown_nor_stored(client, data):
+    secret = "Root password changed to Xk7pLq92"
+    case = finished(client, UPLOADS["query"](client, {"notes": f"Ticket 7\n{secret}", "cause": secret}))
+    page = client.get(case["page"], headers=BROWSER).text
+    assert "Root password changed to ****" in page
+    (state,) = data.rglob("state.json")
+    assert "Xk7pLq92" not in page + json.dumps(case) + state.read_text()
 
 
 def test_an_invalid_option_is_refused_and_nothing_is_stored(client, data):

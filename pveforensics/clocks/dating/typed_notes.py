@@ -1,4 +1,4 @@
-"""Splits the value of `--note` into its time and its text."""
+"""Splits the value of `--note` into its time and its text, and checks that of `--cause`."""
 
 from collections.abc import Callable, Iterable
 
@@ -20,6 +20,10 @@ _END_OF_TIME = LazyPattern(
 """`--at` also takes bare numbers and filler words, which would swallow the start of `01:05 The 2 disks were replaced`."""
 _ZONE_AT_END = LazyPattern(r"(?:\d:\d\d|[aApP][mM]) (?:[A-Z]{1,4}T|UTC|MSK|[A-Z][a-z]+/[A-Z]\S+)$")
 _MEANT_AS_TIME = LazyPattern(r"\d\d?:\d\d(?::\d\d)? |\d{4}-\d\d-\d\d")
+_ENDS_IN_ADJECTIVE = LazyPattern(rf"(?i)\b(?:noon|midnight|{'|'.join(WEEKDAYS)})$")
+"""These words also describe things, as in `Sunday backup job`."""
+_ENDS_IN_ADVERB = LazyPattern(rf"(?i)\b(?:ago|today|yesterday|(?:{_MONTH})(?: \d\d?)?)$")
+_CLOCK_TIME = LazyPattern(r"\d:\d\d")
 _SEPARATORS = ":,-\N{EN DASH}"
 
 
@@ -27,6 +31,15 @@ def check_notes(notes: Iterable[str]) -> None:
     """Raise UsageError for a note that is invalid for every bundle, before any work is spent on one."""
     for note in notes:
         split_note(note, lambda _: None)
+
+
+def clean_cause(cause: str) -> str:
+    """Return the value of `--cause` on one line. Raises UsageError if it is empty or too long."""
+    if len(cause) > LONGEST_NOTE:
+        raise UsageError(f"--cause is longer than {LONGEST_NOTE:,} characters. Put the details into notes.")
+    if not cause.strip():
+        raise UsageError("--cause has no text. Use a sentence such as 'The switch rebooted for a firmware update.'")
+    return " ".join(cause.split())
 
 
 def split_note(note: str, date: Callable[[str], Instant | None]) -> tuple[Instant | None, str]:
@@ -40,12 +53,29 @@ def split_note(note: str, date: Callable[[str], Instant | None]) -> tuple[Instan
     at, length = _leading_time(tokens, date)
     if not length and _MEANT_AS_TIME.match(" ".join(tokens)):
         raise UsageError("--note begins with an invalid time. Use a form such as '01:05 Replaced the cable'.")
-    text = tokens[length:]
+    text = tokens[_start_of_text(tokens, length) :]
     if text and not text[0].strip(_SEPARATORS):
         text = text[1:]
     if not text:
         raise UsageError("--note has no text. Use a form such as '01:05 Replaced the cable'.")
     return at, " ".join(text)
+
+
+def _start_of_text(tokens: list[str], length: int) -> int:
+    """Return where the text begins after a time of `length` words. Words that may belong to both stay in the text."""
+    time, following = " ".join(tokens[:length]), tokens[length : length + 1]
+    if not following or not following[0].strip(_SEPARATORS):
+        return length
+    continues_sentence = _ENDS_IN_ADVERB.search(time) and following[0][0].islower()
+    if not continues_sentence and not _ENDS_IN_ADJECTIVE.search(time):
+        return length
+    return max((end for end, token in enumerate(tokens[:length], 1) if _CLOCK_TIME.search(token)), default=0)
+
+
+def _describes_next_word(tokens: list[str], length: int) -> bool:
+    """Return whether a time of `length` words ends in an adjective, which no new sentence or separator follows."""
+    following = tokens[length].strip(_SEPARATORS) if tokens[length:] else ""
+    return bool(following and not following.istitle() and _ENDS_IN_ADJECTIVE.search(tokens[length - 1]))
 
 
 def _leading_time(tokens: list[str], date: Callable[[str], Instant | None]) -> tuple[Instant | None, int]:
@@ -54,6 +84,8 @@ def _leading_time(tokens: list[str], date: Callable[[str], Instant | None]) -> t
         time = " ".join(tokens[:length]).rstrip(_SEPARATORS)
         has_zone = _ZONE_AT_END.search(time)
         if not (has_zone or _END_OF_TIME.search(time)) or (seconds_back(time) is None and not read_time(time)):
+            continue
+        if _describes_next_word(tokens, length):
             continue
         try:
             return date(time), length

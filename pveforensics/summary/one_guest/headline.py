@@ -166,6 +166,8 @@ class GuestHeadline:
             return f"The log of {outage.node_before} shows no reset, so the guest may have kept running there."
         if outage.caused_by or outage.planned or outage.state in _LOGGED_REASONS:
             return ""
+        if self._index.case.options.cause:
+            return ""
         if outage.planned is None:
             return "The logs do not show whether it crashed or was shut down from inside."
         return "The reason was not determined."

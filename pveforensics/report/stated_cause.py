@@ -1,0 +1,65 @@
+"""Lets the cause that the administrator stated take the place of the open question, the leads and the search."""
+
+from collections.abc import Mapping
+
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.model import NarrativeRole, Purpose
+from pveforensics.model.case import CAUSE
+from pveforensics.report.response import quote_note
+
+
+def find_stated_causes(doc: schema.Document) -> dict[str, schema.Annotation]:
+    """Return the stated causes by the ID of their incident, which is empty for a report without any."""
+    return {note.incident or "": note for note in doc.annotations if note.kind == CAUSE}
+
+
+def close_questions(doc: schema.Document, explained: Mapping[str, schema.Annotation]) -> schema.Document:
+    """Return a report for display, without the search for the cause of these incidents and with only the notes."""
+    if not explained:
+        return doc
+    answered = (incident for incident in doc.summary.incidents if incident.incident in explained)
+    findings = {key for incident in answered for role in incident.roles for key in role.findings}
+    return replace(
+        doc,
+        summary=_closed_summary(doc.summary, explained),
+        steps=[step for step in doc.steps if not _searches_cause(step, findings)],
+        annotations=[note for note in doc.annotations if note.kind != CAUSE],
+    )
+
+
+def _closed_summary(summary: schema.Summary, explained: Mapping[str, schema.Annotation]) -> schema.Summary:
+    lead = next((incident for incident in summary.incidents if incident.incident == summary.incident), None)
+    if lead and lead.incident in explained:
+        summary = _without_questions(summary, lead)
+    incidents = [_closed(incident) if incident.incident in explained else incident for incident in summary.incidents]
+    rows = [_with_cause(row, explained) for row in summary.overview.rows]
+    return replace(summary, incidents=incidents, overview=replace(summary.overview, rows=rows))
+
+
+def _closed(incident: schema.IncidentSummary) -> schema.IncidentSummary:
+    """Return an incident without its questions. The short form of its cause has only what the logs show."""
+    narrative = [sentence for sentence in incident.narrative if sentence.role != NarrativeRole.UNKNOWN]
+    return replace(incident, narrative=narrative, leads=[], cause=replace(incident.cause, text=incident.cause.brief))
+
+
+def _with_cause(row: schema.OverviewRow, explained: Mapping[str, schema.Annotation]) -> schema.OverviewRow:
+    """Return a row of the overview with the stated cause, unless it also stands for other incidents."""
+    cause = explained.get(row.incidents[0]) if len(row.incidents) == 1 else None
+    return replace(row, cause=f"{quote_note(cause)} (stated by the administrator)") if cause else row
+
+
+def _without_questions(summary: schema.Summary, lead: schema.IncidentSummary) -> schema.Summary:
+    """Return the first screen without the questions of its incident. What the whole bundle lacks stays in the story."""
+    questions = [sentence for sentence in lead.narrative if sentence.role == NarrativeRole.UNKNOWN]
+    return replace(
+        summary,
+        narrative=[sentence for sentence in summary.narrative if sentence not in questions],
+        facts=[fact for fact in summary.facts if fact.topic not in ("root_cause", "missing_evidence")],
+    )
+
+
+def _searches_cause(step: schema.AdvisedStep, findings: set[str]) -> bool:
+    is_own = bool(step.findings) and findings.issuperset(step.findings)
+    return is_own and step.purpose == Purpose.DIAGNOSE and step.remedy.step != "hold" and not step.repair
