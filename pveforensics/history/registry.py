@@ -107,6 +107,7 @@ _EFFECT_TRACKERS = (
     exclusions.track_refused_moves,
     exclusions.track_maintenance,
     backup_runs.track_aborted_runs,
+    backup_runs.track_closing_lines,
     bridges.track_lost_uplinks,
     exclusions.track,
     lock_holders.track,

@@ -2,7 +2,10 @@
 
 from collections.abc import Mapping
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Evidence, Snapshot
+
+_PROCESS = LazyPattern(r"\[(\d{1,10})\]: ")
 
 
 def whole_number(text: str | None) -> int:
@@ -25,3 +28,9 @@ def line_of_field(dump: Snapshot, name: str) -> tuple[Evidence, ...]:
     if f"{name}_line" not in dump.fields:
         return dump.evidence[:1]
     return lines_of_rows(dump, {"line": dump.fields[f"{name}_line"], "text": dump.fields[f"{name}_text"]})
+
+
+def pid_of_line(text: str) -> str:
+    """Return the ID of the process that logged a line, or an empty string."""
+    found = _PROCESS.search(text)
+    return found[1] if found else ""

@@ -153,7 +153,7 @@ class ClosedBy(enum.StrEnum):
     GAINED = "gained"  # The node gained quorum.
     IDLE = "idle"  # The LRM became idle.
     JOINED = "joined"  # The node was a member again.
-    SEEN = "seen"  # The guest was seen running.
+    SEEN = "seen"  # The guest was seen running, or the node did work that needs quorum.
     STARTED = "started"  # The unit or guest started.
     SUCCEEDED = "succeeded"  # A later run of the job succeeded.
     SYNCED = "synced"  # pmxcfs finished a synchronization.

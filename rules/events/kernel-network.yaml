@@ -175,6 +175,23 @@
     - 'Mar 14 02:13:01 alpha kernel: vmbr0: port 4(tap310i0) entered disabled state'
     - 'Mar 14 02:13:01 alpha kernel: vmbr0v20: port 1(eno1.20) entered disabled state'
     - 'Mar 14 02:13:01 alpha kernel: vmbr0: port 1(eno1) entered forwarding state'
+- id: kernel.nic_phy_attached
+  kind: net.nic_opened
+  timeline: true
+  says: A NIC was set up. It has no link until it has negotiated one.
+  program: [kernel]
+  match: '(?:attached PHY driver|(?P<ifname>[\w.-]+): (?:PHY \[[^\]]+\] driver|configuring for \S+ link mode)|\(slave (?P<slave>[\w.-]+)\): Enslaving as an? \w+ interface with a down link)'
+  versions: all
+  source: 'torvalds/linux:drivers/net/phy/phy_device.c, drivers/net/phy/phylink.c, drivers/net/bonding/bond_main.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:00:09 alpha kernel: Generic FE-GE Realtek PHY r8169-0-300:00: attached PHY driver (mii_bus:phy_addr=r8169-0-300:00, irq=MAC)'
+      fields: {}
+    - line: 'Mar 14 02:00:09 alpha kernel: bond0: (slave eno1): Enslaving as a backup interface with a down link'
+      fields:
+        slave: 'eno1'
+  not:
+    - 'Mar 14 02:00:09 alpha kernel: bond0: (slave eno1): Enslaving as an active interface with an up link'
 - id: kernel.bridge_uplink_forwarding
   kind: bridge_port_state
   says: A NIC or bond began to forward traffic as a port of a bridge.

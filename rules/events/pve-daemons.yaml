@@ -140,7 +140,7 @@
 - id: client.guests_wait
   kind: guests_waiting_for_quorum
   says: The automatic start of guests at boot is waiting for quorum.
-  program: [pve-guests]
+  program: [pve-guests, pvesh]
   match: 'waiting for quorum \.\.\.'
   versions: 'PVE 4-9 (task log; may not reach syslog)'
   source: 'proxmox/pve-manager:PVE/API2/Nodes.pm (startall prints it into the task log)'

@@ -196,7 +196,7 @@
 - id: vm-started-pid
   kind: task.vm_started
   says: The QEMU process of a VM started.
-  program: [pvedaemon, qm, pve-ha-lrm, pve-guests, pvesh, pvenode]
+  program: [pvedaemon, qm, pve-ha-lrm, pve-guests, pvesh, pvenode, pvescheduler, vzdump]
   match: 'VM (?P<vmid>\d+) started with PID (?P<pid>\d+)(?: using (?P<qemu>[^\s]+(?: [^\s]+)*))?\.'
   versions: PVE 8.3-9.x (package part in 9.x)
   source: 'proxmox/qemu-server:src/PVE/QemuServer.pm'

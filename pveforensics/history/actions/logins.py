@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, span_of_times
-from pveforensics.history.jobs.tasks import pid_of_line, tasks_of_node
+from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import remembered
-from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.evidence import lines_of_rows, pid_of_line
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex

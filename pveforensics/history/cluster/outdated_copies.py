@@ -27,7 +27,7 @@ def find_outdated_nodes(view: TimelineIndex) -> frozenset[str]:
 def has_ended_without_quorum(view: TimelineIndex, node: str) -> bool:
     """Return whether nothing shows that a node regained quorum after its last loss. A reboot alone does not."""
     last_loss = windows_without_quorum(view, node)[-1:]
-    return any(loss.fields["closed_by"] not in (ClosedBy.GAINED, ClosedBy.DUMP) for loss in last_loss)
+    return any(loss.fields["closed_by"] not in (ClosedBy.GAINED, ClosedBy.DUMP, ClosedBy.SEEN) for loss in last_loss)
 
 
 @remembered

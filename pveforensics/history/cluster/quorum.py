@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.history.cluster.added_nodes import with_added_node
+from pveforensics.history.cluster.quorate_work import find_quorate_work
 from pveforensics.index.by_node import first_lines, for_every_node, group_neighbours, remembered
 from pveforensics.index.corosync_runs import DISCONNECTED, corosync_of, corosync_runs
 from pveforensics.index.evidence import whole_number
@@ -18,7 +19,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Cluster, Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.quorum_votes import needed_votes, quorum_by_votes, votes_of
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 LOST = ("corosync_quorum_lost", "pmxcfs_quorum_lost")
 GAINED = ("corosync_quorum_gained", "pmxcfs_quorum_gained")
@@ -105,6 +106,9 @@ _OPENED_BY = {
 _CLOSED_BY = {"clean": ClosedBy.STOPPED, "boot_end": ClosedBy.END_OF_BOOT, "unit_started": ClosedBy.RESTARTED}
 """The changes after which quorum is unknown, each with the value of the window's `closed_by`."""
 
+_WAITS = ("pmxcfs_joined", "guests_waiting_for_quorum")
+"""These stand in for an unlogged start of corosync: pmxcfs connected without quorum, or the start of guests waits."""
+
 
 class _QuorumReader(Struct):
     """Follows the quorum of one node, change by change.
@@ -130,7 +134,7 @@ class _QuorumReader(Struct):
 
         `members`, `shrunk` and `unsettled` are new memberships. The changes in `_CLOSED_BY`, such as a clean stop of
         corosync (`clean`), make the state unknown. Those in `_OPENED_BY`, such as a start or a crash, leave the node
-        without quorum. Apart from `pmxcfs_joined`, every other change shows that the node has quorum.
+        without quorum. So do those in `_WAITS`, if the state is unknown. Every other change shows that the node has quorum.
         """
         what = change.what
         # After a clean stop of corosync, pmxcfs logs a loss of quorum that is only the effect of that stop.
@@ -138,6 +142,9 @@ class _QuorumReader(Struct):
             return
         if what in ("members", "shrunk", "unsettled"):
             self._read_membership(change)
+            return
+        if what == "worked":
+            self._read_work(change)
             return
         self.corosync_stopped = what == "clean"
         if what in _CLOSED_BY:
@@ -147,9 +154,7 @@ class _QuorumReader(Struct):
             # close the window is then unreadable.
             if what != "start" or not self.is_cut:
                 self._open(change, self._opened_by(what))
-        elif what == "pmxcfs_joined":
-            # pmxcfs connected to the cluster without reporting quorum, which substitutes for an unlogged start of
-            # corosync.
+        elif what in _WAITS:
             if self._is_unknown():
                 self._open(change, "start")
         else:
@@ -187,6 +192,19 @@ class _QuorumReader(Struct):
                 self._open(change, "first_line")
         self._close(change, ClosedBy.GAINED)
         self.quorate = True
+
+    def _read_work(self, change: _QuorumChange) -> None:
+        """End a window at work that needs quorum, unless a complete log would have shown its return.
+
+        Without corosync, such work may be done in the local mode of pmxcfs.
+        """
+        window = self.window
+        if window is None or window.start is None or window.fields["opened_by"].startswith("corosync_"):
+            return
+        is_later_round = change.at.us - window.start.us > _HA_ROUNDS_US
+        if is_later_round and not _would_log_gain(self.view, self.node, window.start, change.at):
+            self._close(replace(change, at=change.at.meant_as(Meaning.DETECTED)), ClosedBy.SEEN)
+            self.quorate = True
 
     def _opened_by(self, what: str) -> str:
         """Return what opens the window. A failure of corosync is a loss only if the node was seen with quorum."""
@@ -276,14 +294,29 @@ def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
     # pmxcfs grants no lock without quorum, so a lock proves quorum even if an excerpt omits the gain.
     for at, event in view.dated_events(node, "corosync_quorum_lost", "corosync_quorum_gained", "ha_lock_acquired"):
         yield _QuorumChange(at, event.kind, event.evidence, seq=event.seq)
+    for at, event in view.dated_events(node, "guests_waiting_for_quorum", "guests_got_quorum"):
+        yield _QuorumChange(at, event.kind, event.evidence, seq=event.seq)
     yield from _from_pmxcfs(view, node)
-    has_cluster_log = any({"pmxcfs", "corosync"} & log.programs for log in view.coverage_of(node))
-    if not corosync_runs(view, node) and not has_cluster_log:
+    # Output without quorum may be newer than any work.
+    if all(map(quorum_in_dump, _usable_dumps(view, node))):
+        yield from (_QuorumChange(at, "worked", lines) for at, lines in find_quorate_work(view, node))
+    if not _has_cluster_log(view, node):
         yield from _from_ha_manager(view, node)
     for ring in ring_memberships(view, node):
         if ring.by_corosync:
             what = _kind_of_membership(view, ring)
             yield _QuorumChange(ring.settled or ring.at, what, ring.evidence[:2], members=ring.members, seq=_SORTS_LAST)
+
+
+def _has_cluster_log(view: TimelineIndex, node: str) -> bool:
+    has_lines = any({"pmxcfs", "corosync"} & log.programs for log in view.coverage_of(node))
+    return has_lines or bool(corosync_runs(view, node))
+
+
+def _would_log_gain(view: TimelineIndex, node: str, since: Instant, until: Instant) -> bool:
+    """Return whether the log is complete in a period, or shows the return of quorum around its end."""
+    has_gain = view.times_of(node, *GAINED).any_between(until.us - _SILENT_US, until.us + _SILENT_US)
+    return has_gain or (_has_cluster_log(view, node) and view.covered(node, since, until))
 
 
 def _kind_of_membership(view: TimelineIndex, ring: RingMembership) -> str:

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import newest_of
+from pveforensics.history.guests.backup_processes import backup_at, backups_with_process
 from pveforensics.history.nodes.states import state_at, unproven_fence, was_up_when_lost, went_down
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
@@ -28,7 +29,7 @@ from pveforensics.sources.task_types import (
     STOPPING_TASKS,
     is_task_success,
 )
-from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
 
 DOWN = frozenset({"fence", "recovery", "error"})
 """States of a service in which its guest does not run (pve-ha-manager:src/PVE/HA/Manager.pm)."""
@@ -126,8 +127,38 @@ class GuestChange(Struct, frozen=True):
 def guest_changes(view: TimelineIndex) -> list[GuestChange]:
     """Return the changes of all guests, sorted by time."""
     lines = ((at, event) for node in sorted(view.nodes) for at, event in view.dated_events(node, *_KINDS))
-    changes = (_change_of_event(view, at, event) for at, event in lines)
-    return sorted((change for change in changes if change is not None), key=lambda change: change.at.us)
+    logged = sorted(filter(None, (_change_of_event(view, at, event) for at, event in lines)), key=_time_of)
+    return sorted((*_without_paused_processes(view, logged), *_unlogged_resumptions(view, logged)), key=_time_of)
+
+
+def _time_of(change: GuestChange) -> int:
+    return change.at.us
+
+
+def _without_paused_processes(view: TimelineIndex, changes: Iterable[GuestChange]) -> Iterator[GuestChange]:
+    """Leave out the start and the end of each process that only backed up a stopped VM, unless somebody resumed it."""
+    last_starts_us: dict[str, int] = {}
+    for change in changes:
+        is_of_process = change.what in (GuestChangeKind.STARTED, *PROCESS_ENDED)
+        backup = backup_at(view, change.node, change.guest, change.at) if is_of_process else None
+        if backup and backup.process and backup.is_of_stopped_vm:
+            launched_at, launch = backup.process
+            is_unused = last_starts_us.get(change.guest, 0) < launched_at.us <= change.at.us
+            if change.evidence == launch.evidence[:1] or (is_unused and change.what in PROCESS_ENDED):
+                continue
+        if change.what is GuestChangeKind.STARTED:
+            last_starts_us[change.guest] = change.at.us
+        yield change
+
+
+def _unlogged_resumptions(view: TimelineIndex, changes: Iterable[GuestChange]) -> Iterator[GuestChange]:
+    """Yield a start at the end of each backup that stopped a VM, if no line shows when the VM ran again."""
+    for node, guest in dict.fromkeys((change.node, change.guest) for change in changes if change.to == "backup"):
+        for backup in backups_with_process(view, node, guest):
+            if backup.stopped_at and backup.finish and not backup.process:
+                finished_at, finish = backup.finish
+                at = finished_at.meant_as(Meaning.DETECTED)
+                yield GuestChange(at, guest, GuestChangeKind.STARTED, node, evidence=finish.evidence[:1])
 
 
 @remembered

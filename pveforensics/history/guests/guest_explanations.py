@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.history.actions.logins import find_collections
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.episodes import end_of_logs_us, is_stopping
+from pveforensics.history.guests.backup_processes import backup_at
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US, STOPS
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import (
@@ -60,6 +61,11 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     if since is None or down.fields["state"] not in ("stopped", "ended") or down.is_unplanned:
         return down
     node = down.fields["node_before"]
+    if backup := _stopping_backup(view, setup.guest, node, since):
+        lines = distinct_lines(*down.evidence[:1], *backup, *down.evidence[1:])
+        return _with_fields(
+            replace(down, evidence=lines), planned="yes", request="backup", actor=actor_of(*backup) or ""
+        )
     if request := _request_to_stop(view, setup.guest, since):
         purpose = "reboot" if request.type in REBOOTING_TASKS else "stop"
         if _is_for_node_shutdown(view, request, node, since):
@@ -70,7 +76,7 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         return _with_fields(down, planned="yes", request="node_shutdown")
     if down.fields["state"] == "stopped":
         return _with_fields(down, request="stop", actor=actor_of(*down.evidence[:1]) or "")
-    if backup := _backup_at(view, setup.guest, node, since):
+    if backup := _running_backup(view, setup.guest, node, since):
         return _with_fields(down, planned="yes", request="backup", actor=actor_of(*backup) or "")
     if down.fields["planned"]:
         return down
@@ -102,7 +108,16 @@ def _request_to_stop(view: TimelineIndex, guest: str, since: Instant) -> GuestRe
     return found
 
 
-def _backup_at(view: TimelineIndex, guest: str, node: str, at: Instant) -> tuple[Evidence, ...]:
+def _stopping_backup(view: TimelineIndex, guest: str, node: str, stopped: Instant) -> tuple[Evidence, ...]:
+    """Return the first line of the backup in stop mode that shut a VM down at a time."""
+    backup = backup_at(view, node, guest, stopped)
+    if backup is None or backup.stopped_at is None or stopped.us < backup.stopped_at.us - SAME_END_US:
+        return ()
+    resumed_us = backup.process[0].us if backup.process else backup.until_us
+    return backup.evidence if stopped.us <= resumed_us else ()
+
+
+def _running_backup(view: TimelineIndex, guest: str, node: str, at: Instant) -> tuple[Evidence, ...]:
     """Return the first line of a backup of the guest that was in progress at a time, or had just ended."""
     lines: tuple[Evidence, ...] = ()
     for logged_at, event in _backup_events(view, guest, node).between(at.us - ORDER_HOLDS_US["backup"], at.us):

@@ -11,13 +11,16 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Evidence
-from pveforensics.timebase import FOREVER_US, MINUTE, Instant
+from pveforensics.model import Evidence, Snapshot
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 ERROR_STATUSES = ("io-error", "internal-error", "guest-panicked", "watchdog", "signaled")
 _PAUSED_STATUSES = (*ERROR_STATUSES, "paused", "suspended", "frozen", "prelaunch")
 _TASKS_THAT_END_A_PAUSE = ("qmresume", "qmstart", "qmstop", "qmshutdown", "qmreboot", "qmreset")
 _STATUS_HOLDS_US = 5 * MINUTE
+_FREEZING_TASKS = ("vzsnapshot", "vzdump")
+_LONGEST_ROUTINE_FREEZE_US = 30 * SECOND
+_QUERY_TAKES_US = 6 * SECOND
 
 
 class RunStatus(Struct, frozen=True):
@@ -66,8 +69,18 @@ def _halted_by_kernel(view: TimelineIndex) -> Iterator[RunStatus]:
                 yield RunStatus(
                     f"vm:{row['vmid']}", "signaled", dump.node, dump.at, lines_of_rows(dump, row), row["pid"]
                 )
-            elif row.get("status") == "frozen":
+            elif row.get("status") == "frozen" and not _is_taking_snapshot(view, dump, row["vmid"]):
                 yield RunStatus(f"ct:{row['vmid']}", "frozen", dump.node, dump.at, lines_of_rows(dump, row))
+
+
+def _is_taking_snapshot(view: TimelineIndex, dump: Snapshot, vmid: str) -> bool:
+    """Return whether a snapshot, replication or backup of a container had just begun. Each freezes it for seconds."""
+    if dump.at is None:
+        return False
+    window = dump.at.us - _LONGEST_ROUTINE_FREEZE_US, dump.at.us + _QUERY_TAKES_US
+    runs = view.events_between(dump.node, *window, "replication.run_guest", "backup.guest_start")
+    tasks = requests_between(view, f"ct:{vmid}", *window)
+    return any(run.fields["vmid"] == vmid for _, run in runs) or any(task.type in _FREEZING_TASKS for task in tasks)
 
 
 def _is_current(view: TimelineIndex, status: RunStatus) -> bool:

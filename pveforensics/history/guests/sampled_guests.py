@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.cluster.membership import losses_by_start
 from pveforensics.history.episodes import end_of_logs_us
+from pveforensics.history.guests.backup_processes import backup_at
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.nodes.states import NodeDeath, may_have_gone_down
 from pveforensics.index.evidence import distinct_lines
@@ -68,12 +69,21 @@ class SampledGuest:
         self._subject = MetricSubject("guest", guest.partition(":")[2])
         store = view.timeline.metric_store
         until_us = end_of_logs_us(view) + _ROUND_US
-        self._runs = [run for run in store.runs(self._subject) if run.first.at.us <= until_us]
-        self._statuses = [sample for sample in store.latest(self._subject) if sample.is_running]
+        runs = (run for run in store.runs(self._subject) if run.first.at.us <= until_us)
+        self._runs = [run for run in runs if not (self._is_of_backup(run.first) and self._is_of_backup(run.last))]
+        self._statuses = list(filter(self._shows_guest_running, store.latest(self._subject)))
         self._breaks = list(_find_breaks(self._runs))
         for death in deaths if store else ():
             if gap := self._break_in_averages(death):
                 self._breaks.append(gap)
+
+    def _is_of_backup(self, sample: MetricSample) -> bool:
+        """Return whether a sample shows only the paused process that backed up a stopped VM."""
+        backup = backup_at(self._view, self._node_at(sample.at), self._guest, sample.at) if sample.is_running else None
+        return backup is not None and backup.is_of_stopped_vm
+
+    def _shows_guest_running(self, sample: MetricSample) -> bool:
+        return sample.is_running and not self._is_of_backup(sample)
 
     def complete(self, logged: Sequence[Interval]) -> list[Interval]:
         """Return the logged downtimes with what the samples add to them, and those that only the samples show."""
@@ -194,7 +204,7 @@ class SampledGuest:
         since = down.start.plus(int(down.fields["lag_s"]) + HEARTBEAT_S + _PROVING_S)
         until = min(filter(None, (down.end, Instant(end_of_logs_us(self._view)))))
         samples = self._view.timeline.metric_store.averages(self._subject, since, until, _PROVING_S)
-        return next((sample for sample in samples if sample.is_average and sample.is_running), None)
+        return next((sample for sample in samples if sample.is_average and self._shows_guest_running(sample)), None)
 
     def _unlogged_downtime(self, gap: _SampleBreak) -> Interval | None:
         """Return the downtime in a break, or None if there is no second witness."""

@@ -192,8 +192,10 @@ class TrackedGuest(Struct):
         end = None
         lines = tuple(dict.fromkeys(self.evidence))[:_MOST_LINES]
         if start is not None:
-            basis = _END_BASES.get(start.what, "handed_to_lrm")
-            closed_by = ClosedBy.SEEN if start.what == GuestChangeKind.SEEN else ClosedBy.STARTED
+            is_seen_later = start.what is GuestChangeKind.STARTED and start.at.meaning is Meaning.DETECTED
+            what = GuestChangeKind.SEEN if is_seen_later else start.what
+            basis = _END_BASES.get(what, "handed_to_lrm")
+            closed_by = ClosedBy.SEEN if what == GuestChangeKind.SEEN else ClosedBy.STARTED
             fields |= {"node_after": self.after, "closed_by": closed_by, "end_basis": basis}
             # A downtime cannot end before it began, even if the line of the start has an earlier time.
             end = self.since if self.since is not None and start.at.us < self.since.us else start.at

@@ -8,6 +8,7 @@ from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.jobs.good_backups import good_backups_of
 from pveforensics.history.jobs.tasks import (
+    LONGEST_TASK_US,
     NodeTask,
     is_outside_window,
     killed_at,
@@ -15,7 +16,7 @@ from pveforensics.history.jobs.tasks import (
     tasks_of_node,
 )
 from pveforensics.index.by_node import first_lines, remembered
-from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.evidence import distinct_lines, pid_of_line
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval, NodeClock
@@ -128,6 +129,21 @@ def track_aborted_runs(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[I
             # The task list reaches back for months. Without its log, a run matters only until the next success.
             if run.start.us > last_success_us or run.lines("backup.guest_start"):
                 yield from _describe_abort(view, run)
+
+
+def track_closing_lines(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `task:vzdump:@<n>` summed_up for the last line of a job that only sums up the errors of its guests.
+
+    The job goes on with the other guests, so those errors can be hours older.
+    """
+    for node in view.nodes:
+        failed_us: dict[str, int] = {}
+        for at, event in view.dated_events(node, "backup.guest_failed", "backup.job_end"):
+            worker = pid_of_line(event.text)
+            if event.kind == "backup.guest_failed":
+                failed_us[worker] = at.us
+            elif worker and at.us - failed_us.get(worker, 0) <= LONGEST_TASK_US and not event.fields.get("reason"):
+                yield Interval(f"task:vzdump:@{node}", "summed_up", at, at, {}, event.evidence[:1])
 
 
 def _has_ended_early(run: BackupRun) -> bool:

@@ -16,10 +16,10 @@ from pveforensics.history.jobs.tasks import (
     SETTERS,
     guest_beside,
     is_vmid,
-    pid_of_line,
     when_overtaken,
 )
 from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.sources.documents.dumps.tasks.task_files import upid_of_file

@@ -12,7 +12,7 @@ from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_changes import name_guest, settle_guest_types
 from pveforensics.index.by_node import remembered
-from pveforensics.index.evidence import distinct_lines, lines_of_rows
+from pveforensics.index.evidence import distinct_lines, lines_of_rows, pid_of_line
 from pveforensics.index.row_times import from_node_clock
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import NO_FIELDS, Event, Evidence, Snapshot
@@ -289,12 +289,6 @@ def is_vmid(number: str, task_type: str) -> bool:
     return number.isdigit() and len(number) <= 9 and (len(number) >= 3 or task_type.startswith(("qm", "vz", "ha")))
 
 
-def pid_of_line(text: str) -> str:
-    """Return the ID of the process that logged a line, or an empty string."""
-    found = _PROCESS.search(text)
-    return found[1] if found else ""
-
-
 _STORAGE = LazyPattern(r" --storage (\S+)")
 
 
@@ -340,7 +334,6 @@ _REFUSALS = (
     "guest.snapshot_failed",
     "migration.failed",
 )
-_PROCESS = LazyPattern(r"\[(\d{1,10})\]: ")
 
 LONGEST_TASK_US = 24 * HOUR
 

@@ -54,6 +54,7 @@ _EFFECTS_OF_LOST_LINK = (
 CARDS_START_US = 4 * MINUTE
 """NICs are reconfigured repeatedly for this long after a boot, until the last service is running."""
 _RENEGOTIATION_S = 30
+_SETUP_TAKES_US = 3 * SECOND
 
 _HANG_QUIET_US = 10 * MINUTE  # A NIC that hangs reports it again within minutes, until it is reset.
 _EXCERPT_GAP_US = DAY  # An excerpt may show only the first and the last message of a hang this long.
@@ -272,12 +273,33 @@ def _is_loss_of_startup(view: TimelineIndex, node: str, event: Event) -> bool:
     uptime, at = uptime_us(event), event.at
     boot = view.starts_of_boots(node).after(at.us - CARDS_START_US - 1) if at else None
     if at is None or boot is None or boot.us > at.us + SECOND:
-        return uptime is not None and uptime <= CARDS_START_US
+        return (uptime is not None and uptime <= CARDS_START_US) or _is_first_negotiation(view, node, event)
     returns = returns_by_card(view, node).get(_port_of(event))
     if event.kind != LOST or returns is None or not returns.any_between(boot.us, at.us - 1):
         return True
     could_show_return = view.covered(node, at, at.plus(_RENEGOTIATION_S))
     return not could_show_return or returns.any_between(at.us, at.us + CARDS_START_US)
+
+
+def _is_first_negotiation(view: TimelineIndex, node: str, loss: Event) -> bool:
+    """Return whether a NIC was just being set up, and then got its link. An excerpt may lack the start of that boot."""
+    port = _port_of(loss)
+    returns = returns_by_card(view, node).get(port)
+    if (
+        loss.at is None
+        or returns is None
+        or not returns.any_between(loss.at.us, loss.at.us + _RENEGOTIATION_S * SECOND)
+    ):
+        return False
+    since_us = loss.at.us - _SETUP_TAKES_US
+    if returns.any_between(since_us, loss.at.us - 1):
+        return False
+    lines = view.events_between(node, since_us, loss.at.us, "net.nic_opened", "bridge_port_state", "bridge_port_down")
+    if any(line.kind == "net.nic_opened" and _port_of(line) in ("", port) for _, line in lines):
+        return True
+    # A port that joins a bridge is blocking, and then disabled. One that regains its link goes on to forwarding.
+    states = [line.fields.get("state", "disabled") for _, line in lines if _port_of(line) == port]
+    return states[-2:] == ["blocking", "disabled"]
 
 
 @remembered

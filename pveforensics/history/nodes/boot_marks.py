@@ -6,7 +6,7 @@ Boot markers in all files, and daemons that started without having been stopped,
 from bisect import bisect_left, bisect_right, insort
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from itertools import chain, zip_longest
+from itertools import chain, pairwise, zip_longest
 from typing import NamedTuple
 
 from msgspec import Struct
@@ -23,10 +23,11 @@ from pveforensics.history.undated_lines import (
     uptime_us,
 )
 from pveforensics.index.by_node import first_lines, group_neighbours
+from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.sorted_times import TimeSequence, line_time_on_common_clock
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
-from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, Meaning
 
 STRONG = frozenset({"boot_started", "boot_cmdline", "boot_separator", "boot_record"})
 """Markers that only a boot leaves: the kernel's first lines, journal separators, and rows of wtmp or the boot list."""
@@ -52,6 +53,10 @@ _MATCH_US = 5 * MINUTE
 _REPEAT_US = {"boot_started": 5 * SECOND, "boot_cmdline": 5 * SECOND, "boot_separator": 5 * SECOND}
 _EDGE_US = 2 * SECOND
 _SAME_ID = 10 * _MATCH_US
+
+_RESET_FOLLOWS_US = 20 * SECOND
+_SHORTEST_REBOOT_US = MINUTE
+_FEW_LINES = 3
 
 _UPTIME_DRIFT_US = 5 * SECOND
 _UPTIME_PROOF_US = 30 * SECOND
@@ -160,6 +165,7 @@ def boot_starts(view: TimelineIndex, node: str, signs: list[Instant]) -> tuple[B
     starts += _unmarked_boots(view, node, _KnownStarts((*starts, *marked.recorded)))
     starts = [_include_early_lines(start, signs) for start in starts]
     starts += _boots_after_last_line(view, node, starts)
+    starts += _boots_after_expiry(view, node, signs, [*starts, *marked.recorded])
     known = _KnownStarts(starts)
     matched_rows = SpanIndex(marked.matched_rows, lambda row: span_of_times(row.at))
     unmatched = [record for record in marked.recorded if not _is_of_known_boot(record, known, matched_rows)]
@@ -249,6 +255,47 @@ def _boots_after_last_line(view: TimelineIndex, node: str, known: list[BootStart
             boot_id = event.fields.get("boot_id", "")
             found.append(BootStart(None, None, boot_id, after=previous, evidence=event.evidence[:1]))
     return found
+
+
+def _boots_after_expiry(
+    view: TimelineIndex, node: str, signs: list[Instant], known: list[BootStart]
+) -> Iterator[BootStart]:
+    """Yield the boot in each gap that follows an expired watchdog, if an excerpt continues without a boot marker.
+
+    The first line after the gap is only the latest time of that boot.
+    """
+    starts = _KnownStarts(known)
+    for expired, expiry in view.dated_events(node, "watchdog_expired", "softdog_reboot"):
+        index = bisect_right(signs, expired.us + _RESET_FOLLOWS_US, key=lambda sign: sign.us)
+        if index in (0, len(signs)):
+            continue
+        last, resumed = signs[index - 1], signs[index]
+        has_gap = resumed.us - last.us >= _SHORTEST_REBOOT_US and _is_silent_between(view, node, last, resumed)
+        if not has_gap or starts.between(expired.us, resumed.us + _BOOT_SPAN_US):
+            continue
+        if not _has_surviving_process(view, node, expired, resumed):
+            at = resumed.meant_as(Meaning.DETECTED)
+            start = BootStart(at, at, by="watchdog", after=last, evidence=expiry.evidence[:1])
+            starts.add(start)
+            yield start
+
+
+def _is_silent_between(view: TimelineIndex, node: str, last: Instant, resumed: Instant) -> bool:
+    """Return whether next to nothing was logged between two events. Most lines of a complete log are no events."""
+    edges = [event.evidence[0] for _, event in view.events_between(node, last.us, resumed.us) if event.evidence]
+    distances = (abs(later.line - earlier.line) for earlier, later in pairwise(edges) if later.at != earlier.at)
+    return not view.covered(node, last, resumed) or min(distances, default=_FEW_LINES + 1) <= _FEW_LINES
+
+
+def _has_surviving_process(view: TimelineIndex, node: str, expired: Instant, resumed: Instant) -> bool:
+    """Return whether a cluster daemon has the same PID after a gap, as when the watchdog failed to reset the node."""
+    for daemon in _DAEMONS:
+        dated = [(event.at, event) for event in view.events_of_program(node, daemon) if event.at]
+        before = [pid_of_line(event.text) for at, event in dated if at.us <= expired.us]
+        after = [pid_of_line(event.text) for at, event in dated if at.us >= resumed.us]
+        if before and after and before[-1] and before[-1] == after[0]:
+            return True
+    return False
 
 
 def _unmarked_boots(view: TimelineIndex, node: str, known: _KnownStarts) -> list[BootStart]:

@@ -37,7 +37,8 @@ class BootStart(Struct, frozen=True):
     file.
 
     `by` names the source: `marks`, `daemons` (cluster daemons started without having been stopped), `ha_daemons` (both
-    HA daemons did) or `uptime` (the kernel's uptime timestamps restarted from zero).
+    HA daemons did), `uptime` (the kernel's uptime timestamps restarted from zero) or `watchdog` (the log continues after
+    an expiry and a gap).
     """
 
     at: Instant | None

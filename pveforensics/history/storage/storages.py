@@ -36,7 +36,7 @@ from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, j
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage
 from pveforensics.sources.task_types import is_task_success
-from pveforensics.timebase import FOREVER_US, HOUR, LONGEST_DAILY_PAUSE, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, LONGEST_DAILY_PAUSE, MINUTE, SECOND, Instant, Meaning
 
 QUIET_US = 5 * MINUTE
 """pvestatd repeats its error every 10 s while a storage is offline, so a silence this long shows a recovery."""
@@ -53,6 +53,7 @@ SURE_SOURCES = frozenset({"kernel", "zed"})
 _LONGEST_STALL_US = 30 * SECOND
 """A guest's disk can stall for this long without an error, which is the SCSI command timeout of Linux."""
 
+_POLL_S = 10
 _LONGEST_BACKUP_US = 12 * HOUR
 _BACKUP_EVENTS = ("backup.guest_start", "backup.guest_end", "backup.guest_failed", "backup.job_end")
 
@@ -94,7 +95,7 @@ def _without_boot_phase(trouble: Interval) -> Interval:
 def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the storage problems that the logs and the command output of a node report."""
     troubles = (_add_unusable_devices(view, node, trouble) for trouble in _find_troubles(view, node))
-    found = [_add_what_waited(view, node, _add_mount_error(trouble)) for trouble in troubles]
+    found = [_end_missed_polls(_add_what_waited(view, node, _add_mount_error(trouble))) for trouble in troubles]
     for sign, lines in read_storage_reports(view, node):
         found = list(map(partial(_confirm_degraded_pool, sign, lines), found))
         fields = {**_describe_trouble(view, node, sign, newest_time(view)), "count": "1", "closed_by": ""}
@@ -108,6 +109,22 @@ def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         each for each in found if each.fields["storage"] != "LVM" or each.fields["how"] not in faults_with_name - {""}
     )
     return [each for each in distinct if each.start is not None or (each.subject, each.state) not in dated]
+
+
+def _end_missed_polls(outage: Interval) -> Interval:
+    """End single failed polls of a backup server at the next poll, because pvestatd logs every one that fails.
+
+    The end of a lasting outage proves less, because somebody may have disabled the storage.
+    """
+    is_polled_server = outage.fields["kind"] == "pbs" and all("pvestatd" in line.text for line in outage.evidence)
+    if not is_polled_server or outage.fields["closed_by"] != ClosedBy.QUIET or not (outage.start and outage.end):
+        return outage
+    polls = outage.end.seconds_since(outage.start) / _POLL_S
+    has_served_most = int(outage.fields["count"]) < polls / 3
+    if outage.fields["brief"] != "yes" and not has_served_most:
+        return outage
+    next_poll = outage.end.plus(_POLL_S).meant_as(Meaning.DETECTED)
+    return replace(outage, end=next_poll, fields={**outage.fields, "closed_by": ClosedBy.BACK})
 
 
 def _full_thin_pools(troubles: Iterable[Interval]) -> set[tuple[str, str]]:

@@ -76,6 +76,14 @@ def shown_files(page: DocumentPage) -> Iterator[tuple[DocumentPage, str]]:
             yield replace(page, path=page.path + path, data=data, lines=("",) * (index + 1) + lines), node
 
 
+def session_without_log(page: DocumentPage) -> DocumentPage | None:
+    """Return the page without its log lines, or None unless it shows a typed command with other output."""
+    lines = tuple("" if LOG_LINE.match(line) else line for line in page.lines)
+    if not any(prompt_command(line) and below.strip() for line, below in pairwise(lines) if line):
+        return None
+    return replace(page, data="\n".join((*lines, "")).encode("utf-8", "surrogatepass"), lines=lines)
+
+
 def _first_block(lines: tuple[str, ...]) -> tuple[str, ...]:
     """Return the lines up to the gap that two fences and a sentence leave between the code blocks of notes."""
     filled = [index for index, line in enumerate(lines) if line.strip()]

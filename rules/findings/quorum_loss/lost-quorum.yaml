@@ -18,6 +18,7 @@ phrases:
   loss.fields.closed_by:
     gained: "Quorum was regained[[ at {loss.end}]][[, after {loss.duration}]]."
     dump: "A later status output[[ ({loss.end})]] shows quorum again."
+    seen: "Work that needs quorum shows that it was regained[[ by {loss.end}]]."
     end_of_boot: "No return of quorum was detected before the node went down."
     stopped: "Quorum was not regained before corosync was stopped[[ at {loss.end}]]."
     restarted: "Quorum was not regained before corosync was restarted[[ at {loss.end}]]."

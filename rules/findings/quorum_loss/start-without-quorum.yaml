@@ -3,11 +3,12 @@ class: quorum_loss
 check: "No quorum for 60 s or more after startup"
 component: cluster
 title: "{nodes} started without quorum"
-summary: "Corosync started on {nodes}[[ at {loss.start}]] without quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]. {loss.fields.closed_by}[[ The network configuration of {port.fields.iface} could not be fully applied: {port.fields.detail}.]][[ At {address.at}, a link address in corosync.conf had changed from {address.fields.before} to {address.fields.after}.]]"
+summary: "{nodes} started[[ at {loss.start}]] without quorum[[ ({loss.fields.votes} of {loss.fields.expected} votes, {loss.fields.needed} needed)]]. {loss.fields.closed_by}[[ The start of guests at boot had to wait for it from {autostart.at} on.]][[ The network configuration of {port.fields.iface} could not be fully applied: {port.fields.detail}.]][[ At {address.at}, a link address in corosync.conf had changed from {address.fields.before} to {address.fields.after}.]]"
 phrases:
   loss.fields.closed_by:
     gained: "Quorum was reached[[ at {loss.end}]][[, after {loss.duration}]]."
     dump: "A later status output[[ ({loss.end})]] shows quorum."
+    seen: "Work that needs quorum shows that it was reached[[ by {loss.end}]]."
     end_of_boot: "No quorum was detected before the node went down."
     stopped: "Quorum was not reached before corosync was stopped[[ at {loss.end}]]."
     restarted: "Quorum was not reached before corosync was restarted[[ at {loss.end}]]."
@@ -19,6 +20,7 @@ headline:
   now: "is waiting for quorum"
   now_many: "are waiting for quorum"
   recovered: "reached quorum"
+  consequence: "[[The automatic start of the guests on {autostart.node} had to wait too.]]"
   node_state: no_quorum
   lead: "[[The network configuration of {port.fields.iface} could not be applied: {port.fields.detail}.]]"
   reason: "the node[[ {elsewhere}]] had no quorum"
@@ -37,6 +39,7 @@ find:
       - {absence: {state: node.ended, where: {manner: clean}, on: same, between: [loss.start - 5m, loss.start]}, coverage: best_effort}
       - {absence: {state: node.ended, where: {manner: clean}, on: other, between: [loss.start, loss.start]}, coverage: best_effort}
   - {as: port, any: [{event: net.ifreload_error, where: {level: error}, on: same, between: [loss.start - 2m, loss.start + 1m]}, {event: net.ifreload_error, where: {detail: {contains: not recognized}}, on: same, between: [loss.start - 2m, loss.start + 1m]}], optional: true}
+  - {as: autostart, any: [{event: guests_waiting_for_quorum, on: same, between: [loss.start, loss.end]}, {event: pve_guests_stop, where: {type: startall}, on: same, between: [loss.start, loss.end]}], optional: true}
   - {as: address, event: corosync_address_kept, on: any, between: [loss.start - 90d, loss.start], pick: last, optional: true}
 causes:
   - name: network

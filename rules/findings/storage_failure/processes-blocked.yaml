@@ -12,8 +12,15 @@ headline:
   now: "has processes blocked in state D ({list.fields.names})"
   now_many: "have processes blocked in state D"
   many: "had processes blocked in state D"
-  consequence: "An unresponsive storage is a possible cause."
+  consequence: "{list.fields.layer}"
 phrases:
+  list.fields.layer:
+    nfs: "The process list shows a wait for an NFS share."
+    cifs: "The process list shows a wait for an SMB share."
+    cephfs: "The process list shows a wait for Ceph."
+    zfs: "The process list shows a wait for a ZFS pool."
+    fuse: "The process list shows a wait for a FUSE mount, such as /etc/pve."
+    "": "An unresponsive storage is a possible cause."
   list.fields.sign:
     command: "{list.fields.first} normally finishes within seconds, but it was started {list.fields.age_minutes} minutes earlier."
     several: "{list.fields.count} processes were waiting at once. The list does not show how long they had been waiting."

@@ -28,6 +28,7 @@ find:
   # A migration first asks QEMU whether a backup is still running.
   - {as: migration, absence: {event: task.start, where: {type: qmigrate, tid: "{broken.fields.vmid}"}, on: same, between: [broken.start - 30s, broken.start + 1s]}, coverage: best_effort}
   - {as: guest, absence: {event: backup.guest_failed, on: same, between: [broken.start - 10m, broken.end + 10m]}, coverage: best_effort}
+  - {as: closing, absence: {state: task.summed_up, on: same, between: [broken.start - 1s, broken.end + 1s]}, coverage: best_effort}
 diagnose:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"

@@ -1,6 +1,7 @@
 # --- the inside of containers, which logs nothing on the node ---
 
 my $MOST_FAILED_CONTAINERS = 10;
+my $ROUTINE_FREEZE_SECONDS = 5;
 my $IMMUTABLE_FLAG = 0x10;
 my @FILES_WRITTEN_AT_START = qw(/etc/resolv.conf /etc/hosts /etc/hostname /etc/network/interfaces);
 my %RELEASE_FILES = (
@@ -23,9 +24,21 @@ sub is_frozen {
     return scalar grep { $_ eq 'frozen 1' } map { lines_of("sys/fs/cgroup/lxc/$vmid$_/cgroup.events") } '', '/ns';
 }
 
+# A snapshot or replication freezes a container for some seconds.
+sub lastingly_frozen {
+    my @frozen = grep { is_frozen($_) } @_;
+    for (1 .. $ROUTINE_FREEZE_SECONDS) {
+        last if !@frozen;
+        sleep 1;
+        @frozen = grep { is_frozen($_) } @frozen;
+    }
+    return @frozen;
+}
+
 # Print whether each running container is frozen, has an address, and gets a reply from its gateway. No packet is sent.
 sub query_container_states {
     my %inits = container_inits();
+    my %is_frozen = map { $_ => 1 } lastingly_frozen(keys %inits);
     my ($uptime) = first_line('proc/uptime') =~ /^(\d+)/;
     for my $vmid (sort grep { $inits{$_} } keys %inits) {
         my $process = "proc/$inits{$vmid}";
@@ -36,10 +49,9 @@ sub query_container_states {
         my $gateway = $default ? join('.', unpack 'C4', pack 'V', hex $default->[2]) : '';
         my ($neighbor) = grep { $_->[0] eq $gateway } @neighbors;
         my $started_ticks = (split ' ', first_line("$process/stat") =~ s/.*\) //r)[19];
-        my $is_frozen = is_frozen($vmid) && sleep(1) && is_frozen($vmid);    # A snapshot or replication freezes it briefly.
         row(
             vmid => $vmid,
-            status => $is_frozen ? 'frozen' : 'running',
+            status => $is_frozen{$vmid} ? 'frozen' : 'running',
             uptime => $uptime && $started_ticks ? int($uptime - $started_ticks / 100) : '',
             addressed => @routes || $has_ipv6 ? 'yes' : 'no',
             gateway => $gateway,

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import join_names
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
@@ -13,7 +14,22 @@ KIND = "processes"
 WAITS = "process_waits"
 VMS = "vm_processes"
 
-_HEADING = LazyPattern(r"^(?=.*\bPID\b)(?=.*\b(?:STAT|S)\b)(?=.*\bELAPSED\b)(?=.*\b(?:COMMAND|CMD)\b)[A-Z%\s]+$")
+_HEADING = LazyPattern(r"^(?=.*\bPID\b)(?=.*\b(?:STAT|S)\b)(?=.*\b(?:COMMAND|CMD)\b)[A-Z%\s]+$")
+_TYPED = LazyPattern(r"[#$] (?:sudo )?ps +(?P<options>[^|;>]+)\| *e?grep")
+_OUTPUT_OPTION = LazyPattern(r"-?[a-zA-Z]*o +(?P<columns>[\w%:,]+)\s*$")
+_COLUMN_NAMES = {
+    **dict.fromkeys(("S", "STATE"), "STAT"),
+    **dict.fromkeys(("CMD", "COMM", "ARGS"), "COMMAND"),
+    **dict.fromkeys(("ETIME", "ETIMES"), "ELAPSED"),
+}
+_BSD_FORMATS = {
+    "u": "USER PID %CPU %MEM VSZ RSS TTY STAT START TIME COMMAND",
+    "l": "F UID PID PPID PRI NI VSZ RSS WCHAN STAT TTY TIME COMMAND",
+    "x": "PID TTY STAT TIME COMMAND",
+}
+"""The columns of `ps aux`, `ps axl` and `ps ax`. The first letter that the options include decides."""
+_STATE = LazyPattern(r"[DIRSTtZ][<NLsl+]*")
+_DAEMONS = frozenset({"pvestatd", "pvedaemon", "pveproxy", "pvescheduler", "pve-ha-crm", "pve-ha-lrm", "pve-firewall"})
 _AGE = LazyPattern(r"(?:(?:(?P<days>\d+)-)?(?:(?P<hours>\d+):)?(?P<minutes>\d+):)?(?P<seconds>\d+)", re.ASCII)
 _SECONDS = {"days": 86_400, "hours": 3600, "minutes": 60, "seconds": 1}
 _KTHREADD = "2"
@@ -53,7 +69,7 @@ def read_vms(page: DocumentPage) -> DocumentReading:
     """Return one snapshot with the `pid` and age of each QEMU process that has not exited."""
     output = CommandOutput(page)
     for process in _processes(output):
-        if _name(process) == "kvm" and not process["STAT"].startswith("Z"):
+        if _name(process) == "kvm" and "ELAPSED" in process and not process["STAT"].startswith("Z"):
             output.add({"pid": process["PID"], "age_s": str(_age_s(process))})
     return output.reading(VMS)
 
@@ -76,13 +92,21 @@ def read(page: DocumentPage) -> DocumentReading:
     for process in _processes(output):
         if _is_blocked(process):
             channel = process.get("WCHAN", "").strip("-?")[:40]
-            output.add({"name": _name(process), "age_s": str(_age_s(process)), "channel": channel})
+            output.add(
+                {
+                    "name": _name(process),
+                    "age_s": str(_age_s(process)),
+                    "channel": channel,
+                    "layer": _what_it_waits_for(process),
+                }
+            )
     rows = sorted(output.rows, key=lambda row: (not _is_normally_quick(row["name"]), -int(row["age_s"])))
     if not rows:
         return output.reading(KIND)
     names = list(dict.fromkeys(row["name"] for row in rows))
     fields = {
         "sign": _reason_to_suspect_hang(names, len(rows)),
+        "layer": only_name({row["layer"] for row in rows} - {""}),
         "count": str(len(rows)),
         "names": join_names(names),
         "first": rows[0]["name"],
@@ -94,23 +118,46 @@ def read(page: DocumentPage) -> DocumentReading:
 def _processes(output: CommandOutput) -> Iterator[dict[str, str]]:
     """Begin a dump at the first list and yield its processes by column. Later lists would count a process twice."""
     columns: list[str] = []
+    has_begun = False
     for text in output:
         is_heading = bool(_HEADING.match(text))
-        if columns and (is_heading or output.command is not None):
+        if (has_begun and is_heading) or (columns and output.command is not None):
             return
-        if is_heading:
-            output.begin(sign="")
-            columns = [{"S": "STAT", "CMD": "COMMAND"}.get(word, word) for word in text.split()]
+        if heading := text.split() if is_heading else _typed_columns(text):
+            if not columns:
+                output.begin(sign="")
+            columns = [_COLUMN_NAMES.get(word, word) for word in heading]
         elif columns and len(cells := text.split(None, len(columns) - 1)) == len(columns):
-            yield dict(zip(columns, cells, strict=True))
+            process = dict(zip(columns, cells, strict=True))
+            process["COMMAND"] = process["COMMAND"].lstrip("|\\_ ")  # This is the tree of `ps f`.
+            if process["COMMAND"] and _STATE.fullmatch(process["STAT"]):
+                has_begun = True
+                yield process
+
+
+def _typed_columns(line: str) -> list[str]:
+    """Return the columns of a typed `ps` whose heading `grep` has removed, if they include the state and the command."""
+    typed = _TYPED.search(line)
+    if typed is None:
+        return []
+    options = typed["options"].strip()
+    if chosen := _OUTPUT_OPTION.search(options):
+        names = (column.partition(":")[0].upper() for column in chosen["columns"].split(","))
+        columns = [_COLUMN_NAMES.get(name, name) for name in names]
+        return columns if {"PID", "STAT"} <= set(columns) and columns[-1] == "COMMAND" else []
+    is_bsd_style = set(options.removeprefix("-")) <= set("afluwx") and "x" in options
+    return (
+        next(heading for letter, heading in _BSD_FORMATS.items() if letter in options).split() if is_bsd_style else []
+    )
 
 
 def _is_blocked(process: dict[str, str]) -> bool:
-    """Return whether an old user process is in state D.
+    """Return whether an old user process is in state D. In a list without ages, only a daemon is known to be old.
 
     Some kernel threads are in that state whenever they are idle.
     """
-    return process["STAT"].startswith("D") and not _is_kernel_thread(process) and _age_s(process) >= _OLD_S
+    is_old = _age_s(process) >= _OLD_S if "ELAPSED" in process else _name(process) in _DAEMONS
+    return process["STAT"].startswith("D") and not _is_kernel_thread(process) and is_old
 
 
 def _is_kernel_thread(process: dict[str, str]) -> bool:
@@ -122,8 +169,8 @@ def _name(process: dict[str, str]) -> str:
 
 
 def _age_s(process: dict[str, str]) -> int:
-    """Return the seconds of `etimes` or `etime`."""
-    found = _AGE.fullmatch(process["ELAPSED"])
+    """Return the seconds of `etimes` or `etime`, or 0 in a list without them."""
+    found = _AGE.fullmatch(process.get("ELAPSED", ""))
     return sum(int(found[unit] or 0) * seconds for unit, seconds in _SECONDS.items()) if found else 0
 
 
@@ -139,13 +186,13 @@ def _reason_to_suspect_hang(names: list[str], count: int) -> str:
     """
     if any(map(_is_normally_quick, names)):
         return "command"
-    if count >= _SEVERAL:
+    if count >= _SEVERAL or len(_DAEMONS.intersection(names) - {"pvestatd"}) > 1:
         return "several"
     return "pvestatd" if "pvestatd" in names else ""
 
 
 READERS = (
-    DocumentReader(KIND, score_by_lines(_HEADING), read, pasted=True),
-    DocumentReader(WAITS, score_by_lines(_HEADING, sure=0.6), read_waits, pasted=True),
+    DocumentReader(KIND, score_by_lines(_HEADING, _TYPED, least=1), read, pasted=True),
+    DocumentReader(WAITS, score_by_lines(_HEADING, _TYPED, least=1, sure=0.6), read_waits, pasted=True),
     DocumentReader(VMS, score_by_lines(_HEADING, sure=0.6), read_vms, pasted=True),
 )

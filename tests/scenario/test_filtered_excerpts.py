@@ -1,0 +1,92 @@
+"""What an excerpt or a terminal session shows although it lacks the usual lines."""
+
+import pytest
+from collected_state import PACK
+
+from pveforensics.model import BootManner
+from pveforensics.pipeline import analyze
+
+LOST = "06:20:14 pve-ha-crm[16]: status change slave => wait_for_quorum"
+WAITING = "06:20:14 pvesh[10]: waiting for quorum ..."
+LATER = "08:00:00 CRON[5]: (root) CMD (true)"
+START = "UPID:elm:00000064:00000001:69B7A8B0:qmstart:100:root@pam:"  # The time is 06:52:32.
+EXPIRED = (
+    "06:20:00 pmxcfs[70]: [status] notice: node lost quorum",
+    "06:20:58 watchdog-mux[9]: client (PID 17) watchdog expired - disable watchdog updates",
+)
+LINK_DOWN = "06:00:01 kernel: r8169 0000:02:00.0 enp2s0: Link is Down"
+LINK_UP = "06:00:04 kernel: r8169 0000:02:00.0 enp2s0: Link is Up - 1Gbps/Full - flow control rx/tx"
+PORT = "06:00:00 kernel: vmbr0: port 1(enp2s0) entered {} state"
+
+
+def stamped(*lines):
+    return "".join(f"2026-03-16T{line[:8]}+00:00 elm {line[9:]}\n" for line in lines)
+
+
+def case_of(folder, text):
+    (folder / "pasted.txt").write_text(text)
+    return analyze([str(folder)], PACK)
+
+
+def rules_of(case):
+    return {finding.rule for finding in case.findings}
+
+
+@pytest.mark.parametrize(
+    ("lines", "closed_by"),
+    [
+        ([WAITING], ""),
+        ([WAITING, "06:30:00 pvesh[10]: got quorum"], "gained"),
+        ([LOST, "06:52:31 pve-ha-lrm[52]: starting service vm:100"], "seen"),
+        ([LOST, f"06:52:34 pvedaemon[7]: <root@pam> end task {START} OK"], "seen"),
+        ([LOST, f"06:52:34 pvedaemon[7]: <root@pam> end task {START} cluster not ready - no quorum?"], ""),
+        ([LOST, "06:20:16 pve-ha-lrm[52]: starting service vm:100"], ""),
+    ],
+    ids=["waits", "waited", "HA works", "a task works", "a task fails", "the same round"],
+)
+def test_tasks_show_whether_a_node_has_quorum(tmp_path, lines, closed_by):
+    case = case_of(tmp_path, stamped(*lines, LATER))
+    windows = [state for state in case.history.intervals if state.state == "inquorate"]
+    assert [window.fields["closed_by"] for window in windows] == [closed_by]
+    assert (case.summary.status == "recovered") == bool(closed_by)
+
+
+@pytest.mark.parametrize(("pid", "was_reset"), [(81, True), (70, False)])
+def test_a_gap_after_an_expired_watchdog_is_a_reset_unless_a_process_survives(tmp_path, pid, was_reset):
+    case = case_of(tmp_path, stamped(*EXPIRED, f"06:40:00 pmxcfs[{pid}]: [status] notice: node has quorum"))
+    assert any(boot.manner == BootManner.UNCLEAN for boot in case.history.boots) == was_reset
+    assert ("self-fence" in rules_of(case)) == was_reset
+
+
+@pytest.mark.parametrize(
+    ("before", "is_fault"),
+    [
+        ([PORT.format("blocking"), PORT.format("disabled")], False),
+        (["06:00:00 kernel: Generic FE-GE Realtek PHY r8169-0-200:00: attached PHY driver (irq=MAC)"], False),
+        ([PORT.format("blocking"), PORT.format("forwarding")], True),
+    ],
+    ids=["joins its bridge", "is opened", "was working"],
+)
+def test_the_first_negotiation_of_a_link_is_no_loss(tmp_path, before, is_fault):
+    case = case_of(tmp_path, stamped(*before, LINK_DOWN, LINK_UP, LATER))
+    assert ("nic-trouble" in rules_of(case)) == is_fault
+
+
+def test_command_output_is_read_beside_a_longer_log(tmp_path):
+    pressure = "root@elm:~# cat /proc/pressure/io\nsome avg10=96.10 avg60=94.52 avg300=91.07 total=3310482211\n"
+    assert "pressure-high" in rules_of(case_of(tmp_path, f"root@elm:~# journalctl\n{stamped(*[LATER] * 9)}{pressure}"))
+
+
+@pytest.mark.parametrize(
+    ("listing", "is_blocked"),
+    [
+        ("ps -eo pid,stat,wchan:24,cmd | grep pve\n 1410 Ds rpc_wait_bit_killable pvestatd", True),
+        ("ps aux | grep pve\nroot 1410 0.1 0.3 2700 860 ? Ds Jun10 1:02 pvestatd", True),
+        ("ps axf\n PID TTY STAT TIME COMMAND\n 14 ? Ds 0:01 pveproxy\n 15 ? D 0:01  \\_ pvedaemon worker", True),
+        ("ps aux | grep pve\nroot 1410 0.1 0.3 2700 860 ? Ss Jun10 1:02 pvestatd", False),
+        ("ps ax | grep df\n 1410 ? D 0:00 df -h", False),
+    ],
+)
+def test_a_typed_process_list_shows_blocked_daemons(tmp_path, listing, is_blocked):
+    case = case_of(tmp_path, f"root@elm:~# {listing}\nroot@elm:~# journalctl -n 1\n{stamped(LATER)}")
+    assert ("processes-blocked" in rules_of(case)) == is_blocked
