@@ -13,6 +13,7 @@ from pveforensics.case import schema
 from pveforensics.case.document import document_json, make_document
 from pveforensics.errors import PveForensicsWarning, UsageError
 from pveforensics.model import Case
+from pveforensics.report.brief.html import brief_html
 from pveforensics.report.content import ReportContent
 from pveforensics.report.downtime_table import DowntimeCells, downtime_cells, downtime_csv
 from pveforensics.report.html import report_html
@@ -64,6 +65,10 @@ class CaseOutputs:
     def to_html(self, path: AnyPath | None = None) -> str | None:
         """Return or write the HTML report, which is a single self-contained page."""
         return self._return_or_write(report_html(self.document), path)
+
+    def to_brief(self, path: AnyPath | None = None) -> str | None:
+        """Return or write the brief, a static HTML page about the leading incident for readers outside the team."""
+        return self._return_or_write(brief_html(self.document), path)
 
     def to_markdown(self, path: AnyPath | None = None) -> str | None:
         """Return or write the ticket summary."""

@@ -23,6 +23,7 @@ def analyze(
     jira: arguments.Jira = None,
     postmortem: arguments.Postmortem = None,
     downtime: arguments.Downtime = None,
+    brief: arguments.BriefPage = None,
     timeline: Annotated[
         str | None,
         arguments.output_option(
@@ -77,7 +78,7 @@ def analyze(
     from pveforensics.sources.workers import cores
 
     output, markdown = reports.sort_by_name(output, markdown)
-    texts = reports.TextPaths(markdown, jira, postmortem, downtime)
+    texts = reports.TextPaths(markdown, jira, postmortem, downtime, brief)
     _check_options(output, timeline)
     is_redacted = is_redaction_requested(redact_map, redact=redact)
     collection = collecting.plan_collection(bundles, ssh, output, now, local=local, is_redacted=is_redacted)

@@ -243,6 +243,12 @@ Postmortem = Annotated[
         text="Write a post-mortem of one outage in Markdown to FILE. Once you have edited it, it is never overwritten.",
     ),
 ]
+BriefPage = Annotated[
+    str | None,
+    output_option(
+        "--brief", text="Write one HTML page about the leading incident to FILE, for readers outside the team."
+    ),
+]
 Jira = Annotated[str | None, output_option("--jira", text="Write the ticket summary in Jira's wiki markup to FILE.")]
 NoLogs = Annotated[bool, typer.Option("--no-logs", help="Include only the cited log lines.")]
 Open = Annotated[bool, typer.Option("--open", help="Open the HTML page in a web browser.")]

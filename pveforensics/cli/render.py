@@ -29,6 +29,7 @@ def render(
     jira: arguments.Jira = None,
     postmortem: arguments.Postmortem = None,
     downtime: arguments.Downtime = None,
+    brief: arguments.BriefPage = None,
     at: arguments.At = None,
     notes: arguments.Notes = None,
     cause: arguments.Cause = None,
@@ -47,7 +48,7 @@ def render(
     from pveforensics.report.content import ReportContent
 
     output, markdown = reports.sort_by_name(output, markdown)
-    texts = reports.TextPaths(markdown, jira, postmortem, downtime)
+    texts = reports.TextPaths(markdown, jira, postmortem, downtime, brief)
     redaction = Redaction([case], redact_map, output, redact=redact)
     with redaction.learning_secrets():
         document = read_document(case, f"run: pveforensics analyze {shlex.quote(case)}")

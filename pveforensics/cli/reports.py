@@ -18,12 +18,13 @@ if TYPE_CHECKING:
 
 
 class TextPaths(NamedTuple):
-    """Where the optional text outputs go: the ticket summary in Markdown and for Jira, the post-mortem and the CSV."""
+    """Where the optional text outputs go: the ticket summaries, the post-mortem, the CSV and the brief."""
 
     markdown: str | None
     jira: str | None
     postmortem: str | None
     downtime: str | None
+    brief: str | None = None
 
 
 def reject_json_report(bundles: Sequence[str]) -> None:
@@ -115,6 +116,7 @@ def choose_page(output: str | None, given: str, command: str, *, show: bool, is_
 
 def write_reports(files: OutputSet, content: "ReportContent", report: str, texts: TextPaths, *, follow: bool) -> bytes:
     """Write the HTML report and the text outputs, and return the HTML. See `OutputSet.open` for `follow`."""
+    from pveforensics.report.brief.html import brief_html
     from pveforensics.report.downtime_table import downtime_csv
     from pveforensics.report.html import report_html
     from pveforensics.report.jira import jira_summary
@@ -128,6 +130,7 @@ def write_reports(files: OutputSet, content: "ReportContent", report: str, texts
         (texts.jira, jira_summary),
         (texts.postmortem, postmortem_markdown),
         (texts.downtime, downtime_csv),
+        (texts.brief, brief_html),
     )
     for path, write_text in writers:
         if path:

@@ -41,6 +41,10 @@ class ReportClock:
         clock.utc = clock if self.is_utc else self.utc.for_list(known)
         return clock
 
+    def for_day(self, us: int) -> "ReportClock":
+        """Return the clock for a page about another incident, which began at this time."""
+        return ReportClock(self.wall, us, self.span, (us,))
+
     def local(self, us: int) -> datetime.datetime:
         """Return what the wall clock shows at a time. Writing one time needs this several times."""
         if us not in self._local_times:

@@ -535,15 +535,17 @@ class ReportContent:
         """Return the ids of the lines that prove a finding."""
         return [key for key in finding.proof or finding.evidence[:_PROOF_LINES] if key in self.doc.evidence]
 
-    def key_evidence(self) -> list[schema.Evidence]:
+    def key_evidence(self, incident: schema.IncidentSummary | None = None) -> list[schema.Evidence]:
         """Return the few log lines that the ticket and the terminal summary quote, without duplicates.
 
         The finding in the headline comes first with up to three lines, then the root cause with up to two. Each other
-        group of findings in the leading incident adds one line. Findings that are only risks are left out.
+        group of findings adds one line, unless it is only a risk. The default incident is the leading one.
         """
-        head, root = self.lead.head if self.lead else "", self.summary.root_cause or ""
-        others = [key for role in self.lead_roles for key in role.findings[:1]]
-        risks = {key for role in self.lead_roles if role.role == "risk" for key in role.findings}
+        head, root, roles = self.lead.head if self.lead else "", self.summary.root_cause or "", self.lead_roles
+        if incident is not None:
+            head, root, roles = incident.head, incident.cause.finding, incident.roles
+        others = [key for role in roles for key in role.findings[:1]]
+        risks = {key for role in roles if role.role == "risk" for key in role.findings}
         findings = self.look_up([key for key in (head, root, *others) if key not in risks])
         line_limits = {root: 2, head: _PROOF_LINES}
         keys = [key for each in findings for key in self.proof_of(each)[: line_limits.get(each.id, 1)]]

@@ -1,47 +1,27 @@
 """Renders the HTML report, a single file that loads nothing from the network and is readable without JavaScript."""
 
-from __future__ import annotations
-
-import base64
-import functools
-import hashlib
-from typing import TYPE_CHECKING
-
-from markupsafe import Markup, escape
-
-from pveforensics.incidents.causes.root_cause import cause_name
-from pveforensics.report import details, labels
-from pveforensics.report.clock import ReportClock
+from pveforensics.report.brief.html import draft_briefs
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
-from pveforensics.report.drawing.action_marks import style_of
 from pveforensics.report.guest_groups import MOST_UNGROUPED
-from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.overview import MOST_DATES, describe_other_outage, when_words
 from pveforensics.report.page import Page
-from pveforensics.report.prose import Piece, plain_prose, split_prose
-from pveforensics.report.response import response_section
-from pveforensics.report.safe_text import show_hidden_characters
-from pveforensics.resources import templates_folder
-
-if TYPE_CHECKING:
-    from jinja2 import Environment
-
-# In a style sheet, a line that is indented by eight spaces continues the previous one. The page has them as one line.
-_CSS_CONTINUATION = "\n" + " " * 8
+from pveforensics.report.page_parts import render_page
+from pveforensics.report.prose import plain_prose
 
 
 def report_html(document: AnyDocument | ReportContent) -> str:
     """Return the page of a JSON report; equal reports give equal bytes. Raises UsageError if the report is damaged."""
     report = read_report(document)
     has_many_guests = max(len(report.doc.impact), len(report.lead_impact)) > MOST_UNGROUPED
+    page = Page(report)
     return render_page(
         "report.html.j2",
         report.clock,
         title=plain_prose(report.summary.headline, report.clock),
         markdown=markdown_summary(report),
         report=report,
-        page=Page(report),
+        page=page,
+        briefs=draft_briefs(report, page.outages_in_full),
         extra_style=(
             "log_pane.css",
             "overview.css",
@@ -49,76 +29,5 @@ def report_html(document: AnyDocument | ReportContent) -> str:
             *(("guest_table.css",) if has_many_guests else ()),
             *(("chains.css",) if report.doc.requirements else ()),
         ),
-        extra_script=("log_pane.js", "guest_table.js") if has_many_guests else ("log_pane.js",),
+        extra_script=("log_pane.js", "brief/editor.js", *(("guest_table.js",) if has_many_guests else ())),
     )
-
-
-def render_page(
-    template: str,
-    clock: ReportClock,
-    *,
-    title: str,
-    markdown: str,
-    extra_style: tuple[str, ...] = (),
-    extra_script: tuple[str, ...] = (),
-    **values: object,
-) -> str:
-    """Return a page with the style sheet, script and Content-Security-Policy that all reports share.
-
-    A new kind of page extends `base.html.j2`. `extra_style` names the style sheets that follow the shared one, and
-    `extra_script` the scripts that run before the shared one. `markdown` is the text that the Copy summary button copies.
-    """
-    style = "".join(map(inline_asset, ("report.css", *extra_style)))
-    script = "".join(map(inline_asset, (*extra_script, "report.js")))
-    sources = f"style-src '{policy_hash(style)}'; script-src '{policy_hash(script)}'; img-src data:"
-    page = template_environment().get_template(template)
-    return page.render(
-        values,
-        title=title,
-        prose=functools.cache(functools.partial(prose_html, clock)),
-        markdown=markdown,
-        style=Markup(style),  # noqa: S704 - our own file
-        script=Markup(script),  # noqa: S704 - our own file
-        policy=f"default-src 'none'; {sources}; base-uri 'none'; form-action 'none'",
-    )
-
-
-def prose_html(clock: ReportClock, text: str, near: int | None = None) -> Markup:
-    """Return a sentence as markup, with its code in `<code>` and its times ready for the Show UTC button."""
-    pieces = split_prose(str(show_hidden_characters(text)), clock, near)
-    return Markup("".join(map(_piece_html, pieces)))  # noqa: S704 - each piece is escaped
-
-
-def _piece_html(piece: Piece) -> str:
-    text = escape(piece.text)
-    if piece.is_code:
-        return f"<code>{text}</code>"
-    return f'<span data-utc="{escape(piece.utc)}">{text}</span>' if piece.utc else text
-
-
-@functools.cache
-def template_environment() -> Environment:
-    """Return the Jinja environment with the names that all templates can use."""
-    from pveforensics.report.templates import make_environment  # noqa: PLC0415 - Only HTML needs Jinja.
-
-    environment = make_environment()
-    environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS, prose_on=prose_html)
-    environment.globals.update(
-        when_words=when_words, most_dates=MOST_DATES, describe_other_outage=describe_other_outage
-    )
-    environment.globals.update(filled_columns=filled_columns, response_section=response_section, style_of_step=style_of)
-    return environment
-
-
-@functools.cache
-def inline_asset(name: str) -> str:
-    """Return a style sheet or script exactly as it appears between its tags, which is also the text that is hashed."""
-    text = (templates_folder() / name).read_text(encoding="utf-8").strip()
-    if name.endswith(".css"):
-        text = text.replace(_CSS_CONTINUATION, " ")
-    return f"\n{text}\n"
-
-
-def policy_hash(text: str) -> str:
-    """Return the source expression that allows an inline style or script in a Content-Security-Policy."""
-    return "sha256-" + base64.b64encode(hashlib.sha256(text.encode("utf-8")).digest()).decode("ascii")

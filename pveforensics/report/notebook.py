@@ -8,7 +8,7 @@ from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent
-from pveforensics.report.html import template_environment
+from pveforensics.report.page_parts import template_environment
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, shorten
 

@@ -5,7 +5,7 @@ from typing import Literal, NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Criticality, Status
+from pveforensics.model import Criticality, IncidentCategory, Purpose, Status
 from pveforensics.model.basics import severity_rank
 from pveforensics.report import details
 from pveforensics.report.content import ReportContent
@@ -29,19 +29,19 @@ _MOST_CITED_PER_PART = 40
 class OverviewLayout(NamedTuple):
     """How the page lists the outages, and which of them are open or folded."""
 
-    form: Literal["sentences", "opening_table", "later_table"]
+    form: Literal["sentences", "all_outages", "other_outages"]
     outages: list[ListedOutage]
     folded: list[ListedOutage]
 
 
 def _lay_out_overview(report: ReportContent) -> OverviewLayout:
-    """Tell a few other outages after the story. More get a table, which must not push an ongoing failure down."""
+    """Tell a few other outages in sentences. More get a table, which includes the leading one if that is past."""
     others, folded = other_outages(report, _OPEN_OUTAGES)
     if sum(len(outage.incidents) for outage in others) <= _MOST_OUTAGES_IN_SENTENCES:
         return OverviewLayout("sentences", others, folded)
     if report.summary.status == Status.ONGOING or report.summary.selection:
-        return OverviewLayout("later_table", others, folded)
-    return OverviewLayout("opening_table", *listed_outages(report, _OPEN_OUTAGES))
+        return OverviewLayout("other_outages", others, folded)
+    return OverviewLayout("all_outages", *listed_outages(report, _OPEN_OUTAGES))
 
 
 class Page:
@@ -122,6 +122,21 @@ class Page:
         cards = [*self.lead.cards, *(card for part in parts for card in part.cards), *self.other_cards]
         counted = {key: card.finding.id for card in cards for key in card.ids}
         return counted | {each.id: each.id for card in cards for each in (card.finding, *card.equals)}
+
+    @property
+    def is_retrospective(self) -> bool:
+        """Whether the failure is over and nothing is urgent, so that what is left to do comes last."""
+        report = self._report
+        has_caution = any(group.cautions for group in report.what_to_do if group.purpose == Purpose.NOW)
+        return report.summary.status == Status.RECOVERED and not report.first_repairs.whole and not has_caution
+
+    @property
+    def outages_in_full(self) -> list[schema.IncidentSummary]:
+        """The other outages that have their own part. A report on one guest has a brief only about its subject."""
+        if self._report.doc.guest_story:
+            return []
+        in_full = (other.summary for kind in self.kinds for other in kind.incidents if other.part)
+        return [incident for incident in in_full if incident.category == IncidentCategory.OUTAGE]
 
     def chains_of(self, incident: str) -> tuple[list[RequirementChain], int]:
         """Return the diagrams of an incident's unmet requirements, and how many more it has."""

@@ -12,7 +12,7 @@ from msgspec import Struct
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import count_words
-from pveforensics.report.html import inline_asset, policy_hash, template_environment
+from pveforensics.report.page_parts import inline_asset, policy_hash, template_environment
 from pveforensics.report.phrases import capitalize, size_in_decimal
 
 JsonObject = Mapping[str, Any]

@@ -14,6 +14,7 @@ from pveforensics.errors import InputError, PveForensicsError, UsageError
 from pveforensics.model import Options, Summary
 from pveforensics.model.wording import count_words, local_time
 from pveforensics.pipeline import analyze, finish_case, predict_failures
+from pveforensics.report.brief.html import brief_html
 from pveforensics.report.content import ReportContent
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
@@ -27,6 +28,7 @@ from pveforensics.rulepack import load_pack
 from pveforensics.serve.case_options import ACCEPT_FILE, describe_window_error, split_zones
 from pveforensics.serve.messages import ChildOrder, failure
 from pveforensics.serve.record import (
+    BRIEF,
     DOCUMENT,
     DOWNTIME,
     JIRA,
@@ -149,6 +151,7 @@ def _write_texts(content: ReportContent, order: ChildOrder) -> None:
     _store(order, JIRA, jira_summary(content, footer=_footer(order)))
     _store(order, POSTMORTEM, postmortem_markdown(content))
     _store(order, DOWNTIME, downtime_csv(content))
+    _store(order, BRIEF, brief_html(content))
 
 
 def _store(order: ChildOrder, name: str, content: str | Iterable[bytes | memoryview]) -> None:

@@ -15,12 +15,14 @@ REPORT, TICKET, DOCUMENT = "report.html", "ticket.md", "case.json"
 OUTSIDE = "redacted.html"
 """The report of the external link. The `outside.html` of earlier releases may show names, so it is never served."""
 JIRA, POSTMORTEM, DOWNTIME = "jira.txt", "postmortem.md", "downtime.csv"
-TEXT_FILES = (JIRA, POSTMORTEM, DOWNTIME)
+BRIEF = "brief.html"
+TEXT_FILES = (JIRA, POSTMORTEM, DOWNTIME, BRIEF)
 """These need only the JSON report, so they can also be written for a case of an earlier release."""
 PREDICTION, PREDICTION_TEXT, PREDICTION_DOCUMENT = "whatif.html", "whatif.md", "whatif.json"
 PREDICTION_FILES = (PREDICTION, PREDICTION_TEXT, PREDICTION_DOCUMENT)
 OUTPUTS = {
     "report": REPORT,
+    "brief": BRIEF,
     "ticket": TICKET,
     "document": DOCUMENT,
     "jira": JIRA,

@@ -1,4 +1,20 @@
 "use strict";
+const copyText = async text => {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    // A page that is served without HTTPS has no clipboard API.
+    const field = document.createElement("textarea");
+    field.className = "announcement";
+    field.value = text;
+    document.body.append(field);
+    field.select();
+    const isCopied = document.execCommand("copy");
+    field.remove();
+    return isCopied;
+  }
+};
 (() => {
   const get = id => document.getElementById(id), tools = document.querySelector(".tools");
   tools.hidden = false;
@@ -31,26 +47,10 @@
   announcement.className = "announcement";
   announcement.setAttribute("aria-live", "polite");
   document.querySelector("main").append(announcement);
-  const copy = async text => {
-    try {
-      await navigator.clipboard.writeText(text);
-      return true;
-    } catch {
-      // A page that is served without HTTPS has no clipboard API.
-      const field = document.createElement("textarea");
-      field.className = "announcement";
-      field.value = text;
-      document.body.append(field);
-      field.select();
-      const isCopied = document.execCommand("copy");
-      field.remove();
-      return isCopied;
-    }
-  };
   const copyOnClick = (button, text) => {
     const label = button.textContent;
     button.addEventListener("click", async () => {
-      button.textContent = announcement.textContent = await copy(text) ? "Copied" : "Not copied";
+      button.textContent = announcement.textContent = await copyText(text) ? "Copied" : "Not copied";
       button.focus();
       setTimeout(() => { button.textContent = label; announcement.textContent = ""; }, 2000);
     });

@@ -1,4 +1,4 @@
-"""The overview of several outages in the browser: it is on the first screen, and each row opens its incident."""
+"""The overview of several outages in the browser: it follows the leading incident, and each row opens its incident."""
 
 import pytest
 from small_cases import several_outages
@@ -17,10 +17,11 @@ def test_a_row_opens_its_incident(open_report, script):
     assert 0 <= story.bounding_box()["y"] < 900
 
 
-def test_outages_are_on_the_first_screen_and_warnings_are_folded(open_report):
+def test_outages_follow_the_leading_incident_and_warnings_are_folded(open_report):
     page = open_report(several_outages())
     assert page.locator(".outages .level").all_inner_texts() == ["Major", "Unknown"]
-    assert page.locator("#warnings").bounding_box()["y"] < 900
+    actions = page.get_by_role("heading", name="What to do")
+    assert page.locator("#overview").bounding_box()["y"] > actions.bounding_box()["y"]
     assert not page.locator("#warnings li").is_visible()
     assert page.locator("#overview svg.wide rect.down").count() == 4
     assert page.locator("#overview svg.wide circle").count() == 2

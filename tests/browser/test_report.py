@@ -106,17 +106,17 @@ def test_the_page_never_scrolls_sideways(open_report, name):
 
 @pytest.mark.parametrize("name", golden_cases.GOLDEN)
 def test_the_first_screen_answers(open_report, name):
-    """Status, headline, status line and story begin without scrolling. On a phone, the actions follow the story."""
+    """Status, headline, status line and story begin without scrolling. On a phone or after a recovery, the actions follow."""
     page = open_report(golden_cases.GOLDEN[name](), script=False)
     assert page.locator("h1").inner_text().endswith(".")
-    story, actions = (page.locator(".two h2").nth(position) for position in (0, 1))
+    story, actions = page.locator(".told h2").first, page.get_by_role("heading", name="What to do")
+    is_past = page.locator(".afterward").count() == 1
     for width in (1280, 390):
         page.set_viewport_size({"width": width, "height": 800})
-        for part in ("h1", ".now", ".overview h2, .told h2"):
+        for part in ("h1", ".now", ".told h2"):
             box = page.locator(part).first.bounding_box()
             assert box["y"] + box["height"] < 800
-        assert actions.inner_text() == "What to do"
-        assert (actions.bounding_box()["y"] > story.bounding_box()["y"]) == (width == 390)
+        assert (actions.bounding_box()["y"] > story.bounding_box()["y"]) == (width == 390 or is_past)
 
 
 def test_a_phone_shows_the_goal_of_the_first_repair_without_scrolling(open_report):
@@ -173,7 +173,7 @@ def test_it_prints_on_four_pages_with_the_answer_on_the_first(open_report, name)
     sentence = re.sub(r"\s+", "", unicodedata.normalize("NFKC", page.locator("h1").inner_text()))
     pages = pdf_text(page.pdf(prefer_css_page_size=True))
     assert sentence in pages[0]
-    assert "Whattodo" in pages[0] or "Outagesintheselogs" in pages[0]
+    assert "Whattodo" in pages[0]
     assert len(pages) <= 4
 
 

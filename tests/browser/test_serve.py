@@ -174,6 +174,11 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
     page.get_by_role("button", name="Show UTC").click()
     page.get_by_role("button", name="Show local time").wait_for()
     assert HEADLINE in page.locator("h1").inner_text()
+    press(page, page.get_by_role("button", name="Prepare for ticket"))
+    page.get_by_label("Ticket number").fill("INC-7")
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Save").click()
+    assert download.value.suggested_filename == "incident-report-INC-7.html"
 
     page.goto(site.url)
     check_accessibility(page)

@@ -33,7 +33,7 @@ def test_the_cause_is_stored_for_the_leading_incident_and_changes_nothing_else(p
 
 def test_the_cause_is_in_every_output_as_a_statement(stated):
     outputs = (stated.to_html, stated.to_markdown, stated.to_jira, stated.to_postmortem, stated.to_downtime_csv)
-    for output in outputs:
+    for output in (*outputs, stated.to_brief):
         assert CAUSE.rstrip(".") in output()
         assert "stated by the administrator" in output()
         assert "Note: “The switch" not in output()
@@ -54,9 +54,10 @@ def test_the_cause_replaces_the_questions_and_the_search(plain, stated):
 
 def test_render_replaces_a_stored_cause_and_masks_it(stated, tmp_path):
     stated.to_json(tmp_path / "case.json")
-    done = run("render", "case.json", "--cause", "A cable\nbroke, password=hunter2", cwd=tmp_path)
+    done = run("render", "case.json", "--cause", "A cable\nbroke, password=hunter2", "--brief", "b.html", cwd=tmp_path)
     assert done.returncode == 0
     assert "“A cable broke, password=****" in " ".join(done.stdout.split())
+    assert "A cable broke, password=****" in (tmp_path / "b.html").read_text()
     assert "firmware update" not in (tmp_path / "case-postmortem.html").read_text()
 
 

@@ -68,6 +68,7 @@ CUSTOM = [
 ]
 LOST = "corosync[15]:   [QUORUM] This node is within the non-primary component and will NOT provide any services."
 TEXTS = ("-o", "r.html", "--markdown", "r.md", "--jira", "r.jira", "--postmortem", "p.md", "--downtime", "d.csv")
+TEXTS += ("--brief", "b.html")
 ANALYZE = ("analyze", "../bundle", "--jobs", "1", "--json", "r.json", "--timeline", "t.csv", *TEXTS)
 
 

@@ -18,6 +18,7 @@ from uploads import BROWSER, start_hanging_case
 
 from pveforensics.case.document import load_document
 from pveforensics.cli import main
+from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.serve import analysis, supervisor
@@ -82,6 +83,7 @@ def test_a_bundle_gets_its_reports_and_a_redacted_link(start):
     jira = client.get(case["jira"]).text
     assert ("\nh3. " in jira, jira.endswith(f"\n\nFull report: {page}\n")) == (True, True)
     assert client.get(case["postmortem"]).text == postmortem_markdown(document)
+    assert client.get(case["brief"]).text == brief_html(document)
     assert client.get(case["downtime"]).text.splitlines()[1].startswith(('"vm:', '"ct:'))
     assert client.get(page, headers=BROWSER).status_code == 200
     outside = client.get(client.post(page, data={"do": "link"}).json()["link"]["address"]).text

@@ -11,7 +11,7 @@ from pveforensics.model import Phrase, join_names
 from pveforensics.report.compare import content as wording
 from pveforensics.report.compare.markdown import compare_markdown
 from pveforensics.report.content import location_of
-from pveforensics.report.html import render_page
+from pveforensics.report.page_parts import render_page
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import select_repairs

@@ -44,13 +44,13 @@ def draw_marks(canvas: Canvas, marks: Sequence[ActionMark], top: float) -> None:
     """Draw the lane. A line leads from each mark to its time, because close ones are moved apart."""
     y = top + LANE_HEIGHT - _RADIUS - 3
     canvas.name_lane(LANE_NAME, y)
-    for mark, x in zip(marks, _spread(canvas, marks), strict=True):
+    for mark, x in zip(marks, spread_marks(canvas, marks), strict=True):
         canvas.line("lead", canvas.x(mark.us), top, x, y - _RADIUS)
         canvas.add("circle", mark.result, cx=x, cy=y, r=_RADIUS)
         canvas.text(x, y + 4, str(mark.number), "onmark" if mark.result == "act-ended" else "i", "middle")
 
 
-def _spread(canvas: Canvas, marks: Sequence[ActionMark]) -> list[float]:
+def spread_marks(canvas: Canvas, marks: Sequence[ActionMark]) -> list[float]:
     """Return positions at which the marks neither overlap nor leave the chart."""
     spacing = min(_SPACING, (canvas.width - canvas.margin) / len(marks))
     positions: list[float] = []

@@ -1,7 +1,7 @@
 """Holds the shapes of a chart with their CSS classes and its time axis. A template renders them as SVG."""
 
 import datetime
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -74,6 +74,14 @@ class Shape(Struct, frozen=True):
     text: str = ""
 
 
+class AxisTick(NamedTuple):
+    """A grid line, with its label in local time and in UTC."""
+
+    x: float
+    label: str = ""
+    utc: str = ""
+
+
 class Canvas:
     """Shapes in painting order, with a margin on the left for the names of the lanes.
 
@@ -123,22 +131,27 @@ class Canvas:
 
     def axis(self, top: float, bottom: float) -> None:
         """Add grid lines at round times of the wall clock, with their labels below, and set the height."""
-        step = self._step()
-        ticks = [us for part in self._axis.to_scale for us in self._ticks(part, step)]
-        first_free_x = self.margin - 8
-        for us in ticks:
-            x = self.x(us)
-            self.line("grid", x, top, x, bottom)
-            local, utc = (_tick_label(clock, us, step) for clock in (self.clock, self.clock.utc))
-            half_width = max(text_width(local, 11), text_width(utc, 11)) / 2
-            # A label is left out if it would overlap the previous one or extend beyond the chart.
-            if x - half_width >= first_free_x and x + half_width <= self.width + 2:
-                self.text(x, bottom + 14, local, "s", "middle", utc)
-                first_free_x = x + half_width + 6
+        for tick in self.ticks():
+            self.line("grid", tick.x, top, tick.x, bottom)
+            if tick.label:
+                self.text(tick.x, bottom + 14, tick.label, "s", "middle", tick.utc)
         self.text(0, bottom + 14, fit_text(self.clock.label, self.margin - 6), "s", utc="UTC")
         self.height = bottom + 18
         for wait in self._axis.breaks:
             self._mark_break(wait, top - 3, self.height)
+
+    def ticks(self) -> Iterator[AxisTick]:
+        """Yield the grid lines. A label is left out if it would overlap the previous one or extend beyond the chart."""
+        step = self._step()
+        first_free_x = self.margin - 8
+        for us in (us for part in self._axis.to_scale for us in self._ticks(part, step)):
+            x = self.x(us)
+            local, utc = (_tick_label(clock, us, step) for clock in (self.clock, self.clock.utc))
+            half_width = max(text_width(local, 11), text_width(utc, 11)) / 2
+            has_space = x - half_width >= first_free_x and x + half_width <= self.width + 2
+            yield AxisTick(x, local, utc) if has_space else AxisTick(x)
+            if has_space:
+                first_free_x = x + half_width + 6
 
     def _mark_break(self, wait: Span, top: float, bottom: float) -> None:
         """Shade a part that is not to scale, between two zigzag edges. It is painted below all other shapes."""

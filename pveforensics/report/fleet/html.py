@@ -9,8 +9,8 @@ from pveforensics.report.fleet.charts import MonthAxis, draw_recurrences
 from pveforensics.report.fleet.contacts import contact_for, describe_recurrence, first_contacts
 from pveforensics.report.fleet.content import FleetContent, clip, version_name
 from pveforensics.report.fleet.first_screen import describe_scope, headline, key_facts
-from pveforensics.report.html import render_page
 from pveforensics.report.markdown import MARKDOWN
+from pveforensics.report.page_parts import render_page
 
 
 class OverviewLimits(Struct, frozen=True):

@@ -7,7 +7,7 @@ from msgspec import Struct
 
 from pveforensics.model import join_names
 from pveforensics.report.content import location_of
-from pveforensics.report.html import render_page
+from pveforensics.report.page_parts import render_page
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import shorten
 from pveforensics.report.whatif import content as wording

@@ -33,9 +33,12 @@ def pattern_of_mentions(guest: str) -> str:
     return "(?i)" + "|".join(form.format(re.escape(number_of(guest))) for form in _FORMS)
 
 
+def numbers_in_text(text: str) -> set[str]:
+    """Return the numbers of the guests that a log line or a sentence names."""
+    return {match[match.lastindex] for match in _IN_TEXT.finditer(text) if match.lastindex}
+
+
 def numbers_in_event(event: Event) -> set[str]:
     """Return the numbers of the guests that an event names in its fields or its line."""
-    matches = [_IN_FIELD.fullmatch(event.fields.get(name, "")) for name in _FIELDS]
-    for line in event.evidence[:1]:
-        matches += _IN_TEXT.finditer(line.text)
-    return {match[match.lastindex] for match in matches if match and match.lastindex}
+    matches = (_IN_FIELD.fullmatch(event.fields.get(name, "")) for name in _FIELDS)
+    return {match[1] for match in matches if match}.union(*(numbers_in_text(line.text) for line in event.evidence[:1]))

@@ -13,10 +13,11 @@ from pveforensics.case import document
 from pveforensics.model import WallClock
 from pveforensics.model.wording import name_guests
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.html import prose_html, report_html
+from pveforensics.report.html import report_html
+from pveforensics.report.page_parts import prose_html
 from pveforensics.report.safe_text import LONGEST, show_hidden_characters, split_at_match
 
-VOID = {"meta", "br", "rect", "line", "path"}
+VOID = {"meta", "br", "input", "rect", "line", "path"}
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}
 
 
@@ -98,7 +99,7 @@ def test_markup_is_balanced_ids_are_unique_and_links_have_targets(name):
     assert len(parsed.ids) == len(set(parsed.ids))
     targets = {attrs["href"][1:] for tag, attrs in parsed.tags if tag == "a" and attrs.get("href", "").startswith("#")}
     assert targets <= set(parsed.ids)
-    assert sum(tag == "h1" for tag, _ in parsed.tags) == 1
+    assert sum(tag == "h1" for tag, _ in parsed.tags) == 1 + sum("data-brief" in attrs for _, attrs in parsed.tags)
     assert {"header", "main", "footer"} <= {tag for tag, _ in parsed.tags}
     assert all("scope" in attrs for tag, attrs in parsed.tags if tag == "th")
 

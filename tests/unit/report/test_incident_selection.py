@@ -12,8 +12,9 @@ from pveforensics.excerpts.steps import LINES_OF_OTHERS, choose_incidents
 from pveforensics.model import IncidentCategory, IncidentSummary, Overview, OverviewRow, Summary
 from pveforensics.report.content import ReportContent
 from pveforensics.report.downtime_table import downtime_csv
-from pveforensics.report.html import prose_html, report_html
+from pveforensics.report.html import report_html
 from pveforensics.report.markdown import MARKDOWN, markdown_summary
+from pveforensics.report.page_parts import prose_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.terminal import terminal_summary

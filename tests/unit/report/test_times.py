@@ -4,7 +4,7 @@ import pytest
 
 from pveforensics.model import WallClock
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.html import prose_html
+from pveforensics.report.page_parts import prose_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 

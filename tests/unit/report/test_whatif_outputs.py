@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.case.schema import Cluster, Evidence
 from pveforensics.model import NotRead
-from pveforensics.report.html import policy_hash
+from pveforensics.report.page_parts import policy_hash
 from pveforensics.report.whatif.html import whatif_html
 from pveforensics.report.whatif.markdown import whatif_markdown
 from pveforensics.report.whatif.matrix import MatrixBuilder, count_results

@@ -1,0 +1,1 @@
+"""The brief: one static page about one incident, for readers outside the team."""

@@ -1,0 +1,59 @@
+"""The chart of the brief. Each lane belongs to one row of the table, so that the editor can remove both together."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from pveforensics.report.brief.content import BriefStep
+from pveforensics.report.brief.rows import BriefRow
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.drawing.action_marks import ActionMark, spread_marks
+from pveforensics.report.drawing.canvas import NARROW, Canvas, TimeAxis, plan_axis
+from pveforensics.report.phrases import time_us
+from pveforensics.timebase import FOREVER_US
+
+_THINNEST_BAR = 0.6
+
+
+class BriefChart(NamedTuple):
+    """Positions in percent of the width, so that one chart fits a phone and paper. Keys count rows and steps from 1."""
+
+    bars: dict[int, tuple[float, float]]
+    """The start and the width of each bar."""
+    marks: dict[int, tuple[float, float]]
+    """The time of each step, and where its number is. Close numbers are moved apart."""
+    ticks: list[tuple[float, str]]
+    breaks: list[tuple[float, float]]
+    """The start and the width of each part that is not to scale."""
+
+
+def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: ReportClock) -> BriefChart | None:
+    """Return the chart, or None if no row has a start and an end."""
+    spans = {number: row.span for number, row in enumerate(rows, 1) if row.span}
+    if not spans:
+        return None
+    dated = ((number, time_us(step.at)) for number, step in enumerate(steps, 1))
+    marks = [ActionMark(us, number, "") for number, us in dated if us is not None]
+    axis = _plan_axis(rows, marks)
+    canvas = Canvas(NARROW, (row.subject for row in rows), axis.window, clock, axis.breaks)
+
+    def percent(x: float) -> float:
+        return round(100 * (x - canvas.margin) / (canvas.width - canvas.margin), 1)
+
+    def stretch(span: tuple[int, int]) -> tuple[float, float]:
+        start, end = (percent(canvas.x(edge)) for edge in span)
+        return start, round(max(end - start, _THINNEST_BAR), 1)
+
+    positions = spread_marks(canvas, marks) if marks else []
+    return BriefChart(
+        bars={number: stretch(span) for number, span in spans.items()},
+        marks={mark.number: (percent(canvas.x(mark.us)), percent(x)) for mark, x in zip(marks, positions, strict=True)},
+        ticks=[(percent(tick.x), tick.label) for tick in canvas.ticks() if tick.label],
+        breaks=list(map(stretch, axis.breaks)),
+    )
+
+
+def _plan_axis(rows: Sequence[BriefRow], marks: Sequence[ActionMark]) -> TimeAxis:
+    """Return the axis. A bar that has not ended reaches its edge."""
+    times = [*(edge for row in rows for edge in row.span or ()), *(mark.us for mark in marks)]
+    is_ongoing = any(row.is_ongoing and row.span for row in rows)
+    return plan_axis(times, max(times) if is_ongoing else FOREVER_US)

@@ -1,0 +1,72 @@
+"""Renders the brief as a static page, and as the drafts that the editor in the full report opens."""
+
+import functools
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from markupsafe import Markup
+
+from pveforensics.case import schema
+from pveforensics.report.brief.chart import draw_brief
+from pveforensics.report.brief.content import Brief
+from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.content import AnyDocument, ReportContent, read_report
+from pveforensics.report.page_parts import inline_asset, policy_hash, prose_html, template_environment
+from pveforensics.report.phrases import time_us
+from pveforensics.report.prose import plain_prose
+
+
+class BriefDrafts(NamedTuple):
+    """What the editor needs: a page without title and content, its own style sheet, and the content by incident."""
+
+    frame: str
+    style: str
+    bodies: dict[str, Markup]
+
+
+def brief_html(document: AnyDocument | ReportContent) -> str:
+    """Return the brief about the leading incident of a JSON report. Raises UsageError if the report is damaged."""
+    report = read_report(document)
+    brief = Brief(report, report.lead, Anonymizer(report.doc))
+    return _render_frame(plain_prose(brief.headline[0], brief.clock, brief.near), _render_body(report, brief))
+
+
+def draft_briefs(report: ReportContent, others: Iterable[schema.IncidentSummary]) -> BriefDrafts:
+    """Return the briefs of the leading incident and of others."""
+    private = Anonymizer(report.doc)
+    incidents = {report.lead_id: report.lead, **{incident.incident: incident for incident in others}}
+    bodies = {
+        key: _render_body(report, Brief(report, incident, private), is_draft=True)
+        for key, incident in incidents.items()
+    }
+    return BriefDrafts(_render_frame("", Markup()), inline_asset("brief/editor.css"), bodies)
+
+
+def _render_frame(title: str, body: Markup) -> str:
+    style = inline_asset("brief/brief.css")
+    policy = f"default-src 'none'; style-src '{policy_hash(style)}'; base-uri 'none'; form-action 'none'"
+    page = template_environment().get_template("brief/page.html.j2")
+    return page.render(title=title, body=body, policy=policy, style=Markup(style))  # noqa: S704 - our own file
+
+
+def _render_body(report: ReportContent, brief: Brief, *, is_draft: bool = False) -> Markup:
+    steps = brief.steps
+    times = [*(edge for row in brief.rows for edge in row.span or ()), *(time_us(step.at) for step in steps)]
+    list_clock = brief.clock.for_list(times)
+    body = template_environment().get_template("brief/body.html.j2")
+    return Markup(  # noqa: S704 - The template escapes every value.
+        body.render(
+            report=report,
+            brief=brief,
+            steps=steps,
+            is_draft=is_draft,
+            chart=draw_brief(brief.rows, steps, list_clock),
+            prose=functools.partial(_local_prose, brief.clock, near=brief.near),
+            cell=functools.partial(_local_prose, list_clock, near=brief.near),
+        )
+    )
+
+
+def _local_prose(clock: ReportClock, text: str, near: int | None) -> Markup:
+    return prose_html(clock, text, near, has_utc=False)

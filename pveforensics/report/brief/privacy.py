@@ -1,0 +1,171 @@
+"""Takes accounts and client addresses out of the texts of a brief, and other guests out of a notice about one guest."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+
+from pveforensics.case import schema
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.model.actions import HA, START_AT_BOOT
+from pveforensics.redaction.people import find_addresses, replace_accounts
+from pveforensics.summary.one_guest.mentions import number_of, numbers_in_text
+
+PERSON = "an administrator"
+_ADDRESS, _OTHER_GUEST = "[address]", "[another guest]"
+_ROLE_NAMES = frozenset(
+    {"root", "admin", "administrator", "backup", "nobody", "operator", "service", "support", "user"}
+)
+"""These accounts are also words, as in `root file system`, so only their place in a sentence shows that they are meant."""
+_NOT_AFTER_ARTICLE = r"(?<!\bthe )(?<!\ba )(?<!\ban )(?<!storage )(?<!node )(?<!pool )"
+_AS_ACTOR = r"(?=[.,;:)]|$| (?:\w+ed|ran|set|took|put|shut|reset|began|made|was|were|had|and|on|at|from|in|with)\b)"
+
+_QUOTED = LazyPattern(r"(`[^`]+`|“[^”]*”)")
+_SENTENCE = LazyPattern(r"(?=\S)(?:`[^`]+`|“[^”]*”|.)*?(?:[.!?](?=\s|$)|$)")
+_LOGIN_ORIGIN = LazyPattern(r"(?<=logged in) from [\w.:%-]*\w")
+_PEOPLE = LazyPattern(rf"{PERSON}(?:(?:, | and ){PERSON})+")
+_LOGINS = LazyPattern(
+    rf"{PERSON} was logged in(?: at a console)?(?:(?:, | and ){PERSON} was logged in(?: at a console)?)+"
+)
+_STARTS_SENTENCE = LazyPattern(rf"(?:^|(?<=[.!?] ))(?:{PERSON}|administrators|another guest|other guests)")
+_LABEL = r"(?i:\b(?:vm|ct)[ :])(\d+)\b(?: \([\w.-]+\))?"
+_GUEST_LABEL = LazyPattern(_LABEL)
+_GUEST_LIST = LazyPattern(rf"{_LABEL}(?:(?:, | and ){_LABEL})*")
+_NUMBER = LazyPattern(r"(?<![\w.])(?<!\d[:,])[1-9]\d{2,8}(?![\w%]|[.:,]\d| (?:m?s|min|[KMGT]i?B|guests)\b)")
+
+
+def split_sentences(text: str) -> list[str]:
+    """Return the sentences of a text. A period in code or in a quotation ends none."""
+    return [found[0] for found in _SENTENCE.finditer(" ".join(text.split()))]
+
+
+def _any_name(names: Iterable[str]) -> str:
+    """Return an expression for these names as whole words. Without names, it matches nothing."""
+    choices = "|".join(map(re.escape, sorted(names, key=lambda name: (-len(name), name)))) or "(?!)"
+    return rf"(?<![^\W_])(?:{choices})(?![^\W_])"
+
+
+def _accounts_in(doc: schema.Document) -> Iterator[str]:
+    steps = (step for incident in doc.summary.incidents for step in incident.response if not step.automatic)
+    actors = (row.actor for rows in (steps, doc.changes, doc.impact, doc.downtimes or ()) for row in rows)
+    yield from filter(None, actors)
+    yield from (account for change in doc.changes for account in change.open_logins)
+    for fields in {tuple(map(event.fields.get, ("user", "actor"))) for event in doc.events}:
+        yield from filter(None, fields)
+
+
+def _clients_in(doc: schema.Document) -> set[str]:
+    logins = (event.fields for event in doc.events if "user" in event.fields or "rhost" in event.fields)
+    origins = {fields.get(name, "") for fields in logins for name in ("address", "rhost")}
+    return {origin.removeprefix("::ffff:") for origin in origins} - {""}
+
+
+def _guests_in(doc: schema.Document) -> Iterator[tuple[str, str]]:
+    """Yield the ID of every guest, with its name where a row has one."""
+    in_incidents = (row for incident in doc.incidents for row in incident.impact.guests)
+    yield from ((row.guest, row.name) for rows in (doc.impact, doc.backups, in_incidents) for row in rows)
+    yield from ((guest, "") for finding in doc.findings for guest in finding.guests)
+    yield from ((interval.subject_name, "") for interval in doc.intervals if interval.is_about("guest"))
+
+
+def _account_pattern(doc: schema.Document, guest_names: Iterable[str]) -> re.Pattern[str]:
+    """Return the pattern for the accounts that a report lists, with and without their realms."""
+    accounts = {account for account in _accounts_in(doc) if " " not in account} - {HA, START_AT_BOOT}
+    names = {account.partition("@")[0] for account in accounts} | {"root"}
+    names = {name for name in names if len(name) > 1 and not name.isdecimal()}
+    storages = (storage for finding in doc.findings for storage in finding.storages)
+    ambiguous = names & _ROLE_NAMES.union(doc.cluster.nodes, storages, guest_names)
+    with_realm = _any_name(account for account in accounts if "@" in account)
+    return re.compile(
+        rf"(?:{with_realm}|{_any_name(names - ambiguous)})(?:@[\w.-]*\w)*(?:![\w.-]*\w)?"
+        rf"|(?<![/=-]){_NOT_AFTER_ARTICLE}(?-i:{_any_name(ambiguous)})(?:{_AS_ACTOR}|@[\w.-]*\w)",
+        re.IGNORECASE,
+    )
+
+
+class Anonymizer:
+    """Rewrites the texts of one report. What it changes within a quotation is in brackets."""
+
+    def __init__(self, doc: schema.Document) -> None:
+        guests = list(_guests_in(doc))
+        self._account = _account_pattern(doc, (name for _, name in guests))
+        self._node_addresses = {address for node in doc.nodes for address in node.addresses}
+        self._clients = _clients_in(doc) - self._node_addresses
+        focus = doc.guest_story
+        self._own_number = number_of(focus.guest) if focus else ""
+        self._other_numbers = {number_of(guest) for guest, _ in guests if focus} - {self._own_number}
+        other_names = {name for _, name in guests if focus and name not in ("", focus.name)}
+        self._other_name = re.compile(_any_name(other_names - {*doc.cluster.nodes}), re.IGNORECASE)
+
+    def prose(self, text: str) -> str:
+        """Return sentences for the brief. After the first, one that is only about other guests is left out."""
+        first, *rest = split_sentences(text) or [""]
+        text = " ".join([first, *(sentence for sentence in rest if not self.is_about_others(sentence))])
+        parts = _QUOTED.split(text)
+        text = "".join(
+            self._quotation(part) if number % 2 else self._own_words(part) for number, part in enumerate(parts)
+        )
+        return _STARTS_SENTENCE.sub(lambda found: found[0].capitalize(), text)
+
+    def log_line(self, text: str) -> str:
+        """Return a log line with the addresses of nodes alone, or nothing if it names another guest."""
+        if self._names_other_guest(text) or self._other_name.search(text):
+            return ""
+        text = self._account.sub(f"[{PERSON}]", replace_accounts(text, "\0", is_log_line=True))
+        return _without_addresses(text.replace("\0", f"[{PERSON}]"), find_addresses(text) - self._node_addresses)
+
+    def is_about_others(self, text: str, lines: Sequence[str] = ()) -> bool:
+        """Return whether a text is only about other guests, going by its first sentence or else by all of its lines."""
+        if not self._own_number:
+            return False
+        first = next(iter(split_sentences(text)), "")
+        if self._own_number in numbers_in_text(first):
+            return False
+        return self._names_other_guest(first) or (bool(lines) and all(map(self._names_only_others, lines)))
+
+    def _names_only_others(self, line: str) -> bool:
+        return self._names_other_guest(line) and self._own_number not in numbers_in_text(line)
+
+    def _names_other_guest(self, text: str) -> bool:
+        if not self._own_number:
+            return False
+        numbers = (found[0] for found in _NUMBER.finditer(text))
+        return bool(numbers_in_text(text) - {self._own_number}) or not self._other_numbers.isdisjoint(numbers)
+
+    def _own_words(self, text: str) -> str:
+        text = self._without_people(_LOGIN_ORIGIN.sub("", text), PERSON)
+        text = _LOGINS.sub("administrators were logged in", _PEOPLE.sub("administrators", text))
+        if not self._own_number:
+            return text
+        return self._without_other_numbers(_GUEST_LIST.sub(self._shorten_list, text))
+
+    def _quotation(self, text: str) -> str:
+        text = self._without_people(text, f"[{PERSON}]")
+        if not self._own_number:
+            return text
+        text = _GUEST_LABEL.sub(lambda found: found[0] if found[1] == self._own_number else _OTHER_GUEST, text)
+        return self._other_name.sub(_OTHER_GUEST, self._without_other_numbers(text))
+
+    def _without_people(self, text: str, person: str) -> str:
+        # The marker keeps the replacement from being searched again, since an account may be called "administrator".
+        text = self._account.sub("\0", replace_accounts(text, "\0", is_log_line=False)).replace("\0", person)
+        return _without_addresses(text, find_addresses(text) & self._clients)
+
+    def _shorten_list(self, found: re.Match[str]) -> str:
+        """Return `VM 105 and other guests` for a list of guests."""
+        labels = list(_GUEST_LABEL.finditer(found[0]))
+        own = [label[0] for label in labels if label[1] == self._own_number]
+        others = ["another guest" if len(labels) - len(own) == 1 else "other guests"] if len(labels) > len(own) else []
+        return " and ".join([*own, *others])
+
+    def _without_other_numbers(self, text: str) -> str:
+        """Replace the IDs of other guests in the names of disks, jobs and files."""
+        others = (self._other_numbers | numbers_in_text(text)) - {self._own_number}
+        text = _NUMBER.sub(lambda found: "[ID]" if found[0] in others else found[0], text)
+        return re.sub(
+            rf"(?<=[a-z])(?:{'|'.join(sorted(numbers_in_text(text) & others)) or '(?!)'})(?!\d)", "[ID]", text
+        )
+
+
+def _without_addresses(text: str, addresses: Iterable[str]) -> str:
+    for address in sorted(addresses, key=len, reverse=True):
+        text = re.sub(rf"(?:::ffff:)?(?<!\d){re.escape(address)}(?!\d)", _ADDRESS, text)
+    return text

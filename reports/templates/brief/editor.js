@@ -1,0 +1,201 @@
+"use strict";
+// "Prepare for ticket". body.html.j2 in brief/ describes the marks that this script relies on.
+(() => {
+  const template = document.getElementById("brief-editor"), { frame, style } = template.dataset;
+  const report = document.querySelector("main"), reportStyle = document.styleSheets[0];
+  const all = (root, selector) => [...root.querySelectorAll(selector)];
+  const make = (tag, className, textContent = "") =>
+    Object.assign(document.createElement(tag), { className, textContent });
+  const oneLine = text => text.replace(/\s+/g, " ").trim();
+  const markup = element => new XMLSerializer().serializeToString(element);
+  const originals = new WeakMap(), drafts = new Map();
+  let current = null;
+
+  const isEdited = words => oneLine(words.textContent) !== oneLine(originals.get(words).textContent);
+  const restoreWords = words => words.replaceChildren(...originals.get(words).cloneNode(true).childNodes);
+
+  // Shows the state of each item and field. Every change ends here.
+  const refresh = ({ editor, sheet }) => {
+    for (const item of all(sheet, ".item")) {
+      const isRemoved = item.classList.contains("removed"), words = all(item, ".words");
+      const edited = words.filter(isEdited);
+      for (const each of words) {
+        each.classList.toggle("changed", edited.includes(each));
+        each.contentEditable = String(!isRemoved);
+      }
+      const [mark, undo, remove] = item.querySelector(".controls").children;
+      mark.hidden = undo.hidden = isRemoved || !edited.length;
+      remove.hidden = item.classList.contains("always");
+      remove.textContent = isRemoved ? "Restore" : "Remove";
+      remove.setAttribute("aria-label", `${remove.textContent}: ${item.dataset.name}`);
+      // The chart cannot follow an edited row, and must not show what the row no longer says.
+      for (const echo of all(sheet, `[data-of="${item.dataset.key}"]`)) {
+        echo.toggleAttribute("hidden", isRemoved || (item.tagName === "TR" && edited.length > 0));
+      }
+    }
+    for (const slot of all(sheet, "[data-field]")) {
+      slot.textContent = editor.querySelector(`[name="${slot.dataset.field}"]`).value.trim();
+      slot.closest(".typed").hidden = !slot.textContent;
+    }
+    for (const part of all(sheet, ".part")) part.hidden = !part.querySelector(".item, .typed:not([hidden])");
+    for (const chart of all(sheet, ".chart")) chart.hidden = !chart.querySelector(".lane:not([hidden])");
+  };
+
+  // Returns the brief as its reader gets it. Nothing that was removed or replaced is in it.
+  const finish = ({ sheet }) => {
+    const page = sheet.cloneNode(true);
+    page.querySelector(".edit-legend").hidden = !page.querySelector(".item:not(.removed) .changed");
+    for (const node of all(page, ".controls, .removed, [hidden]")) node.remove();
+    for (const part of all(page, ".part")) if (!part.querySelector(".item, .typed")) part.remove();
+    all(page, ".steps li").forEach((step, position) => {
+      for (const number of [step.firstElementChild, ...all(page, `[data-of="${step.dataset.key}"] text`)]) {
+        number.textContent = position + 1;
+      }
+    });
+    for (const words of all(page, ".changed")) words.textContent = oneLine(words.textContent);
+    for (const item of all(page, ".item")) all(item, ".changed").pop()?.append(" ", make("i", "edited", "(edited)"));
+    for (const node of all(page, ".item, .words")) {
+      for (const name of ["contenteditable", "role", "aria-label", "data-name"]) node.removeAttribute(name);
+    }
+    return page;
+  };
+
+  const asHtml = page => {
+    const title = document.createElement("title");
+    title.textContent = oneLine(page.querySelector("h1").textContent);
+    const [head, middle, end] = frame.split(/<title><\/title>|<main><\/main>/);
+    return `${head}${markup(title)}${middle}${markup(page)}${end}\n`;
+  };
+
+  const asText = page => all(page, "h1, h2, p, li, tr").map(block => {
+    const text = oneLine(block.textContent), parts = [...block.children].map(part => oneLine(part.textContent));
+    if (block.matches("tr, .about")) return parts.join(" | ");
+    if (block.matches(".steps li")) return `${parts[0]}. ${parts.slice(1).join(" ")}`;
+    if (block.matches(".line")) return parts.join(": ");
+    if (block.matches(".typed")) return block.textContent.trim();
+    if (block.matches("h2")) return `\n${text.toUpperCase()}`;
+    if (block.matches("h1, .status, footer p")) return `\n${text}`;
+    return block.matches("li") ? `- ${text}` : text;
+  }).join("\n") + "\n";
+
+  const markSaved = (draft, message) => {
+    draft.saved = markup(finish(draft));
+    draft.editor.querySelector("[role=status]").textContent = message;
+  };
+
+  const actions = {
+    back(draft) {
+      draft.editor.remove();
+      document.adoptedStyleSheets = [];
+      reportStyle.disabled = report.hidden = false;
+      current = null;
+      draft.opener.focus();
+    },
+    save(draft) {
+      const ticket = draft.editor.querySelector("[name=ticket]").value.match(/[\w-]+/g) ?? [];
+      const link = document.createElement("a");
+      link.href = URL.createObjectURL(new Blob([asHtml(finish(draft))], { type: "text/html" }));
+      link.download = `${["incident-report", ...ticket].join("-")}.html`;
+      link.click();
+      markSaved(draft, "Saved.");
+    },
+    async copy(draft, button) {
+      if (await copyText(asText(finish(draft)))) markSaved(draft, "Copied.");
+      else draft.editor.querySelector("[role=status]").textContent = "Not copied.";
+      button.focus();
+    },
+    print: () => print(),
+    toggle: (draft, button) => button.closest(".item").classList.toggle("removed"),
+    undo(draft, button) {
+      const words = all(button.closest(".item"), ".words");
+      words.forEach(restoreWords);
+      words[0].focus();
+    },
+  };
+
+  const addControls = item => {
+    item.dataset.name = oneLine(item.textContent).slice(0, 60);
+    for (const words of all(item, ".words")) {
+      originals.set(words, words.cloneNode(true));
+      words.setAttribute("role", "textbox");
+      words.setAttribute("aria-label", words.closest("td")?.dataset.label ?? "Text");
+    }
+    const controls = make(item.tagName === "TR" ? "td" : "span", "controls");
+    controls.append(make("i", "edited", "edited"), make("button", "", "Undo"), make("button", ""));
+    [controls.children[1].dataset.do, controls.children[2].dataset.do] = ["undo", "toggle"];
+    item.append(controls);
+  };
+
+  // Only characters get into the text: no line breaks, formatting, or markup from the clipboard or a drop.
+  const keepPlain = sheet => {
+    sheet.addEventListener("beforeinput", event => {
+      const isPlain = /^(insert\w*Text|delete(?!ByDrag)\w*|history\w*)$/.test(event.inputType);
+      if (!isPlain) event.preventDefault();
+    });
+    sheet.addEventListener("paste", event => {
+      event.preventDefault();
+      document.execCommand("insertText", false, event.clipboardData.getData("text/plain").replace(/\s+/g, " "));
+    });
+  };
+
+  const createDraft = opener => {
+    const editor = template.content.firstElementChild.cloneNode(true), sheet = document.createElement("main");
+    const source = all(document, "template[data-brief]").find(each => each.dataset.brief === opener.dataset.prepare);
+    sheet.append(source.content.cloneNode(true));
+    editor.append(sheet);
+    const draft = { editor, sheet, opener }, cause = editor.querySelector("[name=cause]");
+    all(sheet, ".item").forEach(addControls);
+    keepPlain(sheet);
+    cause.value = sheet.querySelector("[data-field=cause]").textContent;
+    cause.addEventListener("input", () => {
+      const hasCause = Boolean(cause.value.trim());
+      if (hasCause === Boolean(sheet.querySelector("[data-field=cause]").textContent)) return;
+      for (const item of all(sheet, ".search")) item.classList.toggle("removed", hasCause);
+    });
+    editor.addEventListener("input", () => {
+      editor.querySelector("[role=status]").textContent = "";
+      refresh(draft);
+    });
+    sheet.addEventListener("focusout", ({ target }) => {
+      const item = target.closest(".item");
+      if (!item || all(item, ".words").some(words => oneLine(words.textContent)) || !target.matches(".words")) return;
+      // An emptied item counts as removed, unless it must be stated.
+      all(item, ".words").forEach(restoreWords);
+      item.classList.toggle("removed", !item.classList.contains("always"));
+      refresh(draft);
+    });
+    editor.addEventListener("click", ({ target }) => {
+      if (!target.dataset.do) return;
+      editor.querySelector("[role=status]").textContent = "";
+      actions[target.dataset.do](draft, target);
+      refresh(draft);
+    });
+    refresh(draft);
+    markSaved(draft, "");
+    return draft;
+  };
+
+  for (const opener of all(document, "[data-prepare]")) {
+    opener.hidden = false;
+    opener.addEventListener("click", () => {
+      if (!drafts.has(opener)) drafts.set(opener, createDraft(opener));
+      current = drafts.get(opener);
+      // Unlike a second style element, this sheet needs no further entry in the Content-Security-Policy.
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(frame.split(/<\/?style>/)[1] + style);
+      document.adoptedStyleSheets = [sheet];
+      reportStyle.disabled = report.hidden = true;
+      document.body.append(current.editor);
+      scrollTo(0, 0);
+      current.editor.querySelector("button").focus();
+    });
+  }
+  addEventListener("beforeprint", () => {
+    document.querySelector(".paper")?.remove();
+    if (current) document.body.append(Object.assign(finish(current), { className: "paper" }));
+  });
+  addEventListener("afterprint", () => document.querySelector(".paper")?.remove());
+  addEventListener("beforeunload", event => {
+    if ([...drafts.values()].some(draft => markup(finish(draft)) !== draft.saved)) event.preventDefault();
+  });
+})();

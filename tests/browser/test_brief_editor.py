@@ -1,0 +1,149 @@
+"""The brief in the browser: edited in the full report, saved, copied and printed."""
+
+import re
+
+import pytest
+from axe_core import AXE, COLOR_RULES, needed, violations
+from drill_recordings import archive_of
+from printout import pdf_text
+from shared_cases import shared_case
+from small_cases import several_outages
+
+from pveforensics.case.document import make_document
+from pveforensics.report.brief.html import brief_html
+
+pytestmark = pytest.mark.browser
+
+MARKUP = '<img src=x onerror="window.hit=1"><b>bold</b> $& </main>'
+IS_UNSAVED = "!dispatchEvent(new Event('beforeunload', {cancelable: true}))"
+
+
+@pytest.fixture(scope="module")
+def report():
+    return make_document(shared_case(archive_of("power-cut")))
+
+
+@pytest.fixture
+def editor(open_report, report):
+    page = open_report(report)
+    page.get_by_role("button", name="Prepare for ticket").first.press("Enter")
+    return page
+
+
+def save(page, path):
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Save").press("Enter")
+    download.value.save_as(path)
+    return path.read_text(encoding="utf-8")
+
+
+def remove(item):
+    """Remove an item by keyboard, and return its text."""
+    text = item.locator(".words, samp").first.inner_text()
+    item.get_by_role("button", name="Remove").press("Enter")
+    return text
+
+
+def check_access(page):
+    needed(AXE)
+    assert violations(page) == []
+    page.emulate_media(color_scheme="dark")
+    assert violations(page, COLOR_RULES) == []
+
+
+def test_the_saved_file_has_the_edits_and_nothing_that_was_removed(editor, tmp_path):
+    sheet = editor.locator(".editor main")
+    row = remove(sheet.locator("tbody tr").first)
+    line = remove(sheet.locator(".line").first)
+    story = sheet.locator("section", has_text="What happened").locator(".item")
+    sentence, restored = remove(story.first), remove(story.last)
+    story.last.get_by_role("button", name="Restore").press("Enter")
+    headline = sheet.locator("h1 .words")
+    old_headline = headline.inner_text()
+    headline.fill("A power cut.")
+    editor.get_by_label("Ticket number").fill("INC 7/1")
+    editor.get_by_label("Cause", exact=True).fill(f"The UPS failed. {MARKUP}")
+    editor.get_by_label("Note").fill("First line\nSecond line")
+    assert sheet.locator(".line [contenteditable]").count() == 0
+    assert editor.evaluate(IS_UNSAVED)
+    check_access(editor)
+
+    source = save(editor, tmp_path / "saved.html")
+    assert not editor.evaluate(IS_UNSAVED)
+    assert re.findall(r"<script|<img|<button|contenteditable|hidden=", source) == []
+    saved = editor.context.new_page()
+    messages = []
+    saved.on("console", lambda message: messages.append(message.text))
+    saved.goto((tmp_path / "saved.html").as_uri())
+    text = saved.locator("html").text_content()
+    assert [words for words in (line, sentence, old_headline, "Still unknown") if words in text] == []
+    assert row not in saved.locator("table, .chart").all_text_contents()[0] + saved.locator(".chart").text_content()
+    assert saved.title() == saved.locator("h1").inner_text() == "A power cut. (edited)"
+    for words in (restored, "Ticket INC 7/1", MARKUP, "First line\nSecond line", "stated by the administrator"):
+        assert words in text
+    assert saved.locator(".edited").count() == 1
+    assert messages == []
+    check_access(saved)
+    saved.close()
+
+
+def test_an_unedited_brief_is_the_static_one(editor, report, tmp_path):
+    assert not editor.evaluate(IS_UNSAVED)
+    save(editor, tmp_path / "saved.html")
+    (tmp_path / "static.html").write_text(brief_html(report), encoding="utf-8")
+    page = editor.context.new_page()
+    texts = []
+    for name in ("saved.html", "static.html"):
+        page.goto((tmp_path / name).as_uri())
+        texts.append(page.locator("main").inner_text())
+    assert texts[0] == texts[1]
+    assert len(pdf_text(page.pdf(format="Letter"))) <= 2
+    page.set_viewport_size({"width": 320, "height": 700})
+    assert page.evaluate("document.documentElement.scrollWidth") <= 320
+    page.close()
+
+
+def test_pasted_markup_stays_text_and_copy_and_print_give_the_edited_brief(editor):
+    editor.context.grant_permissions(["clipboard-read", "clipboard-write"])
+    editor.evaluate(
+        """markup => navigator.clipboard.write([new ClipboardItem({
+          "text/html": new Blob(["<b>bold</b>"], {type: "text/html"}),
+          "text/plain": new Blob([markup], {type: "text/plain"})
+        })])""",
+        MARKUP,
+    )
+    words = editor.locator(".editor h1 .words")
+    words.focus()
+    for key in ("Control+a", "Control+v", "Control+b", "Enter", "x"):
+        editor.keyboard.press(key)
+    assert words.text_content() == f"{MARKUP}x"
+    assert words.locator("img, b, br, div").count() == 0
+    line = remove(editor.locator(".editor .line").first)
+    editor.get_by_role("button", name="Copy").press("Enter")
+    editor.get_by_role("status").filter(has_text="Copied").wait_for()
+    copied, printed = editor.evaluate("navigator.clipboard.readText()"), "".join(pdf_text(editor.pdf()))
+    for text in (re.sub(r"\s", "", copied), printed):
+        assert "x(edited)" in text
+        assert [each for each in (line, "Remove", "Findings and evidence") if re.sub(r"\s", "", each) in text] == []
+
+
+def test_what_must_be_stated_cannot_be_removed_or_emptied(editor):
+    status = editor.locator(".editor .status .always")
+    assert not status.get_by_role("button", name="Remove").is_visible()
+    original = status.locator(".words").inner_text()
+    status.locator(".words").fill("")
+    editor.keyboard.press("Tab")
+    assert status.locator(".words").inner_text() == original
+
+
+def test_another_outage_has_its_own_brief_and_edits_outlast_a_look_at_the_report(open_report):
+    page = open_report(several_outages())
+    page.locator("#overview").get_by_role("link", name="beta was reset by its watchdog").click()
+    button = page.locator(".incident:has(:target)").get_by_role("button", name="Prepare for ticket")
+    button.click()
+    assert page.locator(".editor h1").inner_text().startswith("beta was reset")
+    page.get_by_label("Note").fill("Kept")
+    page.get_by_role("button", name="Back to the report").click()
+    assert page.locator("#overview").is_visible()
+    page.keyboard.press("Enter")
+    assert page.get_by_label("Note").input_value() == "Kept"

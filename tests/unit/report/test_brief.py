@@ -1,0 +1,151 @@
+"""The brief is about one incident, names no person, and with --guest no other guest."""
+
+import html
+import re
+
+import cases
+import pytest
+from drill_recordings import FOLDER, archive_of
+from many_guests import report_with_guests
+from msgspec.structs import replace
+from shared_cases import shared_case
+from small_cases import several_outages
+
+import pveforensics
+from pveforensics.case import schema
+from pveforensics.case.document import case_document, make_document
+from pveforensics.report.brief.html import brief_html
+from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.content import ReportContent
+from pveforensics.report.html import report_html
+
+REPORT = schema.Document(
+    schema=schema.SCHEMA,
+    nodes=[schema.Node(name="hv1", addresses=["10.0.0.1"])],
+    backups=[schema.GuestBackup(guest="vm:100", name="erp"), schema.GuestBackup(guest="ct:201", name="files")],
+    changes=[schema.Change(actor=actor) for actor in ("ines@pve", "jo@corp!deploy", "backup", "HA")],
+    events=[schema.Event(id="login", kind="session.opened", fields={"user": "kofi", "address": "10.0.0.90"})],
+)
+NOTICE = replace(REPORT, guest_story=schema.GuestStory(guest="vm:100", name="erp"))
+
+
+def text_of(page):
+    return " ".join(html.unescape(re.sub(r"<[^>]+>", "", page.partition("<main>")[2])).split())
+
+
+@pytest.mark.parametrize(
+    ("sentence", "expected"),
+    [
+        ("ines@pve set it. kofi ran it.", "An administrator set it. An administrator ran it."),
+        ("It was set by jo@corp!deploy.", "It was set by an administrator."),
+        ("It ended while root was logged in from 2001:db8::7.", "It ended while an administrator was logged in."),
+        ("Then, kofi and root stopped it.", "Then, administrators stopped it."),
+        ("backup ran `chown kofi /x`.", "An administrator ran `chown [an administrator] /x`."),
+        (
+            "“Ines mailed raj@example.com from 10.0.0.90”",
+            "“[an administrator] mailed [an administrator] from [address]”",
+        ),
+        ("The root file system and storage backup on 10.0.0.20 were full.", None),
+        ("HA started pve-container@201.service. The backup failed.", None),
+    ],
+)
+def test_people_are_an_administrator_and_words_stay_words(sentence, expected):
+    assert Anonymizer(REPORT).prose(sentence) == (expected or sentence)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "sudo[7]: dana : TTY=pts/0 ; PWD=/home/dana ; USER=root ; COMMAND=/usr/sbin/qm stop 100",
+        "<raj@ad!ci> end task UPID:hv1:0004F0:008A21:6B3447A6:qmstart:100:raj@ad!ci: OK",
+        "sshd[9]: Accepted publickey for dana from 192.0.2.7 port 4 ssh2",
+        "pam_unix(sudo:session): session opened for user root(uid=0) by dana(uid=1000)",
+        '::ffff:192.0.2.7 - root@pam [29/12/2026:18:00:00 +0000] "GET / HTTP/1.1" 500 -',
+    ],
+)
+def test_a_log_line_has_no_account_or_client_that_the_report_does_not_even_list(line):
+    shown = Anonymizer(REPORT).log_line(f"{line} on 10.0.0.1")
+    assert re.findall(r"dana|raj|root|@|!ci|192\.0", shown) == []
+    assert "[an administrator]" in shown
+    assert shown.endswith("on 10.0.0.1")
+
+
+@pytest.mark.parametrize(
+    ("sentence", "expected"),
+    [
+        ("CT 201 (files), VM 100 (erp) and VM 999 were down.", "VM 100 (erp) and other guests were down."),
+        ("vm:201 filled the pool, which has 3 files.", "Another guest filled the pool, which has 3 files."),
+        ("VM 100 is back. The data of CT 201 was old.", "VM 100 is back."),
+        ("Job 201-0 and tap201i0 held it for 201 ms.", "Job [ID]-0 and tap[ID]i0 held it for 201 ms."),
+        ("“Moved files and CT 201 to erp”", "“Moved [another guest] and [another guest] to erp”"),
+    ],
+)
+def test_a_notice_names_no_other_guest(sentence, expected):
+    assert Anonymizer(NOTICE).prose(sentence) == expected
+    assert Anonymizer(REPORT).prose(sentence) == sentence
+
+
+def test_a_notice_quotes_no_line_about_another_guest():
+    lines = ("starting service ct:201", "subvol-201-disk-0 is busy", "name files", "starting service vm:100")
+    assert list(filter(None, map(Anonymizer(NOTICE).log_line, lines))) == ["starting service vm:100"]
+
+
+@pytest.mark.slow
+def test_the_brief_of_a_recording_is_static_and_has_no_account_or_client():
+    document = make_document(shared_case(FOLDER.with_name("repaired") / "access-log-owned-by-root-after.tar.xz"))
+    assert "root was logged in from 10.170.0.1" in report_html(document)
+    page = brief_html(document)
+    assert re.findall(r"\broot\b|10\.170\.0\.1\b", text_of(page)) == []
+    assert "an administrator was logged in" in page
+    assert re.findall(r"<script|script-src|href=|src=", page) == []
+
+
+@pytest.mark.slow
+def test_the_notice_of_a_recording_has_no_other_guest_in_its_source():
+    whole = make_document(shared_case(archive_of("power-cut")))
+    own, *others = dict.fromkeys(row.guest for row in whole.impact if row.incident == whole.summary.incident)
+    numbers = "|".join(guest.partition(":")[2] for guest in others)
+    mentions = re.compile(rf"(?i)(?:vm|ct)[ :-](?:{numbers})\b")
+    assert mentions.search(brief_html(whole))
+    page = pveforensics.analyze(archive_of("power-cut"), guest=own).to_brief()
+    assert not mentions.search(page)
+    assert own.upper().replace(":", " ") in text_of(page)
+
+
+def test_other_incidents_are_left_out_but_one_that_lasts_is_not_denied():
+    report = ReportContent(make_document(several_outages()))
+    other = next(outage for outage in report.other_outages if outage.nodes != report.lead.nodes)
+    assert other.title not in text_of(brief_html(report))
+    assert "Another problem" not in brief_html(report)
+    lasting = replace(report.doc, at_end=replace(report.doc.at_end, ongoing=[other.head]))
+    assert "Another problem" in brief_html(lasting)
+
+
+def test_hundreds_of_guests_are_grouped_and_lost_data_and_lasting_outages_are_stated():
+    page = brief_html(report_with_guests(400))
+    assert len(page) < 30_000
+    assert page.count("<tr") < 12
+    assert "100 guests lost data" in text_of(page)
+    assert re.search(r"Still affected: VM \d+", text_of(page))
+
+
+def test_notes_and_the_cause_are_marked_and_those_of_other_incidents_are_left_out():
+    document = make_document(cases.fenced())
+    document = ReportContent(document).doc
+    notes = [
+        schema.Annotation(text="Replaced the <cable>"),
+        schema.Annotation(text="Earlier work", incident="i-other"),
+        schema.Annotation(text="The switch rebooted.", incident=document.summary.incident, kind="cause"),
+    ]
+    text = text_of(brief_html(replace(document, annotations=notes)))
+    assert "“Replaced the <cable>”" in text
+    assert "The switch rebooted. (stated by the administrator)" in text
+    assert [words for words in ("Earlier work", "Still unknown", "Find the underlying") if words in text] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", cases.ALL)
+def test_every_kind_of_report_has_a_brief(name):
+    page = brief_html(case_document(cases.ALL[name]()))
+    assert page.count("<h1>") == 1
+    assert re.findall(r"<(?:script|img|iframe)", page) == []
