@@ -28,7 +28,8 @@ from pveforensics.diagnosis.storages_and_jobs import find_lost_servers
 from pveforensics.history.actions.assemble import find_actions
 from pveforensics.history.actions.logins import find_collections, find_logins
 from pveforensics.history.actions.notifications import find_notifications
-from pveforensics.history.changes.assemble import find_changes, newest_changes
+from pveforensics.history.changes.assemble import find_changes
+from pveforensics.history.changes.limit import newest_changes, without_excess_routine
 from pveforensics.history.guests.guest_changes import container_numbers
 from pveforensics.history.guests.guest_listings import listed_names
 from pveforensics.history.guests.starts import find_guest_starts_us
@@ -138,10 +139,11 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
     intervals = guest_diagnosis.mark_blocked_tasks(intervals, new_intervals)
     rows = tuple(map(_table_row, guest_placements[:MOST_PLACEMENTS]))
     every_change: tuple[Change, ...] = attempt(notes, (), find_changes, view, history.intervals)
-    changed = newest_changes(every_change)
+    relevant_changes = without_excess_routine(every_change)
+    changed = newest_changes(relevant_changes)
     list_sizes = (
         ("rows of the placement table", len(rows), placement_count),
-        ("changes", len(changed), len(every_change)),
+        ("changes", len(changed), len(relevant_changes)),
     )
     limits = tuple(
         f"only {shown:,} of {total:,} {what} are listed" for what, shown, total in list_sizes if shown < total

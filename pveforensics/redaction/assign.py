@@ -115,6 +115,8 @@ def _candidates(kind: str, name: str, collector: Collector, pseudonyms: Pseudony
         yield collector.guests[name]
     elif kind == "path":
         yield from (f"/share{number}" for number in pseudonyms.numbers("share"))
+    elif kind == "file" and "/" in name:
+        yield from (f"{name.partition('/')[0]}/file{number}" for number in numbers)
     elif kind == "cluster":
         yield "cluster"
     yield from (f"{kind}{number}" for number in numbers)

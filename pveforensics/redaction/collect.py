@@ -10,6 +10,7 @@ from pveforensics.common.marks import MASK, WITHHELD
 from pveforensics.common.masking import mask_secrets
 from pveforensics.common.setting_values import shown_value
 from pveforensics.metrics.columns import find_subject
+from pveforensics.model.actions import AUTOMATIC_ACTORS
 from pveforensics.redaction import addresses, words
 from pveforensics.resources import read_table
 
@@ -28,6 +29,7 @@ _LONGEST_UID = 10
 _CHOSEN_WORD = re.compile(r"(?<![^\W_])\d*[^\W\d_]{4}[^\W_]*")
 _WITHOUT_CHOSEN_WORDS = re.compile(r"[\w.-]+=|/?\bdev/[^\s,]+|\b[0-9a-fA-F]{4,}\b")
 """The keys of the properties in a value, devices and hexadecimal IDs."""
+_SHORT_OR_NUMBERED = re.compile(r"[a-z]{2,3}|[a-z]{0,3}\d{4,}")
 _SHARE_NAME = re.compile(r"\w[\w.+$&'() -]*")
 _BEFORE_VERSION = re.compile(r"(?i)\b(?:version|ver|firmware|fw|bios|rev|revision|release|driver)\w*[\s:=.('\"]*\Z")
 _AFTER_VERSION = re.compile(r"[+~]|-(?:\d+(?![\d.])|pve|k\b)")
@@ -40,7 +42,7 @@ _VOLUME = re.compile(r"(?:vm|base|subvol)-\d+-.*|__.*")
 _SYSTEM_FOLDERS = re.compile(r"(?:^|/)(?:etc|var|proc|sys|run|usr|lib)/.*|UPID.*")
 _KERNEL_FOLDERS = ("/dev/", "/proc/", "/sys/")
 _SECOND_LEVELS = frozenset({"co", "com", "org", "net", "ac", "gov", "or", "gv"})
-ACTOR_FIELDS = ("actor", "removed_by")
+_ACTOR_FIELDS = ("actor", "removed_by")
 _LISTS_WITH_BLANKS = ("monhost", "mailto", *FORMS["fields"]["net"].split())
 _LONGEST_LINE = 8192
 
@@ -74,6 +76,7 @@ class Collector:
             "script": self._add_script,
             "words": self._add_words,
             "label": self._add_label,
+            "file_path": self._add_file_path,
             "dashed_ip": lambda value: self._add_address(value.replace("-", ".")),
         }
 
@@ -300,6 +303,22 @@ class Collector:
             if len(word) > 2 and not words.is_public_word(word):
                 self.add("name", word)
 
+    def _add_file_path(self, path: str) -> None:
+        """Remember all that someone chose in the name of a file, such as the initials or the number of a customer.
+
+        Two letters or a number mean other things elsewhere, so such a name is remembered with its directory.
+        """
+        if path.startswith(_KERNEL_FOLDERS):
+            return
+        self._add_words(path)
+        *_, directory, name = ("", *path.split("/"))
+        self._add_label(name)
+        is_too_plain = any(
+            _SHORT_OR_NUMBERED.fullmatch(word) and not words.is_word(word) for word in words.split_words(name)
+        )
+        if is_too_plain and directory and words.is_public_text(directory):
+            self.found["file"][f"{directory}/{name}"] = None
+
     def _add_path(self, kind: str, path: str) -> None:
         """Remember the parts of a dataset or share path, except for standard names and volumes such as `vm-100-disk-0`.
 
@@ -366,9 +385,14 @@ class Collector:
             self.found["text"][value] = None
 
 
+def is_account(actor: str) -> bool:
+    """Return whether an actor is a user or an API token, and not HA, a job or a service."""
+    return actor not in AUTOMATIC_ACTORS and not words.is_standard_unit(actor)
+
+
 def _kind_of_field(key: str, value: str) -> str | None:
     """Return the kind of name that a field holds, if any."""
-    if key in ACTOR_FIELDS and ("@" in value or "\\" in value):  # Other actors, such as HA, are not users.
+    if key in _ACTOR_FIELDS and is_account(value):
         return "user"
     if key == "parent" and (value.startswith("/") or _STANDARD_INTERFACE.fullmatch(value)):  # This is no snapshot.
         return "words"

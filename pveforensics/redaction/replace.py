@@ -158,7 +158,7 @@ class Replacer:
 
         In a finished output, only surrounding text that leaves no doubt counts. Elsewhere, likely surroundings or a
         known domain after the word are enough. In a field that holds names, the word always counts. In a sentence of
-        this program, the name of a host, storage, pool or cluster is also judged by the words next to it.
+        this program, the name of a host, storage, pool, cluster or user is also judged by the words next to it.
         """
         start, end, kind = hit.start, hit.end, hit.original.kind
         if context is Context.OUTPUT:
@@ -170,7 +170,7 @@ class Replacer:
             return True
         # A capital letter marks a word, unless the name is written that way.
         is_written_as_name = text[start:end].islower() or text[start:end] in self._spellings_of_names
-        is_named_in_sentences = kind in ("host", "storage", "pool", "cluster") and is_written_as_name
+        is_named_in_sentences = kind in ("host", "storage", "pool", "cluster", "user") and is_written_as_name
         return context is Context.SENTENCE and is_named_in_sentences and words.is_name_in_sentence(text, start, end)
 
 

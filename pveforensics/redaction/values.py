@@ -1,4 +1,4 @@
-"""Walks through a JSON report, an inventory or events, and knows what each field holds."""
+"""Walks through a JSON report, an inventory or events, and treats each field according to its origin."""
 
 import enum
 import re
@@ -12,37 +12,30 @@ from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.model.changes import SECTION_KEY
 from pveforensics.redaction.collect import (
-    ACTOR_FIELDS,
     KIND_OF_FIELD,
     KIND_OF_RESOURCE,
     RESOURCE,
     RESOURCE_FIELDS,
     Collector,
+    is_account,
 )
 from pveforensics.redaction.excerpts import NeighborFilter
 from pveforensics.redaction.name_map import NameMap
+from pveforensics.redaction.origins import Origin, origin_of
 from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.redaction.sentences import Sentences
 from pveforensics.setup.versions.settings import LINE_SEPARATOR
 from pveforensics.timebase import Instant
-from pveforensics.whatif.schema import ListedGuest, PredictedGuest, RankedFix, Scenario
 
-_FIXED = frozenset(
-    {"schema", "version", "rules_sha256", "rule", "class_", "kind", "criticality", "severity", "status", "outcome"}
-    | {"docs", "manual", "references", "timezone", "zone", "basis", "role", "topic", "haste", "format", "name_basis"}
-    | {"at", "start", "end", "first", "last", "written", "about", "course", "ending", "verdict", "signature"}
-    | {"state", "effect", "ended_by", "manner", "year_sources", "cause", "step", "bound", "anchors"}
-    | {"restarted_by", "result", "first_sign", "notified", "first_action", "restored"}
-    | {"fate", "quorum", "as_of", "component", "impact_level", "procedure", "stage", "quantity", "purpose", "defect"}
-)
-"""Fields whose values come from the program. An ordinary word in them is never a name."""
-
-_NAMES = frozenset({"node", "nodes", "members", "master", "against", "storages", "reaches", "name", "addresses"}).union(
-    ("node_before", "node_after", "recovered_to", "from_", "candidates", "quorate", "fenced", "waits", "overcommitted"),
-    ("cannot_rejoin", "incomplete_nodes", "table", "pool", "tags", "open_logins"),
-)
-_LABEL_FIELDS = {"pool": "pool", "tags": "group"}
-"""The labels of a guest, each with the field whose pseudonyms it gets."""
+_FIELD_OF_ORIGIN = {
+    Origin.NODE: "node",
+    Origin.STORAGE: "storage",
+    Origin.POOL: "pool",
+    Origin.TAG: "group",
+    Origin.ACCOUNT: "actor",
+}
+"""The origins that are names of a known kind, each with the field of an event that holds the same kind."""
+_NAMES = frozenset({*_FIELD_OF_ORIGIN, Origin.NAME, Origin.GUEST_NAME, Origin.CLUSTER})
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
 WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})
 _SENTENCE_FIELDS = frozenset({"why"})
@@ -50,20 +43,15 @@ _SENTENCE_FIELDS = frozenset({"why"})
 _LINKS = re.compile(r"(?:\S+-\S+/\S+ ?)+")
 """Corosync links, each as two nodes and a number: `mail-backup/0`."""
 _HASH_LENGTHS = {"sha256": 64, "machine_id": 32}
-"""Fields that get a keyed hash. Numbered pseudonyms would give any two redacted clusters the same machine IDs."""
 _ID = re.compile(r"(e|ev|f|i|r)-[0-9a-f]{12}")
 _WORD = re.compile(r"[\w:+./-]*")
-_QUOTING = (schema.Evidence, model.Evidence, schema.UnexplainedLine)
-_WITH_SUBJECT = (schema.Interval, model.Interval, schema.Finding, model.Finding, schema.MetricSeries)
-_FINDINGS = (schema.Finding, model.Finding)
 _CHANGES = (schema.Change, model.Change)
-_REQUIREMENTS = (schema.RequirementRow, model.RequirementRow)
-_SUBJECT_LISTS = frozenset({"member_subjects", "needs_working"})
-_WITH_GUEST_NAME = (schema.ImpactRow, schema.GuestImpact, schema.GuestStory, ListedGuest, PredictedGuest)
 _FAILURE_TARGET = re.compile(r"(?<=[:@])(?!\d+(?:@| |$))[^\s@]+")
 """The node or storage in a failure such as `node:backup` or `link:0@backup`."""
 _STANDARD_PATH = re.compile(r"(?:^|(?<=/))(?:etc|var|proc|sys|run|usr)/|UPID")
-_SUBJECT = re.compile(r"(?:node|ha|crm|qdevice|clock|link|storage|pool|address):(.*)|setting:([^/]*)|.*@(.*)")
+_SUBJECT = re.compile(
+    r"(?:node|quorum|web|ha|crm|qdevice|clock|link|storage|pool|address):(.*)|setting:([^/]*)|.*@(.*)"
+)
 
 
 def _fields_of(value: Any) -> Iterator[tuple[str, Any]]:
@@ -72,28 +60,20 @@ def _fields_of(value: Any) -> Iterator[tuple[str, Any]]:
         yield from ((name, getattr(value, name)) for name in value.__struct_fields__)
 
 
-def _context(owner: Any, key: str) -> Context:
-    """Return whether the field `key` of the struct `owner` holds a name, a quoted line or one of our sentences.
+def _context(origin: Origin, text: str) -> Context:
+    """Return whether a text is a name, a quoted line or one of our sentences.
 
     That decides whether an ordinary word in it, such as a node called `backup`, is replaced.
     """
-    # The `name` of a check or of the generator is the program's own text, and does not come from the bundle.
-    if key in _NAMES and not (key == "name" and isinstance(owner, schema.Check | schema.Generator)):
+    if origin is Origin.ACCOUNT and ("@" in text or not is_account(text)):
+        return Context.SENTENCE  # A realm or a word in the name of a job may also be the name of a node.
+    if origin in _NAMES:
         return Context.NAME
-    is_quoted = isinstance(owner, _QUOTING) or key == "program" or (type(owner), key) == (schema.ExcerptLine, "text")
-    return Context.QUOTE if is_quoted else Context.SENTENCE
+    return Context.QUOTE if origin is Origin.QUOTE else Context.SENTENCE
 
 
-def _holds_failures(owner: Any, key: str) -> bool:
-    """Return whether the field `key` of the struct `owner` holds failures in the notation of --fail."""
-    return key == "fail" or (type(owner), key) in ((Scenario, "id"), (RankedFix, "scenarios"))
-
-
-def _holds_resource(owner: Any, key: str) -> bool:
-    """Return whether the field `key` of the struct `owner` holds a resource such as `bridge:dmz@pve1`."""
-    return (
-        isinstance(owner, _CHANGES) if key == "subject" else key in RESOURCE_FIELDS and isinstance(owner, _REQUIREMENTS)
-    )
+def _is_fixed(origin: Origin, text: str) -> bool:
+    return origin is Origin.PROGRAM and _WORD.fullmatch(text) is not None
 
 
 def collect_names(value: Any, collector: Collector, owner: Any = None, key: str = "") -> None:
@@ -102,13 +82,11 @@ def collect_names(value: Any, collector: Collector, owner: Any = None, key: str 
     The value may be a string, a collection or a struct. `owner` is the struct that holds it and `key` is its field
     name, which together decide how a string is read. The `fields` of an event are passed on with their keys.
     """
-    if isinstance(value, str) and _holds_resource(owner, key):
-        collector.read_resource(value)
-    elif isinstance(value, str):
+    if isinstance(value, str):
         _collect_text(value, collector, owner, key)
     elif isinstance(value, _CHANGES):
         collect_from_change(value, collector)
-    elif key == "fields":
+    elif origin_of(owner, key) is Origin.FIELDS:
         collector.read_fields(value)
     elif isinstance(value, Mapping | list | tuple | frozenset):
         for each in value.values() if isinstance(value, Mapping) else value:
@@ -118,22 +96,22 @@ def collect_names(value: Any, collector: Collector, owner: Any = None, key: str 
 
 
 def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None:
-    """Give the text of the field `key` to the collector as a path, a guest name, a known field or plain text.
-
-    Ids, checksums and fixed values come from the program and are skipped.
-    """
-    if key in _FIXED or key == "sha256" or _ID.fullmatch(text) or _holds_failures(owner, key):
+    """Give the text of the field `key` to the collector, according to its origin."""
+    origin = origin_of(owner, key)
+    if origin in (Origin.HASH, Origin.FAILURES, Origin.SUBJECT) or _is_fixed(origin, text) or _ID.fullmatch(text):
         return
-    if key in ("path", "rules") or isinstance(owner, model.BundleInfo):
+    if origin is Origin.PATH:
         collector.read_path(text)
-    elif key == "name" and isinstance(owner, _WITH_GUEST_NAME):
+    elif origin is Origin.RESOURCE:
+        collector.read_resource(text)
+    elif origin is Origin.GUEST_NAME:
         collector.add_guest(text, owner.guest)
-    elif key in ("node", "nodes", "storages", "open_logins", *ACTOR_FIELDS, *_LABEL_FIELDS):
-        collector.read_field(_LABEL_FIELDS.get(key, key), text)
-    elif key in _SUBJECT_LISTS or (key == "subject" and isinstance(owner, _FINDINGS)):
+    elif origin in _FIELD_OF_ORIGIN:
+        collector.read_field(_FIELD_OF_ORIGIN[origin], text)
+    elif origin is Origin.THING:
         collector.read_text(text.rpartition("@")[0] or text, is_quoted=False)  # `disk:sda@pve` names no user.
-    elif key != "subject":
-        collector.read_text(text, is_quoted=_context(owner, key) is Context.QUOTE)
+    else:
+        collector.read_text(text, is_quoted=origin is Origin.QUOTE)
 
 
 class Rewriter:
@@ -150,7 +128,7 @@ class Rewriter:
         if isinstance(value, enum.Enum | Instant):
             return value
         if isinstance(value, str):
-            return self._resource(value) if _holds_resource(owner, key) else self.text(value, owner, key)
+            return self.text(value, owner, key)
         if isinstance(value, Struct):
             return self._struct(value)
         if isinstance(value, Mapping):
@@ -164,23 +142,27 @@ class Rewriter:
         # Ids and checksums are hashes of the original text. Hashing them with a key keeps them from confirming a guess.
         if identifier := _ID.fullmatch(text):
             return f"{identifier[1]}-{self._map.digest(text)[:12]}"
-        if key in _HASH_LENGTHS:
-            return text and self._map.digest(text)[: _HASH_LENGTHS[key]]
         # The state of the subject `ha:master` is the name of the node that is the master.
         if key == "state" and getattr(owner, "subject", "") == "ha:master":
             return self._replacer.replace(text, Context.NAME)
-        if key in _FIXED and _WORD.fullmatch(text):
+        origin = origin_of(owner, key)
+        if _is_fixed(origin, text):
             return self._replacer.replace(text, Context.OUTPUT)
-        # A cluster can share its name with a node, so its own pseudonym is looked up first.
-        if key == "name" and isinstance(owner, schema.Cluster | model.Cluster):
-            return self._map.names.get("cluster", {}).get(text.lower()) or self._replacer.replace(text, Context.NAME)
-        if key == "path":
-            return self._path(text)
-        if _holds_failures(owner, key):
-            return _FAILURE_TARGET.sub(lambda target: self._replacer.replace(target[0], Context.NAME), text)
-        if key == "subject" and isinstance(owner, _WITH_SUBJECT):
-            return self._subject(text)
-        return self._plain_text(text, key, _context(owner, key))
+        match origin:
+            case Origin.HASH:
+                return text and self._map.digest(text)[: _HASH_LENGTHS[key]]
+            # A cluster can share its name with a node, so its own pseudonym is looked up first.
+            case Origin.CLUSTER if pseudonym := self._map.names.get("cluster", {}).get(text.lower()):
+                return pseudonym
+            case Origin.PATH:
+                return self._path(text)
+            case Origin.RESOURCE:
+                return self._resource(text)
+            case Origin.FAILURES:
+                return _FAILURE_TARGET.sub(lambda target: self._replacer.replace(target[0], Context.NAME), text)
+            case Origin.SUBJECT | Origin.THING:
+                return self._subject(text)
+        return self._plain_text(text, key, _context(origin, text))
 
     def _plain_text(self, text: str, key: str, context: Context) -> str:
         """Return a redacted text that has no notation of its own."""
@@ -213,7 +195,7 @@ class Rewriter:
 
     def _mapping(self, mapping: Mapping[str, Any], owner: Any, key: str) -> dict[str, Any]:
         """Return a redacted mapping. Its keys change only in `fields`, and where they are ids or nodes."""
-        if key == "fields":
+        if origin_of(owner, key) is Origin.FIELDS:
             return self.fields(mapping)
         if key == "evidence":  # The order of the old ids would tell something about them.
             return dict(sorted((self.text(name, None, ""), self.value(each)) for name, each in mapping.items()))

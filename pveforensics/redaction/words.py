@@ -106,6 +106,11 @@ def _public_words() -> frozenset[str]:
     return _vocabulary().union(split_words(text))
 
 
+def is_word(word: str) -> bool:
+    """Return whether a lowercase word is one of the program or its rules, unlike a number or a device."""
+    return word.isalpha() and word in _public_words()
+
+
 def is_public_word(word: str) -> bool:
     """Return whether a lowercase word could be in the logs of any node."""
     return word in _public_words() or bool(_NUMBER_OR_DEVICE.fullmatch(word) or _TECHNICAL.fullmatch(word))

@@ -32,8 +32,8 @@ route) echo 'default via 192.0.2.1 dev vmbr0'; echo '10.8.0.0/24 via 192.0.2.9 d
 esac"""
 
 
-def collect(home, **stubs):
-    node = build(home, files=FILES, stubs=QUIET | {"perl": f'exec {shutil.which("perl")} "$@"'} | stubs)
+def collect(home, files=FILES, **stubs):
+    node = build(home, files=files, stubs=QUIET | {"perl": f'exec {shutil.which("perl")} "$@"'} | stubs)
     with tarfile.open(node.bundle("alpha.tgz", "--command-limit", "30")) as archive:
         return {member.name: archive.extractfile(member).read() for member in archive if member.isfile()}
 
@@ -65,3 +65,15 @@ def test_only_the_gateway_is_pinged_and_a_lost_ping_waits_for_arp(tmp_path, exit
     files = collect(tmp_path, ping=ping, ip=IP.replace("SETTLED", settled))
     assert rows_of(files, "gateway-replies", "address", "replies", "state") == [("192.0.2.1", *expected)]
     assert (tmp_path / "pings").read_text() == "-n -q -c 1 -W 1 -I vmbr0 192.0.2.1\n"
+
+
+def test_the_requests_of_a_script_displace_no_others(tmp_path):
+    line = '10.6.0.20 - {} [15/03/2026:10:00:00 +0100] "{} HTTP/1.1" 200 9\n'
+    routine = (
+        f"DELETE /api2/json/cluster/firewall/ipset/banned/10.7.{host // 250}.{host % 250}" for host in range(2500)
+    )
+    log = line.format("ada@pve", "PUT /api2/json/storage/nas") + "".join(
+        line.format("bot@pve", each) for each in routine
+    )
+    listing = collect(tmp_path, {"var/log/pveproxy/access.log": log})["alpha/commands/web-changes.txt"].decode()
+    assert (listing.count("user=ada@pve"), listing.count("user=bot@pve")) == (1, 200)

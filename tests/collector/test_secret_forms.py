@@ -10,7 +10,27 @@ from tests.fixtures.secret_forms import CLEAN, SECRETS
 
 # Each example gets a value of its own, or it would be removed because another example revealed it.
 EXAMPLES = [text.replace("Xk7pLq92", f"Xk7pL{number:03}") for number, text in enumerate(SECRETS)]
+PLAIN_HOOKS = (
+    "\tpost-up echo 1 > /proc/sys/net/ipv4/ip_forward && sleep 2\n"
+    "\tpost-up /sbin/ethtool -K $IFACE tso off || true; ip route add 10.1.0.0/16 via 10.0.0.1\n"
+    "\tpost-up iptables -t nat -A POSTROUTING -s '10.5.0.0/24' -o vmbr0 -j MASQUERADE\n"
+    "\tpost-up /usr/local/bin/routes\n"
+)
+SECRET_HOOKS = (
+    "pre-up echo walnut | wg set wg0 listen-port 1",
+    "pre-up echo walnut>/run/wg0",
+    "pre-up ip link add wg0 type wireguard && tunnel walnut",
+    "post-up sleep 1; tunnel walnut",
+    "post_up tunnel walnut",
+    "up ip link set eno1 alias $(tunnel walnut)",
+    "up ip netns exec inner tunnel walnut",
+    "up PIN=walnut tunnel",
+    "up tunnel<<<walnut",
+    "up sysctl -w net.ipv4.tcp_fastopen_key=walnut",
+    "up ip link set eno1 up \\\n\t\t&& tunnel \\\n\t\twalnut",
+)
 FILES = {
+    "etc/network/interfaces.d/hooks": "".join(f"\t{hook}\n" for hook in SECRET_HOOKS) + PLAIN_HOOKS,
     "proc/cmdline": "root=/dev/sda1 rd.luks.key=Moor!Huhn7 quiet",
     "etc/hosts": "192.0.2.11 alpha Moor!Huhn7 Moor%21Huhn7\n",
     "etc/network/interfaces": "\tpost-up /usr/local/bin/notify unmarked\n\tpost-up /sbin/ip link set eno1 mtu 9000\n",
@@ -69,6 +89,13 @@ def test_a_secret_found_in_one_file_is_removed_from_the_others(gathered):
 def test_arguments_of_hooks_are_left_out_except_those_of_network_tools(gathered):
     expected = "\tpost-up /usr/local/bin/notify (masked)\n\tpost-up /sbin/ip link set eno1 mtu 9000\n"
     assert gathered["etc/network/interfaces"] == expected
+
+
+def test_a_hook_keeps_its_arguments_only_if_all_of_its_commands_are_network_tools(gathered):
+    hooks = gathered["etc/network/interfaces.d/hooks"]
+    assert "walnut" not in hooks
+    assert hooks.endswith(PLAIN_HOOKS)
+    assert hooks.count("\n") == FILES["etc/network/interfaces.d/hooks"].count("\n")
 
 
 def test_fabrics_are_collected_without_the_passwords_and_keys_of_frr(gathered):

@@ -33,8 +33,6 @@ from pveforensics.setup.versions.settings import (
 )
 from pveforensics.timebase import SECOND
 
-MOST = 2_000
-
 _NODE = r"nodes/(?P<node>[\w.-]+)"
 _SUBJECTS_OF_REQUESTS = (
     (rf"{_NODE}/lxc/(?P<id>\d+)/config", r"guest:ct:\g<id>"),
@@ -114,16 +112,6 @@ def _predates_new_nics(view: TimelineIndex, file: FileId, change: Change) -> boo
     if current is None or change.at is None or not view.starts_of_boots(file.node).after(change.at.us):
         return False
     return has_other_nics_than_configured(view, file.node, current.settings)
-
-
-def newest_changes(every: Sequence[Change]) -> tuple[Change, ...]:
-    """Limit the sorted changes to `MOST`. The newest are kept, and undated ones fill any remaining slots."""
-    if len(every) > MOST:  # Tools that set tags all day must not displace the changes that matter.
-        routine = [change for change in every if change.topic == "routine"]
-        dropped = set(routine[: len(every) - MOST])
-        every = [change for change in every if change not in dropped]
-    dated = [each for each in every if each.at is not None]
-    return (*dated[-MOST:], *every[len(dated) :])[:MOST]
 
 
 def add_authors(view: TimelineIndex, changes: Sequence[Change]) -> list[Change]:

@@ -241,18 +241,29 @@ for_files() { xargs -r -d '\n' "$@"; }
 
 # The following filters edit the files that their input names.
 
+# A hook of an interface stays readable only if all of its commands are network tools, without pipes or substitutions.
+HOOK='^[[:space:]]*((pre|post)[-_])?(up|down)[[:space:]]+'
+# shellcheck disable=SC2016  # these are characters of the pattern
+HOOK_WORD='([^[:space:]|;&`$<\\]|\$\{?[A-Z_]+\}?)+'
+HOOK_TOOL="(ip|ip6?tables|ebtables|nft|bridge|brctl|ethtool|ifconfig|route|sysctl|tc|ovs-vsctl)([[:space:]]+$HOOK_WORD)+"
+HOOK_ECHO="echo[[:space:]]+[\"']?[A-Za-z0-9+.-]{1,12}[\"']?[[:space:]]*>[[:space:]]*/(proc/)?sys/$HOOK_WORD"
+HOOK_COMMAND="[[:space:]]*([a-z/]*/)?($HOOK_TOOL|$HOOK_ECHO|sleep[[:space:]]+[0-9.]+|true)[[:space:]]*"
+
 # Leave out whole settings that the analysis does not need and that can hold a secret of no known form: those named like one,
 # comments, and the arguments of QEMU and of hook commands other than the network tools. Those lose the keys of tunnels.
 mask_settings() {
     for_files sed -i -E \
+        -e "/$HOOK.*\\\\\$/,/[^\\\\]\$|^\$/{/$HOOK/!s/[^[:space:]].*/#(masked)/}" \
         -e 's/^([[:space:]]*[A-Za-z0-9_.-]*(pass|secret|token|credential|chap|sshkeys|psk|keyring|lxc\.environment)[A-Za-z0-9_.-]*[[:space:]:=]+).*/\1(masked)/I' \
         -e 's/^([[:space:]]*(env|args|[A-Za-z0-9_.-]*key)[[:space:]:=]+).*/\1(masked)/I' \
         -e 's/^([[:space:]]*(comment|notes-template)[[:space:]:=]+).*/\1(notes left out)/I' \
         -e 's/#.*(pass|secret|token|credential|key).*/#(notes left out)/I' \
-        -e 's/(\bip[[:space:]]+(-[^[:space:]]+[[:space:]]+)*(x|xf|xfr|xfrm|macsec|sr|l2tp)[[:space:]]+).*/\1(masked)/' \
-        -e '/^[[:space:]]*(pre-|post-)?(up|down)[[:space:]]/s/(\b([io]?key|psk|sopass)[[:space:]=]+).*/\1(masked)/' \
-        -e '/^[[:space:]]*[a-z-]+[[:space:]]+([a-z/]*\/)?(ip|ip6?tables|ebtables|nft|bridge|brctl|ethtool|ifconfig|route|sysctl|tc|sleep|echo|ovs-vsctl)[[:space:]]/b' \
-        -e 's/^([[:space:]]*((pre-|post-)?(up|down)|(hook)?script|lxc\.hook\.[a-z-]+|lxc\.init\.cmd|entrypoint)[[:space:]:=]+[^[:space:]:=]+[[:space:]]+)[^[:space:]].*/\1(masked)/'
+        -e 's/(\bip[[:space:]]+(-[^[:space:]]+[[:space:]]+)*(x|xf|xfr|xfrm|macsec|sr|l2tp|(netns|vrf)[[:space:]]+e[a-z]*)[[:space:]]+).*/\1(masked)/' \
+        -e "/$HOOK/s/((\\b|_)([io]?key|psk|sopass|secret)[[:space:]=]+).*/\\1(masked)/" \
+        -e "\\%$HOOK$HOOK_COMMAND((;|&&|\\|\\|)$HOOK_COMMAND)*\$%b" \
+        -e "s%(${HOOK}[A-Za-z0-9_./+-]*)[[:space:]]*[^[:space:]A-Za-z0-9_./+-].*%\\1 (masked)%" \
+        -e "s%(${HOOK}[^[:space:]]+[[:space:]]+)[^[:space:]].*%\\1(masked)%" \
+        -e 's/^([[:space:]]*((hook)?script|lxc\.hook\.[a-z-]+|lxc\.init\.cmd|entrypoint)[[:space:]:=]+[^[:space:]:=]+[[:space:]]+)[^[:space:]].*/\1(masked)/'
 }
 
 # Mask corosync.conf. Its only secret is `key`, whereas `token` is a timeout.

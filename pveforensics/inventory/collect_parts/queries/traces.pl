@@ -3,6 +3,7 @@
 my $MOST_CHANGED_FILES = 1000;
 my $MOST_FILES_IN_ETC = 50_000;
 my $MOST_REQUESTS = 2000;
+my $MOST_REPEATS = 200;
 my $MOST_STATUS_ROWS = 1440;
 my $MOST_LVM_COMMANDS = 200;
 my $SEARCHED_LOG_BYTES = 64 << 20;
@@ -109,18 +110,29 @@ sub parse_request {
     return [time => $time, user => $user, method => $method, path => substr($path, 0, 200), status => $status];
 }
 
+# A script that repeats one request, even with changing addresses, must not displace all others.
+sub kind_of_request {
+    my %request = @_;
+    return join ' ', @request{qw(user method)}, $request{path} =~ s{(/ipset/[^/]+)/.*}{$1}r;
+}
+
 sub query_web_changes {
     my ($is_whole, @readers) = access_log_readers();
-    my @rows;
+    my (@rows, %repeats);
     for my $reader (@readers) {
         my @lines = try_command('sh', '-c', qq{$reader | grep -a -E '"(POST|PUT|DELETE) '});
         while (@lines && @rows <= $MOST_REQUESTS) {
-            unshift @rows, parse_request(pop @lines);
+            my $row = parse_request(pop @lines) // next;
+            if (++$repeats{ kind_of_request(@$row) } <= $MOST_REPEATS) {
+                unshift @rows, $row;
+            } else {
+                $is_whole = 0;
+            }
         }
         last if @rows > $MOST_REQUESTS;
     }
     print_newest($MOST_REQUESTS, @rows);
-    print "Older requests were not searched.\n" if !$is_whole;
+    print "Older requests were left out.\n" if !$is_whole;
 }
 
 # Print how often each status occurred in each minute, and each series of equal responses to the start page.
