@@ -535,7 +535,7 @@
   says: A service was started.
   program: [systemd]
   pid: '1'
-  match: '^Started (?P<unit>[\w@:.\\-]+)\.service - (?P<desc>[A-Z].+?)\.\s*$'
+  match: '^Started (?P<unit>[\w@:.\\-]+)\.service - (?P<desc>[A-Za-z].+?)\.\s*$'
   versions: systemd 249 and later; earlier versions omit the unit name
   source: 'systemd/systemd:src/core/job.c'
   severity: info
@@ -545,6 +545,10 @@
       fields:
         unit: 'pveproxy'
         desc: 'PVE API Proxy Server'
+    - line: 'Mar  4 02:14:31 alpha systemd[1]: Started chrony.service - chrony, an NTP client/server.'
+      fields:
+        unit: 'chrony'
+        desc: 'chrony, an NTP client/server'
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: Stopping pve-ha-lrm.service - PVE Local HA Resource Manager Daemon...'
     - 'Mar  4 02:14:31 alpha systemd[1]: Started session-12.scope - Session 12 of User root.'

@@ -47,13 +47,15 @@ _KIND_IN_FINDINGS = {"nic": "card:", "vm": "guest:vm:", "ct": "guest:ct:"}
 class LoggedError(NamedTuple):
     """The lines of one file that differ only in numbers, with the parts of the first and the subject of the last.
 
-    `is_grave` means that its words or its level leave no doubt that something failed.
+    `is_grave` means that its words or its level leave no doubt that something failed. `is_of_startup` means that it
+    was logged only while its node or daemon was starting.
     """
 
     event: Event
     parts: ErrorParts
     last_subject: ErrorSubject
     is_grave: bool
+    is_of_startup: bool = False
 
     @property
     def first_us(self) -> int:
@@ -205,7 +207,9 @@ def _describe_series(series: ErrorSeries, facts: Facts) -> Interval:
     if start and end and count >= _FEWEST_FOR_RHYTHM and end.seconds_since(start) >= count - 1:
         fields["every"] = duration_words(round(end.seconds_since(start) / (count - 1)))
         pause_us = min(longest_pause_us(start, end, count), _LONGEST_PAUSE_US)
-        end, fields["closed_by"] = _find_end(node, end, pause_us, facts)
+        # Daemons wait for each other while they start, so logs that end then do not show that an error lasts.
+        if not all(error.is_of_startup for error in series):
+            end, fields["closed_by"] = _find_end(node, end, pause_us, facts)
     lines = dict.fromkeys(error.event.evidence[0] for error in (main, *series))
     kind, name = main.parts.subject
     thing = _KIND_IN_FINDINGS.get(kind, f"{kind}:") + name

@@ -14,6 +14,7 @@ STARTUP_US = 3 * MINUTE
 LINES_PER_TRANSITION = 10
 """One startup or shutdown explains this many equal lines. More may have another cause."""
 
+_DAEMON_STARTS = frozenset({"ha_daemon_started", "pmxcfs_started", "corosync_started"})
 _RECENT_US = HOUR
 _SHORTEST_SILENCE_US = 2 * MINUTE
 
@@ -31,6 +32,27 @@ class ErrorJudge:
             node: SpanIndex(times, lambda start_us: (start_us - SECOND, start_us + STARTUP_US))
             for node, times in group_by_key(starts).items()
         }
+        daemon_starts = (event for event in facts.events if event.kind in _DAEMON_STARTS)
+        self._daemon_starts = group_by_key(
+            ((start.node, start.program), start.at) for start in daemon_starts if start.at
+        )
+        self._end_of_logs = max((span.end for span in facts.coverage), default=None)
+
+    def is_of_startup(self, error: Event) -> bool:
+        """Return whether an error was logged only in the first minutes after the start of its node or its daemon."""
+        if error.at is None:
+            return False
+        boots = self._startups.get(error.node)
+        daemon_starts = self._daemon_starts.get((error.node, error.program), ())
+        starts_us = (*(boots.around(error.at) if boots else ()), *(at.us for at in daemon_starts if at <= error.at))
+        return any((error.last or error.at).us - start_us <= STARTUP_US for start_us in starts_us)
+
+    def has_stopped(self, error: Event) -> bool:
+        """Return whether the logs continue for longer than an error would have paused."""
+        if error.at is None or self._end_of_logs is None:
+            return False
+        last = error.last or error.at
+        return self._end_of_logs.us - last.us > longest_pause_us(error.at, last, error.count)
 
     def relevance_of(self, lines: Sequence[Event]) -> ErrorRelevance:
         """Return the relevance of one kind of line on the node where it matters most."""

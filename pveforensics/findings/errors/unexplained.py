@@ -157,6 +157,7 @@ def account_for_errors(
     verdicts = replace(verdicts, findings=tuple(ledger.findings_with_errors()), benign=benign)
     errors = _errors_without_rule(others, ledger.unexplained, explained, pack.error_structure)
     judge = ErrorJudge(facts)
+    errors = (error._replace(is_of_startup=judge.is_of_startup(error.event)) for error in errors)
     errors = filterfalse(partial(_was_passing, judge=judge), errors)
     failing = find_failing_series(errors, verdicts.findings, is_excerpt=is_excerpt)
     verdicts = report_series(failing, verdicts, facts, pack)
@@ -169,9 +170,11 @@ def account_for_errors(
 
 
 def _was_passing(error: LoggedError, judge: ErrorJudge) -> bool:
-    """Return whether a few errors were followed by normal operation. Damage to hardware does not pass."""
-    if error.is_persistent or error.parts.class_ == "hardware_error":
+    """Return whether a few errors, or those of a start, were followed by normal operation. Damage to hardware does not pass."""
+    if error.parts.class_ == "hardware_error":
         return False
+    if error.is_persistent:
+        return error.is_of_startup and judge.has_stopped(error.event)
     if error.parts.class_ == "service_failure":
         return judge.has_worked_after(error.event)
     return judge.is_long_past(error.event)

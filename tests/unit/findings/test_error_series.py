@@ -69,6 +69,23 @@ def test_a_negation_is_an_error_only_in_the_own_words_of_a_cluster_service(messa
     assert [finding.subject for finding in analyze(*repeat(message, 600, 30)).findings] == subjects
 
 
+@pytest.mark.parametrize(
+    ("count", "until_s", "is_reported", "is_ongoing"),
+    [(6, 3600, False, False), (6, 1060, True, False), (60, 1600, True, True)],
+    ids=["stopped", "the log ends", "outlasts the start"],
+)
+def test_an_error_of_a_starting_daemon_is_not_ongoing(count, until_s, is_reported, is_ongoing):
+    error = "pve-ha-crm[56]: unable to read file '/etc/pve/nodes/beta/lrm_status'"
+    case = analyze((1000, "pve-ha-crm[56]: starting server"), *repeat(error, 1005, count), until_s=until_s)
+    assert (bool(unrecognized(case)), bool(case.at_end.ongoing)) == (is_reported, is_ongoing)
+
+
+def test_a_unit_with_a_lowercase_description_is_seen_to_start_again():
+    failed = (100, "systemd[1]: chrony.service: Failed with result 'exit-code'.")
+    started = (102, "systemd[1]: Started chrony.service - chrony, an NTP client/server.")
+    assert analyze(failed, started, until_s=110).summary.status == "recovered"
+
+
 def test_an_error_that_stops_ends_with_its_last_line():
     (finding,) = analyze(*repeat(STORAGE_ERROR, 600, 30)).findings
     assert finding.end.seconds_since(finding.start) == 290
