@@ -30,9 +30,11 @@ _ARGUMENTS = {
 }
 _HOOK_ARGUMENTS = _ARGUMENTS.pop("*")
 _FILE_PROGRAMS = frozenset(_TABLE["file_programs"].split())
-KNOWN_PROGRAMS = _FILE_PROGRAMS.union(_ARGUMENTS)
-_SYSTEM_FILE = _argument_pattern("{system_file}")
-_STORAGE_DIRECTORY = LazyPattern(r"/mnt/pve/[\w.-]+/")
+KNOWN_PROGRAMS = frozenset(_ARGUMENTS)
+_FILE = _argument_pattern("{absolute_path}")
+_REDIRECTION = LazyPattern(rf" >>? ?{_TABLE['parts']['absolute_path']}$")
+_SHELL = LazyPattern(r"""(?P<head>(?:/\S*/)?(?:ba|da|z)?sh -[a-z]{0,3}c (['"]?))(?P<script>.+?)(?P<tail>\2?)""")
+"""A line may have been cut before the closing quote."""
 _COMPOSED = LazyPattern(_TABLE["composed"])
 
 
@@ -43,13 +45,37 @@ def is_composed_command(command: str) -> bool:
 
 def shorten_command(command: str) -> str:
     """Return the program of a command line with its known arguments, and the known programs that follow it."""
-    first, *later = _OPERATOR.split(command.strip())
-    shown = [" ".join(_shown_parts(first, is_first=True))]
+    if shell := _SHELL.fullmatch(command.strip()):
+        return shell["head"] + _shorten_script(shell["script"]) + shell["tail"]
+    return _shorten_script(command)
+
+
+def split_commands(command: str) -> list[str]:
+    """Return the commands of the script that a command line passes to a shell, or else that line itself."""
+    shell = _SHELL.fullmatch(command)
+    return split_script(shell["script"]) if shell else [command]
+
+
+def split_script(script: str) -> list[str]:
+    """Return the single commands of a shell script of one line."""
+    return _OPERATOR.split(script)[::2]
+
+
+def _shorten_script(script: str) -> str:
+    first, *later = _OPERATOR.split(script.strip())
+    shown = [_shorten_single(first, is_first=True)]
     for operator, following in zip(later[::2], later[1::2], strict=True):
-        shortened = " ".join(_shown_parts(following, is_first=False))
+        shortened = _shorten_single(following, is_first=False)
         if shortened != WITHHELD or not shown[-1].endswith(WITHHELD):
             shown += [operator, shortened]
     return "".join(shown)
+
+
+def _shorten_single(command: str, *, is_first: bool) -> str:
+    """Return one command as it may be shown, with the file to which it writes its output."""
+    redirection = _REDIRECTION.search(command)
+    shown = " ".join(_shown_parts(command[: redirection.start()] if redirection else command, is_first=is_first))
+    return shown + redirection[0] if redirection and shown != WITHHELD else shown
 
 
 def _shown_parts(command: str, *, is_first: bool) -> Iterator[str]:
@@ -75,12 +101,11 @@ def _shown_parts(command: str, *, is_first: bool) -> Iterator[str]:
 
 
 def _shown_rest(program: str, rest: str) -> Iterator[str]:
-    """Yield a mark for the arguments that are not known, and the system file or storage that the last one names."""
+    """Yield a mark for the arguments that are not known, and the file that the last one names."""
     others, _, last = rest.rpartition(" ")
-    directory = _STORAGE_DIRECTORY.match(last)
-    if program in _FILE_PROGRAMS and (directory or _SYSTEM_FILE.match(last)):
+    if program in _FILE_PROGRAMS and _FILE.match(last):
         if others:
             yield WITHHELD
-        yield directory[0] + WITHHELD if directory else last
+        yield last
     elif rest:
         yield rest if rest in (MASK, "…") else WITHHELD

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.incidents.action_reach import VERBS_OF_JOBS, ActionReach, Bearing
+from pveforensics.incidents.bearing import VERBS_OF_JOBS, Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
@@ -51,9 +51,9 @@ class JudgedAction(Struct, frozen=True):
 class ActionJudge:
     """Gives the actions during the disruptions of one incident their results."""
 
-    def __init__(self, index: CaseIndex, reach: ActionReach, first_sign: Instant, *, is_ongoing: bool) -> None:
+    def __init__(self, index: CaseIndex, test: BearingTest, first_sign: Instant, *, is_ongoing: bool) -> None:
         self._index = index
-        self._reach = reach
+        self._test = test
         self._first_sign = first_sign
         self._is_ongoing = is_ongoing
 
@@ -92,9 +92,9 @@ class ActionJudge:
                 or self._is_boot_after_reset(action)
             ):
                 continue
-            bearing = self._reach.bearing_on(disruption, action)
+            bearing = self._test.bearing_of(action, disruption)
             is_in_sitting = min(action.at.us - first_us, last_us - action.at.us) <= _SAME_SITTING_US
-            if bearing >= Bearing.NEEDED or (bearing is Bearing.NEARBY and is_in_sitting):
+            if bearing >= Bearing.NEEDED or (bearing is Bearing.POSSIBLE and is_in_sitting):
                 during.append(JudgedAction(action, ActionResult.UNKNOWN, disruption, bearing))
         return during
 

@@ -5,9 +5,9 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.aggravations import find_aggravations
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.fences import find_fence_facts
-from pveforensics.incidents.causes.revealing_edits import confirm_changes, find_revealing_edit
 from pveforensics.incidents.causes.root_cause import (
     decide_cause,
     find_interrupted_fault,
@@ -15,6 +15,7 @@ from pveforensics.incidents.causes.root_cause import (
     find_node_loss,
     find_risks,
 )
+from pveforensics.incidents.causes.triggers import find_origin
 from pveforensics.incidents.failures import failure_time, is_failure, is_risk, nodes_of
 from pveforensics.incidents.impact.downtime_rows import rows_of_other_stops
 from pveforensics.incidents.impact.exposed_guests import find_nodes_without_guests, find_storages_without_guests
@@ -103,10 +104,10 @@ def assess_incident(
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
     outages = outages_of_incident(index, view)
     response = find_response(index, view, outages, impact, status)
-    revealing_edit = find_revealing_edit(index, cause.finding, response)
     candidates = index.changes.candidates_for(
         _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)
     )
+    origin = find_origin(index, cause.finding, response, candidates)
     return AssessedIncident(
         view=view,
         category=_categorize(index, view, impact, status),
@@ -136,9 +137,11 @@ def assess_incident(
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),
         similar_tasks=find_similar_tasks(index, view, cause.finding),
-        changes=confirm_changes(candidates, cause.finding, revealing_edit),
+        changes=origin.changes,
         response=response,
-        revealing_edit=revealing_edit,
+        trigger=origin.trigger,
+        correction=origin.correction,
+        aggravations=find_aggravations(index, view, impact),
         recurrence=find_recurrence(index, view.findings),
     )
 

@@ -14,7 +14,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.history.nodes.last_period import CURRENT_US
-from pveforensics.incidents.action_reach import ActionIndex
+from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
 from pveforensics.incidents.failures import is_failure, role_of_requirement

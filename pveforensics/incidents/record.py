@@ -7,10 +7,11 @@ from typing import NamedTuple
 from msgspec import Struct
 
 from pveforensics.findings.subjects import aspects_of
+from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.fences import FenceFacts
-from pveforensics.incidents.causes.revealing_edits import RevealingEdit
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
+from pveforensics.incidents.causes.triggers import Trigger
 from pveforensics.incidents.failures import is_lasting_stop, is_risk, is_undone_stop
 from pveforensics.incidents.impact.impact_level import ImpactRating
 from pveforensics.incidents.impact.lost_uplinks import LostUplink
@@ -27,6 +28,7 @@ from pveforensics.model import (
     IncidentCategory,
     Status,
 )
+from pveforensics.model.actions import Action
 from pveforensics.model.outages import (
     Outage,
 )
@@ -112,7 +114,10 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     outages: Sequence[Outage] = ()
     """What failed in it, each with its last success before and its first one after, in order of time."""
     response: IncidentResponse | None = None
-    revealing_edit: RevealingEdit | None = None
+    trigger: Trigger | None = None
+    correction: Action | None = None
+    """The edit after which its first fault was over."""
+    aggravations: Sequence[Aggravation] = ()
     lost_uplinks: Sequence[LostUplink] = ()
     planned_downtimes: Sequence[ImpactRow] = ()
     """The downtimes of the other guests that a planned shutdown in it stopped."""

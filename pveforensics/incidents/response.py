@@ -1,22 +1,23 @@
 """The response to an incident: its notification, its actions with their results, its milestones, and what is unknown."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from itertools import chain
 
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.common.span_index import Span
-from pveforensics.incidents.action_reach import ActionIndex, ActionReach, Bearing
+from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.action_results import (
-    ATTEMPTS,
     ROUNDING_US,
     STOPS,
     ActionJudge,
     JudgedAction,
     is_first_failure,
 )
+from pveforensics.incidents.alerts import find_notification
+from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.incidents.disruptions import Disruption, find_disruptions
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.incident_view import IncidentView
@@ -25,7 +26,6 @@ from pveforensics.incidents.unlogged_changes import (
     as_unlock,
     find_rebuilt_replica,
     find_unlock,
-    full_storage_of,
     infer_change,
     met_config_lock,
 )
@@ -36,7 +36,6 @@ from pveforensics.model.actions import (
     Action,
     ActionTrace,
     Delivery,
-    Login,
     Notification,
     Verb,
 )
@@ -48,39 +47,31 @@ from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 _POLLING_US = 15 * SECOND
 """The services of a node notice a recovery within this time."""
 
-_FENCE_US = 5 * MINUTE
-_DELIVERY_US = 2 * MINUTE
-"""A mail server that does not respond delays the result by this much."""
 _KILLS = ("operator", "out_of_memory")
 """A service that was ended by one of these causes needs no more than a start."""
 _RETRIES = (Verb.START, Verb.RESTART, Verb.REBOOT, Verb.RESUME, Verb.BOOT, *STOPS)
 _DATED_BY_SUCCESS = ("job-failing-by-state", "replica-is-stale")
-_HA_MANAGER = "pve-ha-crm"
-_JOB_RUNNERS = ("pvescheduler", "pvedaemon", "vzdump", "pvesr")
-_REPORTED_ASPECTS = (Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB, Aspect.POOL)
-_REPORTED_CLASSES = ("replication_failure", "hardware_error")
-_BY_RELEVANCE = (Delivery.MAIL_SENT, Delivery.MAIL_UNDELIVERED, Delivery.SENT, Delivery.FAILED)
-"""A notification that was passed to the mail server has reached nobody until that server delivers it."""
 
 
 class UnloggedRepair(Struct, frozen=True):
-    """A recovery that no logged change accounts for, and who was logged in shortly before it."""
+    """A recovery that no logged change accounts for."""
 
     disruption: Disruption
-    logins: Sequence[Login]
     is_after_retry: bool = False
     """Whether a mere retry succeeded, although an earlier attempt had not."""
     change: UnloggedChange | None = None
     """What the bundle shows to have been different at that retry."""
+    has_unclear_command: bool = False
+    """Whether a logged command with an unknown effect can have been the repair."""
 
 
 class IncidentResponse(Struct, frozen=True):
-    """What was done about one incident. `trigger` is the request during which the failure first showed."""
+    """What was done about one incident. `revealing_request` is the one during which the failure first showed."""
 
     milestones: ResponseMilestones
     actions: Sequence[JudgedAction] = ()
     disruptions: Sequence[Disruption] = ()
-    trigger: Action | None = None
+    revealing_request: Action | None = None
     notification: Notification | None = None
     unlogged: UnloggedRepair | None = None
 
@@ -112,8 +103,8 @@ def find_response(
     if first_sign is None or status is Status.NO_FAILURE or not has_read_logs:
         return None
     disruptions = find_disruptions(failures, first_sign, outages, impact)
-    reach = ActionReach(failures, index.case.history)
-    judge = ActionJudge(index, reach, first_sign, is_ongoing=status is Status.ONGOING)
+    test = BearingTest(failures, index.case.history)
+    judge = ActionJudge(index, test, first_sign, is_ongoing=status is Status.ONGOING)
     by_disruption = _without_coincidences({disruption: judge.judge(disruption) for disruption in disruptions})
     every = chain.from_iterable(by_disruption.values())
     bound_us = _bound_of_recovery_us(failures, disruptions) if status is Status.RECOVERED else 0
@@ -124,9 +115,9 @@ def find_response(
         milestones=_find_milestones(first_sign, notification, actions),
         actions=actions,
         disruptions=disruptions,
-        trigger=_find_trigger(index.actions, disruptions, first_sign),
+        revealing_request=_find_revealing_request(index.actions, disruptions, first_sign),
         notification=notification,
-        unlogged=_find_unlogged_repair(index, reach, failures, by_disruption),
+        unlogged=_find_unlogged_repair(index, failures, by_disruption),
     )
 
 
@@ -143,8 +134,13 @@ def _find_milestones(
     return ResponseMilestones(
         first_sign=first_sign,
         notified=notification.at if notification and is_notified else None,
-        first_action=next((judged.action.at for judged in actions if judged.is_by_person), None),
+        first_action=next((judged.action.at for judged in actions if _is_response_of_person(judged)), None),
     )
+
+
+def _is_response_of_person(judged: JudgedAction) -> bool:
+    """Return False for a restart that neither names anybody nor concerns what failed. An upgrade restarts daemons too."""
+    return judged.is_by_person and (bool(judged.action.actor) or judged.bearing >= Bearing.NEEDED)
 
 
 def _bound_of_recovery_us(failures: Sequence[Finding], disruptions: Sequence[Disruption]) -> int:
@@ -162,8 +158,6 @@ def _is_worth_listing(judged: JudgedAction, status: Status, bound_us: int) -> bo
         return True
     if action.is_harmless or (action.guest and action.trace is ActionTrace.FILE_TIME and not action.actor):
         return False
-    if _is_file_nearby(judged) and judged.disruption.is_of_job:
-        return False  # Any file of its node can change between two runs of a job.
     if judged.result is ActionResult.NO_EFFECT or judged.disruption.end or status is Status.ONGOING:
         return True
     if action.at.us < bound_us and judged.is_by_person and not action.guest:
@@ -187,11 +181,9 @@ def _without_coincidences(results: dict[Disruption, list[JudgedAction]]) -> dict
 
 
 def _one_result_each(every: Sequence[JudgedAction]) -> list[JudgedAction]:
-    """Return each action once, in order of time. Files nearby matter only while no known edit explains the recovery."""
+    """Return each action once, in order of time."""
     best = {judged.action: judged for judged in sorted(every, key=_precedence)}
-    has_known_edit = any(judged.result.is_credited and judged.action.verb not in ATTEMPTS for judged in best.values())
-    listed = (judged for judged in best.values() if not (has_known_edit and _is_file_nearby(judged)))
-    return sorted(listed, key=lambda judged: judged.action.at.us)
+    return sorted(best.values(), key=lambda judged: judged.action.at.us)
 
 
 def _with_unlocks(actions: Sequence[JudgedAction], failures: Sequence[Finding]) -> list[JudgedAction]:
@@ -221,14 +213,12 @@ def _precedence(judged: JudgedAction) -> tuple[bool, bool, bool, bool, int, int,
     )
 
 
-def _is_file_nearby(judged: JudgedAction) -> bool:
-    return judged.bearing is Bearing.NEARBY and judged.action.trace is ActionTrace.FILE_TIME
-
-
-def _find_trigger(actions: ActionIndex, disruptions: Sequence[Disruption], first_sign: Instant) -> Action | None:
+def _find_revealing_request(
+    actions: ActionIndex, disruptions: Sequence[Disruption], first_sign: Instant
+) -> Action | None:
     for disruption in disruptions:
         recent = actions.on_resource(disruption.resource, first_sign.us - HOUR, first_sign.us + ROUNDING_US)
-        for action in [action for action in recent if action.verb is not Verb.ABORT][-1:]:
+        for action in recent[-1:]:
             # A long task that was merely running at the time, and failed later, brought nothing to light.
             is_close = min(first_sign.us - action.at.us, action.last_us - first_sign.us) <= _POLLING_US
             if action.actor and not action.is_automatic and is_close and is_first_failure(action, first_sign):
@@ -251,12 +241,11 @@ def _needs_explanation(index: CaseIndex, disruption: Disruption) -> bool:
 
 def _find_unlogged_repair(
     index: CaseIndex,
-    reach: ActionReach,
     failures: Sequence[Finding],
     results: Mapping[Disruption, Sequence[JudgedAction]],
 ) -> UnloggedRepair | None:
     """Return the first recovery that had no action, or for which an attempt was merely repeated."""
-    has_known_change = any(map(_has_changed_something, chain.from_iterable(results.values())))
+    has_known_change = any(map(has_changed_something, chain.from_iterable(results.values())))
     last_of_each = {disruption.resource: disruption for disruption in results}.values()
     for disruption in last_of_each:
         if not _needs_explanation(index, disruption):
@@ -266,18 +255,16 @@ def _find_unlogged_repair(
         refusal = _find_overcome_refusal(failures, own) if is_credited else None
         change = _infer_step(index, failures, disruption, own, refusal)
         is_explained = is_credited and has_known_change and refusal is None
-        period = _between_attempts(own, refusal) if is_credited else _around_recovery(disruption)
-        if change or (period and not is_explained):
-            nodes = reach.nodes | {change.attempt.node} if change else reach.nodes
-            return UnloggedRepair(
-                disruption, _logins_in(index, period, nodes), is_after_retry=is_credited, change=change
-            )
+        # A guest without a logged start only shows a gap in the logs.
+        is_open = _needed_change(own, refusal) if is_credited else disruption.aspect is not Aspect.RUNNING
+        if change or (is_open and not is_explained):
+            return UnloggedRepair(disruption, is_credited, change, any(map(_is_unclear_command, own)))
     return None
 
 
-def _logins_in(index: CaseIndex, period: Span | None, nodes: Collection[str]) -> list[Login]:
-    open_logins = index.actions.logins.touching(*period) if period else ()
-    return [login for login in open_logins if login.node in nodes]
+def _is_unclear_command(judged: JudgedAction) -> bool:
+    is_unclear = judged.bearing is Bearing.POSSIBLE and judged.result is ActionResult.UNKNOWN
+    return is_unclear and bool(judged.action.command) and judged.action.verb is not Verb.RESTART
 
 
 def _infer_step(
@@ -303,9 +290,7 @@ def _find_overcome_refusal(failures: Sequence[Finding], own: Sequence[JudgedActi
     ending = own[-1]
     resource = ending.disruption.resource
     credited = (judged for judged in own if judged.result.is_credited)
-    is_mere_start = all(
-        judged.action.resource == resource and not _has_changed_something(judged) for judged in credited
-    )
+    is_mere_start = all(judged.action.resource == resource and not has_changed_something(judged) for judged in credited)
     if not is_mere_start or not ending.is_by_person:
         return None
     return next((failure for failure in failures if _is_refusal_of(failure, resource)), None)
@@ -323,15 +308,13 @@ def _is_refusal_of(failure: Finding, resource: Resource) -> bool:
     )
 
 
-def _between_attempts(own: Sequence[JudgedAction], refusal: Finding | None) -> Span | None:
-    """Return the time from the last failed attempt to the one that worked, which is the last action."""
-    vain = [judged.action for judged in own if judged.result is ActionResult.NO_EFFECT and judged.is_by_person]
+def _needed_change(own: Sequence[JudgedAction], refusal: Finding | None) -> bool:
+    """Return whether the last action, which worked, had been refused or tried in vain before."""
+    vain = (judged.action for judged in own if judged.result is ActionResult.NO_EFFECT and judged.is_by_person)
     ending = own[-1]
     # If only something else had been tried before, the last attempt can itself have been the repair.
     alike = (action for action in vain if action.resource in (ending.action.resource, ending.disruption.resource))
-    if not all(map(_can_be_ignored, alike)):
-        return vain[-1].last_us + ROUNDING_US, ending.action.at.us
-    return (ending.disruption.last_failure_us, ending.action.at.us) if refusal else None
+    return refusal is not None or not all(map(_can_be_ignored, alike))
 
 
 def _can_be_ignored(action: Action) -> bool:
@@ -339,54 +322,9 @@ def _can_be_ignored(action: Action) -> bool:
     return bool(action.guest) and action.verb in (Verb.SHUT_DOWN, Verb.REBOOT)
 
 
-def _around_recovery(disruption: Disruption) -> Span | None:
-    """Return when a repair would have been made. A guest without a logged start only shows a gap in the logs."""
-    if disruption.aspect is Aspect.RUNNING:
-        return None
-    if disruption.is_watched:
-        return disruption.end_us - _POLLING_US, disruption.end_us
-    reach_us = HOUR if disruption.guest or disruption.is_of_job else _POLLING_US
-    return disruption.last_failure_us, min(disruption.end_us, disruption.last_failure_us + reach_us)
-
-
-def _has_changed_something(judged: JudgedAction) -> bool:
+def has_changed_something(judged: JudgedAction) -> bool:
     """Return False for a new attempt, and for a request that only takes a guest out of the HA error state."""
     action = judged.action
     is_job_run = judged.disruption.is_of_job and action.verb in (Verb.BACK_UP, Verb.MIGRATE)
     is_retry = is_job_run or action.is_ha_request or action.verb in _RETRIES
     return judged.result.is_credited and not is_retry
-
-
-def find_notification(index: CaseIndex, failures: Sequence[Finding], first_sign: Instant) -> Notification | None:
-    """Return the most telling attempt to report the failures, or the lack of a target, or None.
-
-    No line says what a notification is about. One counts if it follows a failure that is reported in this way.
-    """
-    attempts = [attempt for failure in failures for attempt in _attempts_after(index, failure)]
-    if attempts:
-        return min(attempts, key=lambda attempt: (_BY_RELEVANCE.index(attempt.delivery), attempt.at.us))
-    missing = index.actions.missing_target
-    return missing if missing and missing.at.us <= first_sign.us else None
-
-
-def _attempts_after(index: CaseIndex, failure: Finding) -> Iterator[Notification]:
-    notifications = index.actions.notifications
-    if failure.start is None:
-        return
-    if failure.is_node_end:
-        following = notifications.between(failure.start.us, failure.start.us + _FENCE_US)
-        # The mail of a node that has just reported on a job is about that job.
-        busy_nodes = {attempt.node for attempt in following if attempt.program in _JOB_RUNNERS}
-        others = {*busy_nodes, *failure.nodes}
-        yield from (attempt for attempt in following if attempt.program == _HA_MANAGER or attempt.node not in others)
-    elif _is_reported(failure):
-        for at in filter(None, (failure.start, failure.end)):
-            following = notifications.between(at.us - SECOND, at.us + _DELIVERY_US)
-            own = (attempt for attempt in following if attempt.node in failure.nodes)
-            yield from (attempt for attempt in own if attempt.program != _HA_MANAGER)
-
-
-def _is_reported(failure: Finding) -> bool:
-    """Return whether Proxmox VE, ZED or smartd sends a notification for such a failure."""
-    aspects = (seen.capability.aspect for seen in failure.observations)
-    return failure.class_ in _REPORTED_CLASSES or any(aspect in _REPORTED_ASPECTS for aspect in aspects)

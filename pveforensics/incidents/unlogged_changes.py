@@ -10,6 +10,7 @@ from pveforensics.diagnosis.guests.task_errors import TaskError
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.model import Event, Evidence, Finding, Interval
 from pveforensics.model.actions import SCHEDULER, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -117,12 +118,6 @@ def find_set_aside_disks(index: CaseIndex, divergence: Finding) -> list[Interval
 def met_config_lock(failure: Finding) -> bool:
     """Return whether the last task of a finding was refused by a lock in the configuration of its guest."""
     return lock_in_error(_fields_of_last_task(failure).get("reason", "")) not in ("", LOCK_FILE)
-
-
-def full_storage_of(failure: Finding) -> str:
-    """Return the storage whose lack of space made a task fail or paused a VM, or an empty string."""
-    fields = _fields_of_last_task(failure)
-    return fields.get("storage" if failure.rule == "guest-was-paused" else "full_storage", "")
 
 
 def _fields_of_last_task(failure: Finding) -> Mapping[str, str]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from pveforensics.common.marks import WITHHELD
 from pveforensics.model import join_names
 from pveforensics.model.actions import NETWORKING, SCHEDULER, START_AT_BOOT, Action, Login, Verb
 from pveforensics.model.change_wording import name_subject
@@ -34,7 +35,7 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     nodes = _name_nodes(actions) if names_node else ""
     ending = nodes + detail if first.verb in (Verb.START, Verb.FORCE) else detail + nodes
     has_failed = first.has_succeeded is False
-    participle = _participle(first.verb)
+    participle = _participle(first)
     if first.is_unconfirmed_migration:
         return f"The migration of {thing}{ending} was requested{_by_whom(first)}"
     if _has_logged_actor(first):
@@ -50,9 +51,32 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     return f"{subject} {'were' if is_plural else 'was'} {participle}{ending}"
 
 
+def describe_deed(action: Action, *alike: Action, is_earlier: bool = False, names_node: bool = True) -> str:
+    """Return the clause for an action within a sentence. One with an account can be in the past perfect."""
+    if is_earlier and action.author:
+        nodes = _name_nodes([action]) if names_node else ""
+        thing = f"{name_object(action)} {action.detail}".rstrip()
+        return f"{action.author} had {_participle(action)} {thing}{nodes}"
+    sentence = describe_actions([action, *alike], names_node=names_node)
+    names = (one.resource.name for one in (action, *alike) if one.resource)
+    is_name = sentence.partition(" ")[0].rstrip(",") in (action.actor, "VM", "CT", "HA", *names)
+    return sentence if is_name else sentence[:1].lower() + sentence[1:]
+
+
+def name_command(actions: Sequence[Action]) -> str:
+    """Return the command of a step in parentheses, or only its program if the sentence has the rest."""
+    first = actions[0]
+    program, _, arguments = first.command.partition(" ")
+    if first.verb is Verb.RUN or not program:
+        return ""
+    is_whole = WITHHELD not in first.command and all(action.command == first.command for action in actions)
+    is_repetition = first.resource is not None and "/" in arguments and arguments == first.resource.name
+    return f" (`{first.command}`)" if is_whole and not is_repetition else f" (with `{program}`)"
+
+
 def describe_edit(action: Action) -> str:
     """Return a clause without the actor and the node, such as `the cores option of VM 100 was set to 8`."""
-    return f"{name_object(action)} was {_participle(action.verb)} {action.detail}".rstrip()
+    return f"{name_object(action)} was {_participle(action)} {action.detail}".rstrip()
 
 
 def name_object(action: Action) -> str:
@@ -60,7 +84,10 @@ def name_object(action: Action) -> str:
     return _name_object([action])[0]
 
 
-def _participle(verb: Verb) -> str:
+def _participle(action: Action) -> str:
+    verb = action.verb
+    if verb in (Verb.STOP, Verb.ABORT) and action.command.startswith(("kill", "pkill ")):
+        return "killed"
     return _IRREGULAR_PARTICIPLES.get(verb) or f"{verb.removesuffix('e')}ed"
 
 
@@ -76,6 +103,8 @@ def name_resource(resource: Resource) -> str:
         return "the network"
     if resource.kind in _KINDS_WITH_PLAIN_NAME:
         return resource.name
+    if resource.kind is ResourceKind.DATASET and "@" in resource.name:
+        return f"snapshot {resource.name}"
     return name_subject(f"{_WORDS_OF_KINDS.get(resource.kind, resource.kind)}:{resource.name}")
 
 

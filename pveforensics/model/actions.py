@@ -23,6 +23,7 @@ class Verb(StrEnum):
     ADD = "add"
     ATTACH = "attach"
     BACK_UP = "back up"
+    BLOCK = "block"
     BOOT = "boot"
     CHANGE = "change"
     CREATE = "create"
@@ -51,6 +52,10 @@ class Verb(StrEnum):
     UNMOUNT = "unmount"
 
 
+_FREEING_VERBS = (Verb.REMOVE, Verb.MOVE)
+_KINDS_OF_DATA = (ResourceKind.FILE, ResourceKind.DATASET, ResourceKind.VOLUME)
+
+
 class ActionTrace(IntEnum):
     """What shows an action. One action can leave several traces, in this order."""
 
@@ -67,7 +72,7 @@ class ActionTrace(IntEnum):
 
 
 class Login(Struct, frozen=True):
-    """A shell session that neither another node nor the collection opened. `address` is empty for a console."""
+    """A shell session. `address` is empty for a console, and for the shell of the web interface."""
 
     node: str
     user: str
@@ -99,6 +104,8 @@ class Action(Struct, frozen=True):
     """The words that follow the resource in a sentence, such as `to pve2`."""
     command: str = ""
     """The command line, as far as it may be shown."""
+    operands: tuple[str, ...] = ()
+    """The files, volumes and guests that the command changes or names, such as `/etc/hosts` or `ct:201`."""
     change: Change | None = None
     """The record of the setting or package, with its old and new value."""
     is_routine: bool = False
@@ -107,11 +114,39 @@ class Action(Struct, frozen=True):
     """Whether it left the usual state, so that it can have repaired something but broken nothing."""
     is_inferred: bool = False
     """Whether the action itself is concluded from its effect."""
+    is_scheduled: bool = False
+    """Whether it recurs at fixed intervals, so that a script asks for it under the name of its actor."""
 
     @property
     def is_automatic(self) -> bool:
         """Whether nobody had to ask for it."""
-        return self.actor in AUTOMATIC_ACTORS
+        return self.is_scheduled or self.actor in AUTOMATIC_ACTORS
+
+    @property
+    def is_of_system(self) -> bool:
+        """Whether HA, systemd or a boot did it in response to something. A schedule is somebody's own."""
+        return self.actor in AUTOMATIC_ACTORS and self.actor != SCHEDULER
+
+    @property
+    def is_of_snapshot(self) -> bool:
+        """Whether it created or removed the snapshot of a guest."""
+        return self.part == SNAPSHOT
+
+    @property
+    def is_deletion(self) -> bool:
+        """Whether a command deleted or moved away a file or a volume."""
+        is_data = self.resource is not None and self.resource.kind in _KINDS_OF_DATA
+        return is_data and (self.verb in _FREEING_VERBS or self.command.startswith("truncate "))
+
+    @property
+    def has_freed_space(self) -> bool:
+        """Whether a task removed a guest or a snapshot, or moved a disk."""
+        return self.verb in _FREEING_VERBS and self.has_succeeded is True
+
+    @property
+    def author(self) -> str:
+        """The account that a line names for it, or an empty string."""
+        return "" if self.login or self.actor in AUTOMATIC_ACTORS else self.actor
 
     @property
     def guest(self) -> str:
@@ -147,16 +182,21 @@ class Delivery(StrEnum):
 
 
 class Notification(Struct, frozen=True):
-    """An attempt to alert somebody. `program` logged it."""
+    """An attempt to alert somebody. `program` made it."""
 
     at: Instant
     node: str
     delivery: Delivery
     program: str = ""
     evidence: tuple[Evidence, ...] = ()
+    job_start: Instant | None = None
+    """When the backup job began that sent it after its last guest."""
+    age_s: float = 0
+    """How long a mail had been in the queue."""
 
 
 NETWORKING = "networking"
 """The unit that stands for the network configuration of a node."""
 QUORUM = Resource(ResourceKind.FUNCTION, "quorum")
 HA_STACK = Resource(ResourceKind.FUNCTION, HA)
+SNAPSHOT = "a snapshot"

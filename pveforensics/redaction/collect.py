@@ -6,6 +6,7 @@ import urllib.parse
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 
+from pveforensics.common.command_lines import shorten_command
 from pveforensics.common.marks import MASK, WITHHELD
 from pveforensics.common.masking import mask_secrets
 from pveforensics.common.setting_values import shown_value
@@ -74,6 +75,7 @@ class Collector:
             "unit": self._add_unit,
             "description": self._add_description,
             "script": self._add_script,
+            "command": self._add_arguments,
             "words": self._add_words,
             "label": self._add_label,
             "file_path": self._add_file_path,
@@ -318,6 +320,11 @@ class Collector:
         )
         if is_too_plain and directory and words.is_public_text(directory):
             self.found["file"][f"{directory}/{name}"] = None
+
+    def _add_arguments(self, command: str) -> None:
+        """Remember the chosen words in the arguments that outputs show. The withheld ones can be secrets."""
+        for argument in shorten_command(command).split()[1:]:
+            self._add_file_path(argument.strip("'\""))
 
     def _add_path(self, kind: str, path: str) -> None:
         """Remember the parts of a dataset or share path, except for standard names and volumes such as `vm-100-disk-0`.

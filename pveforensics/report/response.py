@@ -25,7 +25,7 @@ NOTE = "note"
 
 
 class ResponseSection(NamedTuple):
-    """The steps between a paragraph on the detection and one on the recovery."""
+    """The steps between a paragraph on the recovery and one on the detection."""
 
     title: str
     opening: str
@@ -45,11 +45,12 @@ def response_section(incident: schema.IncidentSummary | None, most: int = FIRST_
     # The story already tells what HA did, so its steps are listed only among those of people.
     steps = incident.response if has_manual_steps else []
     shown = sorted(steps, key=_importance)[:most]
-    closing = incident.resolution
+    # The section begins with what ended the outage, and ends with how it was noticed.
+    closing = incident.detection
     if omitted := len(steps) - len(shown):
         closing = f"{closing} The full report lists {count_words(omitted, 'more action')}.".lstrip()
     title = "How it was repaired" if is_repaired else "Actions so far"
-    return ResponseSection(title, incident.detection, [step for step in steps if step in shown], closing)
+    return ResponseSection(title, incident.resolution, [step for step in steps if step in shown], closing)
 
 
 def _is_repaired(incident: schema.IncidentSummary) -> bool:

@@ -7,6 +7,7 @@ from itertools import zip_longest
 from msgspec.structs import replace
 
 from pveforensics.advice.actions import order_actions
+from pveforensics.advice.alerting import advise_on_alerts
 from pveforensics.advice.finding_remedies import add_repairs_to_findings
 from pveforensics.advice.guest_owners import follow_moved_guests
 from pveforensics.advice.pacemaker import drop_proxmox_steps
@@ -354,7 +355,7 @@ def arrange_steps(
     case: Case, leading: Sequence[Finding], status: Status, lead: AssessedIncident | None
 ) -> tuple[AdvisedStep, ...]:
     """Return the steps with their purposes, given the findings and the status of what leads the report."""
-    steps = [step for step in case.steps if not step.repair]
+    steps = [*(step for step in case.steps if not step.repair), *advise_on_alerts(lead)]
     cited = _cited_failures(case, leading)
     if status is Status.RECOVERED:
         # An earlier outage of a node shares only the line of a boot with this one.

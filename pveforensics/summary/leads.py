@@ -20,8 +20,8 @@ from pveforensics.incidents.failed_objects import (
 from pveforensics.incidents.network_work import find_later_network_work
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Case, KeyFact, Status
-from pveforensics.model.action_wording import describe_actions, describe_login, name_resource
-from pveforensics.model.actions import Action, Login
+from pveforensics.model.action_wording import describe_actions, describe_login, name_command, name_resource
+from pveforensics.model.actions import Action
 from pveforensics.model.summary import Lead
 from pveforensics.summary.headline import quote_within
 
@@ -81,16 +81,13 @@ def as_key_fact(topic: str, leads: Sequence[Lead]) -> Iterator[KeyFact]:
 
 
 def word_leads(occurrences: Sequence[Occurrence]) -> tuple[Lead, ...]:
-    """Return a sentence for each action, login and message, in order of time."""
+    """Return a sentence for each action and message, in order of time."""
     return tuple(sorted(map(_word_lead, occurrences), key=lambda lead: lead.at.us if lead.at else 0))
 
 
 def _word_lead(occurrence: Occurrence) -> Lead:
-    at = occurrence.start if isinstance(occurrence, Login) else occurrence.at
-    if isinstance(occurrence, Login):
-        origin = f"from {occurrence.address}" if occurrence.address else "at a console"
-        text = f"{occurrence.user} logged in{_on(occurrence.node)} {origin} at {at.utc_words()}."
-    elif isinstance(occurrence, ErrorMessage):
+    at = occurrence.at
+    if isinstance(occurrence, ErrorMessage):
         text = f"At {at.utc_words()}, {_writer(occurrence)} first logged {_quote(occurrence)}."
     elif is_unfinished_task(occurrence):
         text = _word_running_task(occurrence)
@@ -98,7 +95,7 @@ def _word_lead(occurrence: Occurrence) -> Lead:
         # The sentence of the action would put the login between the verb and its time.
         login = f", while {describe_login(occurrence.login)}" if occurrence.login else ""
         action = replace(occurrence, actor="", login=None) if login else occurrence
-        text = f"{describe_actions([action])} at {at.utc_words()}{login}."
+        text = f"{describe_actions([action])} at {at.utc_words()}{name_command([action])}{login}."
     return Lead(at, occurrence.node, text, occurrence.evidence[:1])
 
 

@@ -10,7 +10,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.assess import list_relevant_changes
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
-from pveforensics.incidents.causes.change_reach import terms_in
+from pveforensics.incidents.causes.footing import terms_in
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Change, KeyFact, Phrase, join_names
@@ -20,6 +20,7 @@ from pveforensics.model.changes import REWRITTEN_FILES, SECTION_KEY, ChangeRole,
 from pveforensics.model.wording import guest_label, list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.summary.triggers import describe_trigger, told_trigger, trigger_clause
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Instant
 
 _PENDING = "It is not in effect yet."
@@ -53,6 +54,13 @@ def mark_relevant_changes(case: Case, index: CaseIndex, incidents: Sequence[Asse
 
 def describe_recent_changes(logs: LogContext, incident: AssessedIncident) -> KeyFact | None:
     """Return the changes that explain or may have caused an incident, or None if no change touches what failed."""
+    if told_trigger(incident):
+        of_others = [
+            known
+            for known in incident.changes
+            if known.failure.id != incident.cause.finding.id or known.role is ChangeRole.KEEPS_DOWN
+        ]
+        return describe_recent_changes(logs, replace(incident, changes=of_others, trigger=None, correction=None))
     shown = _group_equal([(candidate.at, candidate.change) for candidate in incident.changes])[:_MOST_SHOWN]
     if not shown:
         revealed = name_revealed_cause(logs, incident)
@@ -114,36 +122,37 @@ def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterato
     if change.old and change.old_source in _SOURCES:
         yield f"The old value is from {_SOURCES[change.old_source]}."
     if change.open_logins:
-        yield f"The author is not logged. A login of {join_names(change.open_logins)} was open when the file was saved."
+        yield f"The author is not logged. Only {join_names(change.open_logins)} was logged in when the file was saved."
 
 
 def _rests_on_order(incident: AssessedIncident) -> bool:
-    """Return whether only the repair points to the first change, and no value of it is known."""
-    return incident.revealing_edit is not None and not incident.changes[0].change.key
+    """Return whether only the order of events points to the first change, and no value of it is known."""
+    return incident.trigger is not None and not incident.trigger.is_certain and not incident.changes[0].change.key
 
 
 def _describe_correction(incident: AssessedIncident) -> Iterator[str]:
-    edit = incident.revealing_edit
-    if edit and edit.origin and edit.origin.at == incident.changes[0].at:
-        yield f"The failure ended after it was corrected at {edit.fix.at.utc_words()}."
+    fix = incident.correction
+    if fix and fix.resource and incident.changes[0].change.name == fix.resource.name:
+        yield f"The failure ended after it was corrected at {fix.at.utc_words()}."
 
 
 def name_revealed_cause(logs: LogContext, incident: AssessedIncident) -> str:
-    """Return a sentence on the cause that the repair points to, or an empty string."""
-    edit = incident.revealing_edit
-    if edit is None:
-        return ""
-    if any(candidate.role is ChangeRole.CAUSE for candidate in incident.changes):
+    """Return a sentence on the change that caused the failure or that the repair points to, or an empty string."""
+    fix = incident.correction
+    causes = [candidate.change for candidate in incident.changes if candidate.role is ChangeRole.CAUSE]
+    if causes and (fix or incident.trigger or causes[0].actor):
         return name_candidate_cause(logs, incident)
+    if fix is None:
+        return ""
     # The edit of a guest can also work around a cause that is known, such as a missing device.
     # A file that was missing had no fault of its own.
     headline = incident.cause.finding.headline
-    was_missing = edit.fix.resource is not None and f"{edit.fix.resource.name}: No such file" in headline.detail
-    if (edit.fix.guest or was_missing) and headline.because:
+    was_missing = fix.resource is not None and f"{fix.resource.name}: No such file" in headline.detail
+    if (fix.guest or was_missing) and headline.because:
         return ""
-    change = edit.fix.change
+    change = fix.change
     before = f" Its value had been {change.old}." if change and change.old else ""
-    return f"The fault was likely in {name_object(edit.fix)}, which was changed just before the recovery.{before}"
+    return f"The fault was likely in {name_object(fix)}, which was changed just before the recovery.{before}"
 
 
 def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
@@ -153,6 +162,9 @@ def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
     if not touching:
         return ""
     clause = _describe_change(logs, _group_equal([(candidate.at, candidate.change) for candidate in touching])[0])
+    if action := told_trigger(incident):
+        hedge = "likely " if _rests_on_order(incident) else ""
+        return f"This was {hedge}triggered at {action.at.utc_words()}, when {describe_trigger(action)}."
     if touching[0].role is not ChangeRole.CAUSE:
         return f"A candidate cause is that {clause}."
     return f"The {'likely ' if _rests_on_order(incident) else ''}cause is that {clause}."
@@ -164,12 +176,14 @@ def name_cause_briefly(incident: AssessedIncident) -> str:
         if candidate.failure.id == incident.cause.finding.id and candidate.role is ChangeRole.CAUSE:
             hedge = " (likely)" if _rests_on_order(incident) else ""
             return as_sentence(candidate.change.what + hedge)
-    edit = incident.revealing_edit
-    return f"The fault was in {name_object(edit.fix)} (likely)." if edit else ""
+    return f"The fault was in {name_object(incident.correction)} (likely)." if incident.correction else ""
 
 
 def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterator[Sentence]:
     """Yield a second sentence for the headline, with and without its time, if one edit caused the incident."""
+    if clause := trigger_clause(incident):
+        yield (Phrase(f" {clause}."),)
+        return
     causes = [candidate for candidate in incident.changes if _is_main_cause(incident, candidate)]
     if len(causes) != 1 or not causes[0].change.file:
         return

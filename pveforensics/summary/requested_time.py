@@ -5,12 +5,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.leads import is_deliberate
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US, distance_us, is_new_at_requested_time
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.metrics.stops import MetricStop, find_stops
 from pveforensics.model import KeyFact, cite_sample, join_names
+from pveforensics.model.actions import Action, Verb
 from pveforensics.model.summary import Lead
 from pveforensics.model.wording import guest_label, sort_names
 from pveforensics.summary.clauses import as_sentence
@@ -22,16 +22,14 @@ _MOST_OF_A_KIND = 3
 
 
 def describe_requested_time(index: CaseIndex, lead: AssessedIncident | None) -> KeyFact | None:
-    """Return the closest actions, login, new errors and stopped metrics, or that there are none."""
+    """Return the closest actions, new errors and stopped metrics, or that there are none."""
     if index.case.options.at is None:
         return None
     moment = parse_moment(index.case.options.at)
     if lead and lead.has_happened and not lead.long_standing and distance_us(lead, moment) == 0:
         return None
-    logins = [login for login in index.case.history.logins if abs(login.start.us - moment.us) <= NEAR_US]
     leads = [
         *_closest(_actions(index, moment), moment),
-        *_closest(word_leads(logins), moment)[:1],
         *_closest(word_leads(list(_new_errors(index))), moment),
         *_closest(_stopped_metrics(index, moment), moment),
     ]
@@ -50,13 +48,18 @@ def _closest(leads: Iterable[Lead], moment: Instant) -> list[Lead]:
 def _actions(index: CaseIndex, moment: Instant) -> Iterator[Lead]:
     history = index.case.history
     near = [action for action in history.actions if abs(action.at.us - moment.us) <= NEAR_US]
-    yield from word_leads([action for action in near if is_deliberate(action)])
+    yield from word_leads([action for action in near if _is_deliberate(action)])
     # A stored report has only its changes.
     for change in () if history.actions else history.changes:
         if change.at and change.is_time_exact and abs(change.at.us - moment.us) <= NEAR_US:
             where = f" on {change.node}" if change.node else ""
             text = as_sentence(f"{change.what}{where} at {change.at.utc_words()}")
             yield Lead(change.at, change.node, text, change.evidence[:1])
+
+
+def _is_deliberate(action: Action) -> bool:
+    """Return whether somebody chose to do something that can break or repair anything."""
+    return not (action.is_routine or action.is_harmless or action.is_automatic or action.verb is Verb.BOOT)
 
 
 def _new_errors(index: CaseIndex) -> Iterator[ErrorMessage]:

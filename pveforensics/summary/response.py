@@ -4,14 +4,13 @@ from collections.abc import Hashable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.common.marks import WITHHELD
-from pveforensics.incidents.action_reach import Bearing
 from pveforensics.incidents.action_results import JudgedAction
+from pveforensics.incidents.bearing import Bearing
 from pveforensics.incidents.disruptions import Disruption
-from pveforensics.incidents.response import IncidentResponse, UnloggedRepair
+from pveforensics.incidents.response import IncidentResponse, UnloggedRepair, has_changed_something
 from pveforensics.incidents.unlogged_changes import Difference, UnloggedChange
 from pveforensics.model import IncidentSummary, join_names
-from pveforensics.model.action_wording import describe_actions, describe_login, name_resource
+from pveforensics.model.action_wording import describe_actions, describe_deed, name_command, name_resource
 from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
@@ -28,7 +27,6 @@ _DELIVERIES = {
     Delivery.FAILED: "{node} could not send a notification at {at}.",
     Delivery.MAIL_SENT: "{node} sent a mail at {at}. Its subject is not logged.",
     Delivery.MAIL_UNDELIVERED: "A mail from {node} was deferred or bounced at {at}, so the alert may have reached nobody.",
-    Delivery.NO_TARGET: "No notification could be sent, because no usable target was configured.",
 }
 _UNLOGGED_CHANGES = {
     Difference.MOVED: (
@@ -131,7 +129,7 @@ def _wording_key(judged: JudgedAction) -> Hashable:
 def _write_step(group: _Group) -> ResponseStep:
     first = group[0].action
     actions = [judged.action for judged in group]
-    sentence = describe_actions(actions) + _name_command(actions)
+    sentence = describe_actions(actions) + name_command(actions)
     if len(group) > 1 and len({(action.resource, action.node) for action in actions}) == 1:
         times = "twice" if len(group) == 2 else f"{len(group):,} times"
         sentence += f" ({times}, last at {_time_after(first.at, actions[-1].at)})"
@@ -167,7 +165,7 @@ def _what_followed(group: _Group) -> str:
     if first.result is ActionResult.NO_EFFECT:
         return "The failure persisted."
     if first.result is ActionResult.UNKNOWN:
-        return "No effect on this failure is known." if first.bearing is Bearing.NEARBY else ""
+        return "Its effect is unknown." if first.bearing is Bearing.POSSIBLE else ""
     end = max((judged.disruption.end for judged in group if judged.disruption.end), default=None)
     return _describe_recovery(group, end) if end and first.result is ActionResult.ENDED else ""
 
@@ -188,16 +186,6 @@ def _describe_recovery(group: _Group, end: Instant) -> str:
     subject = "It" if is_own and not action.part else _name_disrupted(disruption, starts_sentence=True)
     preposition = "at" if disruption.is_watched or end == action.end else "by"
     return f"{subject} was {_state_of(disruption)} {preposition} {time}."
-
-
-def _name_command(actions: Sequence[Action]) -> str:
-    """Return the command of a step in parentheses, or only its program, unless the sentence already says as much."""
-    first = actions[0]
-    program = first.command.partition(" ")[0]
-    if first.verb is Verb.RUN or program in ("", "systemctl"):
-        return ""
-    is_whole = WITHHELD not in first.command and all(action.command == first.command for action in actions)
-    return f" (`{first.command}`)" if is_whole else f" (with `{program}`)"
 
 
 def _time_after(step: Instant, at: Instant) -> str:
@@ -221,24 +209,24 @@ def _name_disrupted(disruption: Disruption, *, starts_sentence: bool = False) ->
 
 
 def _describe_detection(response: IncidentResponse) -> str:
-    """Return how the failure showed, whether anybody was notified, and how long the first action took."""
+    """Return how the failure showed, how long the first action took, and whether anybody was notified."""
     milestones = response.milestones
     sentences = []
-    if response.trigger and not response.trigger.login:
-        sentences.append(f"The failure first showed when {describe_actions([response.trigger], names_node=False)}.")
-    if alert := response.notification:
-        sentences.append(_DELIVERIES[alert.delivery].format(node=alert.node, at=alert.at.utc_words()))
-    else:
-        sentences.append("No notification is logged.")
+    if (request := response.revealing_request) and not request.login:
+        sentences.append(f"The failure first showed when {describe_actions([request], names_node=False)}.")
     if milestones.first_sign and milestones.first_action:
         delay = duration_words(max(milestones.first_action.us - _onset_us(response, milestones.first_sign), 0) / SECOND)
         sentences.append(f"The first manual action came {delay} after the first sign.")
+    if (alert := response.notification) and alert.delivery in _DELIVERIES:
+        sentences.append(_DELIVERIES[alert.delivery].format(node=alert.node, at=alert.at.utc_words()))
+    else:
+        sentences.append("No notification is logged.")
     return " ".join(sentences)
 
 
 def _describe_resolution(response: IncidentResponse) -> str:
-    """Return what the steps do not say: that nobody had to act, what is not logged, and how long it all took."""
-    sentences = [*_describe_automatic_recovery(response)] if response.milestones.restored else []
+    """Return what ended the outage, what is not logged about that, and how long it all took."""
+    sentences = [*_describe_ending(response)] if response.milestones.restored else []
     if response.unlogged:
         sentences += _describe_unlogged(response.unlogged)
     elif not response.actions:
@@ -267,19 +255,51 @@ def _onset_us(response: IncidentResponse, first_sign: Instant) -> int:
     return next((start_us for start_us in starts_us if abs(start_us - first_sign.us) <= 2 * SECOND), first_sign.us)
 
 
-def _describe_automatic_recovery(response: IncidentResponse) -> Iterator[str]:
+def _describe_ending(response: IncidentResponse) -> Iterator[str]:
     restarts = response.automatic_restarts
     if restarts:
         guests = {restart.guest for restart in restarts} - {""}
         services = sorted({restart.resource.name for restart in restarts if restart.resource})
         means = sorted({_AUTOMATIC_ACTORS.get(restart.actor, restart.actor) for restart in restarts})
         yield f"Nobody had to act, because {join_names(means)} restarted {list_guests(guests) or join_names(services)}."
+    elif steps := _deciding_steps(response):
+        outage = "failure" if all(disruption.is_of_job for disruption in response.disruptions) else "outage"
+        first, *others = (describe_deed(*step) for step in steps)
+        # One account that took both steps is named once.
+        author = f"{steps[0][0].actor} " if len({step[0].actor for step in steps}) == 1 else ""
+        clauses = (first, *(other.removeprefix(author) for other in others))
+        yield f"The {outage} ended after {' and '.join(clauses)}."
+
+
+def _deciding_steps(response: IncidentResponse) -> list[list[Action]]:
+    """Return the last change of the repair, and the last action of a person after which something worked again."""
+    main = list(filter(_is_manual_repair, response.actions))
+    endings = [judged for judged in main if judged.result is ActionResult.ENDED]
+    if not endings:
+        return []
+    last = [judged for judged in endings if _wording_key(judged) == _wording_key(endings[-1])]
+    changes = [judged for judged in main if has_changed_something(judged) and judged.action.at < last[0].action.at]
+    # That a job was run again says nothing about what had been wrong.
+    is_rerun = last[0].disruption.is_of_job and not has_changed_something(last[0])
+    return [list(map(_in_brief, step)) for step in (changes[-1:], [] if is_rerun else last) if step]
+
+
+def _is_manual_repair(judged: JudgedAction) -> bool:
+    return judged.result.is_credited and not judged.action.is_automatic and not judged.disruption.is_side_effect
+
+
+def _in_brief(judged: JudgedAction) -> Action:
+    """Return an action without the login and the state of a file, which its step has."""
+    action = judged.action
+    detail = "" if action.trace is ActionTrace.FILE_TIME and not action.change else action.detail
+    return replace(action, actor=action.author, login=None, detail=detail)
 
 
 def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:
     disruption = repair.disruption
-    logins = join_names(sorted(set(map(describe_login, repair.logins))))
-    if repair.change and repair.change.difference is Difference.UNLOCKED:
+    if repair.has_unclear_command:
+        yield "The logs do not show which of the commands was the repair."
+    elif repair.change and repair.change.difference is Difference.UNLOCKED:
         yield "The unlock itself is not logged."
     elif repair.change:
         attempt = "that run" if repair.change.attempt.is_automatic else "the last attempt"
@@ -293,5 +313,3 @@ def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:
         yield f"No logged action explains the recovery of {_name_disrupted(disruption)}{when}."
         if not disruption.guest:
             yield "The fault may have ended by itself, or through work that leaves no log line."
-    if logins and not (repair.change and repair.change.attempt.login):
-        yield f"Around that time, {logins}."

@@ -1328,6 +1328,21 @@
         reason: 'could not deserialize configuration'
   not:
     - 'INFO: notified via target `ops-mail`'
+- id: notification-failed-in-library
+  kind: notification.failed
+  says: A notification could not be delivered. The library logs under the name perl, with the PID of its caller.
+  match: '^could not notify via target `(?P<target>[\w.@-]+)`: (?P<reason>.+)'
+  general: true
+  versions: PVE 8.1 and later
+  source: 'proxmox/proxmox:proxmox-notify/src/lib.rs; proxmox/proxmox-perl-rs:common/src/logger.rs'
+  severity: warning
+  samples:
+    - line: 'Mar 14 02:13:07 alpha perl[1679]: could not notify via target `ops-smtp`: permanent error (535)'
+      fields:
+        target: 'ops-smtp'
+        reason: 'permanent error (535)'
+  not:
+    - 'Mar 14 02:13:07 alpha perl[1679]: notified via target `pager`'
 - id: mail-undelivered
   kind: mail.undelivered
   says: The node could not deliver a mail message.

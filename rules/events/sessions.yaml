@@ -104,3 +104,35 @@
       fields: {}
   not:
     - 'Mar 14 02:12:11 alpha postfix/smtp[900]: 4B1C22A0: to=<ops@example.com>, relay=none, delay=30, dsn=4.4.1, status=deferred (Connection timed out)'
+
+- id: timer-run
+  kind: timer.run
+  says: A timer started or finished a maintenance job that reloads or restarts services.
+  program: [systemd]
+  pid: '1'
+  match: '^(?P<phase>Starting|Finished) (?:[\w-]+\.service - )?(?P<desc>Rotate log files|Daily PVE download activities|Daily apt upgrade and clean activities)\.'
+  routine: true
+  versions: all
+  source: 'systemd/systemd:src/core/job.c; the descriptions come from logrotate.service, pve-daily-update.service and apt-daily-upgrade.service'
+  severity: info
+  samples:
+    - line: 'Mar 14 00:00:04 alpha systemd[1]: Starting logrotate.service - Rotate log files...'
+      fields: {phase: Starting, desc: Rotate log files}
+  not:
+    - 'Mar 14 00:00:04 alpha systemd[1]: Started logrotate.timer - Daily rotation of log files.'
+
+- id: cron-administration
+  kind: cron.command
+  says: Cron started a command that manages guests or services. The line does not show its result.
+  program: [cron, crond]
+  match: '^\(root\) CMD \((?:.*[ /])?(?:qm|pct|vzdump|ha-manager|systemctl) '
+  general: true
+  routine: true
+  versions: all
+  source: 'Debian package cron: do_command.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (/usr/sbin/qm start 100)'
+      fields: {}
+  not:
+    - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (cd / && run-parts --report /etc/cron.hourly)'

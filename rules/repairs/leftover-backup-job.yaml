@@ -1,6 +1,6 @@
 id: leftover-backup-job
 stage: leftovers
-goal: Enable backup job {job} again. It is disabled, and jobs.cfg was last changed at {at}.
+goal: Enable backup job {job} again. It is disabled, and it was likely changed at {at}.
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
@@ -30,3 +30,10 @@ examples:
       alpha/var/log/pveproxy/access.log: |
         192.0.2.40 - root@pam [14/03/2026:02:12:00 +0000] "PUT /api2/extjs/cluster/backup/nightly HTTP/1.1" 200 25
     expect: {commands: [pvesh set /cluster/backup/nightly --enabled 1]}
+  - name: a retired job stays in the file, and another one was edited
+    base: repaired-start
+    files:
+      alpha/etc/pve/jobs.cfg: "vzdump: nightly\n\tschedule 02:30\n\tall 1\n\tstorage nas\n\nvzdump: retired\n\tschedule 04:00\n\tall 1\n\tenabled 0\n\tprune-backups keep-last=1\n\tstorage nas\n"
+      alpha/var/log/pveproxy/access.log: |
+        192.0.2.40 - root@pam [14/03/2026:02:12:00 +0000] "PUT /api2/extjs/cluster/backup/nightly HTTP/1.1" 200 25
+    expect: {repair: false}

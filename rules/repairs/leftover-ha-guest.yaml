@@ -23,9 +23,22 @@ steps:
     command: pvesr status --guest {vmid}
     expect: each job is enabled, its state is `OK`, and `LastSync` is recent.
     otherwise: Stop until it is.
+  - role: check
+    when: is_replicated
+    text: Check that no HA rule or group sends {every_guest} to a node without its disks.
+    on: "{node}"
+    command: grep -s . /etc/pve/ha/rules.cfg /etc/pve/ha/groups.cfg
+    expect: any rule or group for {guest} names only nodes from the list {disk_nodes}.
+    otherwise: Remove the other nodes from it first.
   - role: change
     when: [state=removed, is_running]
+    unless: is_replicated
     text: Add {every_guest} to HA. Then restore any HA rule or group that applied before.
+    on: "{node}"
+    command: ha-manager add {guest} --state started
+  - role: change
+    when: [state=removed, is_running, is_replicated]
+    text: Add {every_guest} to HA. Then limit it to the nodes that have its disks ({disk_nodes}) with a strict rule or a restricted group. Do not restore a rule that names another node.
     on: "{node}"
     command: ha-manager add {guest} --state started
   - role: change
@@ -75,3 +88,13 @@ examples:
       alpha/var/log/daemon.log: |
         Mar 14 02:12:00 alpha pve-ha-crm[1950]: removing stale service 'vm:100' (no config)
     expect: {repair: false}
+  - name: its disk is replicated to one of two other nodes
+    base: repaired-start
+    files:
+      alpha/etc/pve/storage.cfg: "zfspool: tank\n\tpool tank\n\tcontent images\n"
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: "name: web\nonboot: 1\nscsi0: tank:vm-100-disk-0\n"
+      alpha/etc/pve/replication.cfg: "local: 100-0\n\ttarget beta\n\tsource alpha\n"
+      alpha/etc/pve/ha/resources.cfg: "vm: 101\n\tstate started\n"
+      alpha/var/log/daemon.log: |
+        Mar 14 02:12:00 alpha pve-ha-crm[1950]: removing stale service 'vm:100' (no config)
+    expect: {commands: [grep -s . /etc/pve/ha/rules.cfg, ha-manager add vm:100 --state started], says: ["have its disks (alpha,beta)"]}

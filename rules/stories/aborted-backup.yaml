@@ -8,6 +8,7 @@ sentences:
     link: ended early
   - text: "The logs do not show what killed it."
     when: run.fields.how=killed
+    unless: has_trigger
   - text: "It skipped {run.fields.skipped}."
     link: skipped
 examples:

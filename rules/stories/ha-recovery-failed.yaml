@@ -6,7 +6,7 @@ when: start_failed
 sentences:
   - text: "{moved.at}, HA moved {guests} from {source} to {target}."
     link: HA moved
-  - text: "A recovery moves only the configuration, and {target} lacked a disk of the guest[[ on storage {local_storage}]]."
+  - text: "A recovery moves only the configuration, and {target} lacked a disk of {guests}[[ on storage {local_storage}]]."
     when: [rule=started-without-its-disk, moved]
   - text: "The replica is on {replica_nodes}, but HA does not consider disks when it chooses a node."
     when: [rule=started-without-its-disk, moved]
@@ -16,9 +16,9 @@ sentences:
       - "{start_failed.at}, HA failed to start {guests} on {start_failed}[[ with the error {start_error}]]."
     link: failed
   - role: effect
-    text: "HA then relocated the guest to {retry_failed}, where the last start failed {retry_failed.at}."
+    text: "HA then relocated {guests} to {retry_failed}, where the last start failed {retry_failed.at}."
   - role: effect
-    text: "{gave_up.at}, HA put the guest into the error state, in which it makes no further attempt."
+    text: "{gave_up.at}, HA put {guests} into the error state, in which it makes no further attempt."
     link: error state
 examples:
   - name: the disk stayed on the fenced node
@@ -34,7 +34,7 @@ examples:
         - "At 02:13:05, HA moved CT 107 from alpha to beta."
         - "moves only the configuration, and beta lacked a disk"
         - "failed at 02:13:16 with “no such logical volume pve/vm-107-disk-0”"
-        - "At 02:13:45, HA put the guest into the error state"
+        - "At 02:13:45, HA put CT 107 into the error state"
       never: [could not be started by HA]
   - name: a missing bridge is not a missing disk
     lines:
@@ -57,4 +57,4 @@ examples:
       beta: |
         Mar 14 02:13:46 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C459:vzstart:107:root@pam: bridge 'vmbr7' does not exist
         Mar 14 02:13:46 beta pve-ha-lrm[2300]: unable to start service ct:107
-    expect: {says: [failed to start CT 107 on alpha, "relocated the guest to beta, where the last start failed at 02:13:46"]}
+    expect: {says: [failed to start CT 107 on alpha, "relocated CT 107 to beta, where the last start failed at 02:13:46"]}

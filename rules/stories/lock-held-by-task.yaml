@@ -13,7 +13,7 @@ sentences:
       - "That task did not finish, and it held the lock of the guest while it waited."
     cite: lock
   - role: effect
-    text: "{failure.at}, the guest could not be {lock.fields.refused} because of this lock."
+    text: "{failure.at}, {guests} could not be {lock.fields.refused} because of this lock."
     link: because of this lock
     covers: [lock-file-timeout, guest-locked, guest-start-failed, task-failed]
 examples:

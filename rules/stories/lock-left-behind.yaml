@@ -11,7 +11,7 @@ sentences:
       - "The task that set it failed with “{lock.fields.error}”, and left the lock behind."
       - "A task removes its lock as its last step, so an interrupted task leaves the guest locked."
   - role: effect
-    text: "{start_refused.at}, a start of the guest was refused because of this lock."
+    text: "{start_refused.at}, a start of {guests} was refused because of this lock."
     link: was refused
 examples:
   - name: an interrupted backup blocks the next start
@@ -28,4 +28,4 @@ examples:
     expect:
       says:
         - "VM 100 (web) still has a backup lock"
-        - "a start of the guest was refused because of this lock"
+        - "was refused because of this lock"

@@ -10,7 +10,8 @@ sentences:
     link: without a shutdown
   - text: "A power loss, a hardware reset or a sudden kernel crash can stop a node before it logs anything."
     unless: [has_later_fault, responder]
-  - text: "The node may have been reset manually, because {responder} had logged in during the failure. The logs do not confirm that."
+  - text: "The node may have been reset manually, because somebody had logged in during the failure. The logs do not confirm that."
+    when: responder
     link: logged in
   - role: recovery
     text: "{nodes} booted again {booted.at}[[ and rejoined the cluster {rejoined.at}]]."

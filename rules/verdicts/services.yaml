@@ -28,7 +28,7 @@
 - kinds: [ssh_root_refused]
   verdict: depends
   when: It is harmless unless the address belongs to another node, which logs in as root for migration and replication.
-- kinds: [session.closed, notification.sent, mail.sent]
+- kinds: [session.closed, notification.sent, mail.sent, timer.run]
   verdict: harmless
 - kinds: [session.opened]
   verdict: depends
@@ -36,7 +36,7 @@
 - kinds: [sudo.command]
   where: {user: ceph}
   verdict: harmless
-- kinds: [sudo.command, storage.unmounted]
+- kinds: [sudo.command, cron.command, storage.unmounted]
   verdict: depends
   when: It is harmless if the command was intended.
 - kinds: [ssh_password_login]

@@ -15,7 +15,7 @@ from query_outputs import query_output
 from pveforensics.case.document import document_json, make_document
 from pveforensics.compare.baselines import read_configuration
 from pveforensics.errors import UsageError
-from pveforensics.incidents.causes.change_reach import Footing
+from pveforensics.incidents.causes.footing import Footing
 from pveforensics.model import Options
 from pveforensics.model.changes import ChangeRole
 from pveforensics.pipeline import analyze
@@ -269,14 +269,14 @@ def test_an_all_clear_names_the_last_change_but_no_refused_request_and_no_secret
 def test_a_request_names_the_author_of_a_file_but_an_open_login_does_not(node, examine):
     node.write(
         "commands/last.txt",
-        f"bo pts/0 192.0.2.9 {stamp(node.now - 60)} - {stamp(node.now + 30)} (00:01)\n\nwtmp begins {stamp(START)}\n",
+        f"root pts/0 192.0.2.9 {stamp(node.now - 60)} - {stamp(node.now + 30)} (00:01)\n\nwtmp begins {stamp(START)}\n",
     )
     node.write("etc/hosts", "127.0.0.1 localhost\n")
     node.edit(STORAGES, "iso", "backup")
     request = '::1 - ada@pve [03/02/2026:02:40:30 +0000] "PUT /api2/extjs/storage/spare HTTP/1.1" 200 25\n'
     node.write("var/log/pveproxy/access.log", request)
     authors = {change.name: (change.actor, change.open_logins) for change in examine().history.changes}
-    assert authors == {"/etc/hosts": (None, ("bo",)), f"/{STORAGES}": ("ada@pve", ())}
+    assert authors == {"/etc/hosts": (None, ("root",)), f"/{STORAGES}": ("ada@pve", ())}
 
 
 def test_the_copy_of_a_package_upgrade_gives_an_old_value(node, examine):

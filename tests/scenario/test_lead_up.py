@@ -61,7 +61,7 @@ def test_a_high_value_is_notable_only_by_comparison(values, usual, is_notable):
     assert GaugeCourse(CPU, points, points, usual).is_notable is is_notable
 
 
-def test_normal_load_is_stated_if_a_node_went_down_for_an_unknown_reason(tmp_path):
+def test_a_normal_load_is_only_in_the_full_report(tmp_path):
     boot = "kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"
     messages = {
         "01:00:00": boot,
@@ -76,7 +76,9 @@ def test_normal_load_is_stated_if_a_node_went_down_for_an_unknown_reason(tmp_pat
     samples = [journal_line("pve2-node/alpha", at, cpu=0.1).rstrip() for at in range(log_end - 200, log_end, 10)]
     bundle = tmp_path / "node.tgz"
     bundle.write_bytes(tarball({"alpha/syslog": log.encode(), f"alpha/{JOURNAL}": "\n".join([*samples, ""]).encode()}))
-    assert "Before the failure, alpha had" in pveforensics.analyze(bundle).to_markdown()
+    report = pveforensics.analyze(bundle)
+    assert "Before the failure, alpha had" in report.to_json()
+    assert "Before the failure" not in report.to_markdown()
 
 
 LOST_LINK = "corosync[800]:   [KNET  ] link: host: 2 link: 0 is down", "pmxcfs[900]: [status] notice: node lost quorum"

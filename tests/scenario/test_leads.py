@@ -91,7 +91,7 @@ def test_an_unknown_line_in_place_of_the_cause_is_on_the_first_screen_and_harmle
 
 def test_many_messages_do_not_displace_an_action_and_later_ones_are_no_leads():
     earlier = (f"05:59:5{number} {name}d[7]: the probe failed" for number, name in enumerate("abcd"))
-    found = leads(analyze(log(f"05:50:00 {SUDO}", *earlier, *LOST_LINK, f"06:00:20 {ODD_ERROR}")))
+    found = leads(analyze(log(f"05:57:00 {SUDO}", *earlier, *LOST_LINK, f"06:00:20 {ODD_ERROR}")))
     assert len(found) == 3
     assert "jlee" in found[0]
     assert "frobd" not in " ".join(found)
@@ -113,8 +113,8 @@ OLD = SIX_O_CLOCK_S - 10**6
 @pytest.mark.parametrize(
     ("failure", "path", "columns", "is_lead"),
     [
-        (RESET, "/etc/sysctl.d/tuning.conf", {}, True),
-        (RESET, "/etc/modprobe.d/vfio.conf", {}, True),
+        (RESET, "/etc/sysctl.d/tuning.conf", {}, False),
+        (RESET, "/etc/modprobe.d/vfio.conf", {}, False),
         (RESET, "/etc/hosts", {}, False),
         (RESET, "/etc", {"type": "directory", "mode": "0755", "modified": OLD}, False),
         (LOST_LINK, "/etc/network/interfaces", {}, True),
@@ -142,7 +142,7 @@ def test_an_attempt_at_a_repair_is_no_lead_of_the_same_incident():
         if any("jlee" in lead.text for lead in incident.leads)
         and any("jlee" in step.text for step in incident.response)
     ]
-    assert "jlee" in screen(case)
+    assert any("jlee" in step.text for incident in case.summary.incidents for step in incident.response)
     assert told_twice == []
 
 

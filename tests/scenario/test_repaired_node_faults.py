@@ -67,7 +67,7 @@ def test_a_hang_lasts_until_the_restart_that_ended_it():
     assert incident.headline.endswith("VM 100 was unavailable for at least 11 min 1 s.")
     assert "was stopped at 02:15:01 and restarted at 02:16:01." in story(incident)
     assert credited(incident) == [(900, "prepared"), (960, "ended")]
-    assert incident.resolution.startswith("Service was restored")
+    assert incident.resolution.startswith("The outage ended after ada@pve started VM 100")
     assert [row.duration_s for row in report.downtimes] == [601, 60]
 
 

@@ -154,15 +154,17 @@ def test_recorded_repairs(recording, beginning, result):
 def test_a_repair_without_a_trace_is_not_invented():
     resolution = leading(recorded_case("shutdown-holds-lock")).resolution
     assert "do not show whether anything was changed" in resolution
-    assert "root was logged in from 10.170.0.1" in resolution
+    assert "10.170.0.1" not in resolution
     assert "do not show whether anything was changed" in leading(recorded_case("config-db-duplicate")).resolution
 
 
 def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
     log = failed_start()
     log.login(300, 400, "wilhelmina", "198.18.7.9")
+    log.sudo(305, "bash", "wilhelmina")
     log.restart(310, "pvedaemon")
-    log.sudo(500, "cp /root/tulip /etc/hosts", "bartholomew")
+    log.sudo(905, "unlock tulip", "bartholomew")
+    log.sudo(920, "rm /srv/okrendal/bmw.img", "bartholomew")
     log.update(910, 100, "-hookscript zanzibar:snippets/quixote.sh")
     log.update(930, 100, "-net0 virtio,bridge=xylophone")
     write_tree({path: text.encode() for path, text in log.files().items()}, tmp_path / "bundle")
@@ -175,11 +177,12 @@ def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
 
     direct = outputs("analyze", "bundle", "--json", "r.json")
     assert all("set the cores option of" in text and "wilhelmina" in text and "tulip" not in text for text in direct)
+    assert "/srv/okrendal/bmw.img" in direct[2]
     assert '<circle class="act-ended"' in direct[1]
     assert direct[2].count("TODO") == 4
     assert "First sign, at 02:03:2" in direct[2]
     assert outputs("render", "r.json")[1:] == direct[1:]
-    private = ("wilhelmina", "bartholomew", "198.18.7.9", "zanzibar", "quixote", "xylophone")
+    private = ("wilhelmina", "bartholomew", "198.18.7.9", "zanzibar", "quixote", "xylophone", "okrendal", "bmw.img")
     for text in (*outputs("analyze", "bundle", "--redact"), *outputs("render", "r.json", "--redact")):
         assert "set the cores option of" in text
         assert [name for name in private if name in text] == []

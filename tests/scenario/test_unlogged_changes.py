@@ -64,14 +64,14 @@ def test_an_edit_in_the_second_of_the_start_came_first(fraction):
     assert [step.result for step in leading(case(files)).response] == ["prepared", "ended"]
 
 
-def test_a_single_start_after_a_failed_one_names_the_open_login():
+def test_a_single_start_after_a_failed_one_does_not_name_an_open_login():
     log = RepairLog()
     log.task(200, "qmstart", 100, status=TOO_MANY_CORES)
     log.login(800, 1000)
     log.task(960, "qmstart", 100)
     resolution = leading(log.analyze()).resolution
     assert "do not show whether anything was changed" in resolution
-    assert "root was logged in from 192.0.2.5" in resolution
+    assert "root" not in resolution
 
     log.update(900, 100, "-cores 2")
     assert "before the last attempt" not in leading(log.analyze()).resolution

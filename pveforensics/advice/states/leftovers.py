@@ -10,6 +10,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.actions.cluster import MAINTENANCE_MODE
 from pveforensics.history.cluster.ha_daemons import still_disarmed
+from pveforensics.history.jobs.tasks import storage_of_backup_job
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import ClosedBy, Finding, GuestState, NodeState, RepairStage, Status
 from pveforensics.model.actions import Action, Verb
@@ -132,7 +133,13 @@ def _guests_outside_ha(context: StateContext) -> Iterator[_Override]:
             continue  # The next recovery would move the guest away from its disks.
         facts = {**context.guest_facts(guest), "state": state, "is_running": guest in running}
         facts["is_replicated"] = is_replicated
+        facts["disk_nodes"] = _nodes_with_disks(context, configured.vmid, configured.node)
         yield _Override("leftover-ha-guest", guest, action.at, facts, [guest])
+
+
+def _nodes_with_disks(context: StateContext, vmid: str, node: str) -> str:
+    ends = (end for job in context.configuration.jobs_of(vmid) for end in (job.source, job.target))
+    return ",".join(sorted({node, *ends} - {""}))
 
 
 def _ha_modes(context: StateContext) -> Iterator[_Override]:
@@ -185,16 +192,36 @@ def _disabled_settings(context: StateContext) -> Iterator[_Override]:
     for name, storage in (context.configuration.storages or {}).items():
         if storage.disabled:
             yield _Override("leftover-storage", name, edited, {"storage": name}, [name])
-    edited = _last_edit(context, "/etc/pve/jobs.cfg")
-    for name, job in sections_of(context.view, "jobs_cfg").rows.items():
-        if job["_type"] == "vzdump" and job["enabled"] == "0":
-            scope = scope_of_options(job.values)
-            guests = context.configuration.guests.values()
-            included = (guest.sid for guest in guests if scope.selects(context.view, guest.vmid, guest.node))
-            yield _Override("leftover-backup-job", name, edited, {"job": name}, [scope.storage, *included])
     firewall = current_versions(context.view).get(FileId(CLUSTER_FIREWALL))
     if firewall and firewall.settings.get(("firewall:cluster", "enable"), UNSET).text == "0":
         yield _Override("leftover-firewall", "firewall", _last_edit(context, CLUSTER_FIREWALL), {})
+
+
+def _disabled_backup_jobs(context: StateContext) -> Iterator[_Override]:
+    """Yield the disabled jobs that are known to have been in use. All jobs share one file, and retired ones stay in it."""
+    edited = _last_edit(context, "/etc/pve/jobs.cfg")
+    requests = dict(_last_actions(context, ResourceKind.BACKUP_JOB, Verb.CHANGE))
+    jobs = {name: job for name, job in sections_of(context.view, "jobs_cfg").rows.items() if job["_type"] == "vzdump"}
+    storages = [job["storage"] for job in jobs.values()]
+    for name, job in jobs.items():
+        if job["enabled"] != "0":
+            continue
+        is_sole_writer = storages.count(job["storage"]) == 1
+        was_in_use = len(jobs) == 1 or (is_sole_writer and _was_written_before(context, job["storage"], edited))
+        saved = edited if was_in_use else None
+        at = requests[name].at if name in requests else saved
+        scope = scope_of_options(job.values)
+        guests = context.configuration.guests.values()
+        included = (guest.sid for guest in guests if scope.selects(context.view, guest.vmid, guest.node))
+        yield _Override("leftover-backup-job", name, at, {"job": name}, [scope.storage, *included])
+
+
+def _was_written_before(context: StateContext, storage: str, at: Instant | None) -> bool:
+    """Return whether a backup to a storage began in the week before a time."""
+    starts = context.view.events_of_all("backup.job_start") if at else ()
+    return any(
+        at and 0 <= at.us - began.us <= 8 * DAY and storage_of_backup_job(start) == storage for began, start in starts
+    )
 
 
 def _disabled_autostarts(context: StateContext) -> Iterator[_Override]:
@@ -242,6 +269,7 @@ _FINDERS = (
     _stopped_services,
     _failed_autostarts,
     _disabled_settings,
+    _disabled_backup_jobs,
     _ceph_flags,
     _disabled_replication,
     _ha_modes,

@@ -4,16 +4,20 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.history.actions import cluster, collected, commands, edits, nodes, tasks
-from pveforensics.history.actions.logins import logins_at
+from pveforensics.history.actions.logins import sole_login
+from pveforensics.history.actions.resources import vmids_in
+from pveforensics.history.actions.schedules import mark_scheduled
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change
-from pveforensics.model.actions import HA, Action, ActionTrace, Verb
-from pveforensics.model.dependencies import Resource
+from pveforensics.model.actions import HA, SCHEDULER, Action, ActionTrace, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import SECOND
 
 SOURCES: tuple[Callable[[TimelineIndex], Iterable[Action]], ...] = (
     commands.find_commands,
+    commands.find_cron_commands,
     commands.find_unlocks,
     tasks.find_tasks,
     tasks.find_aborts,
@@ -56,6 +60,19 @@ _IMPLIED_VERBS = {
     Verb.SHUT_DOWN: (Verb.STOP, Verb.REBOOT),
     Verb.STOP: (Verb.SHUT_DOWN, Verb.DISABLE),
 }
+_HA_REQUESTS = (Verb.DISABLE, Verb.START, Verb.STOP)
+"""What a change of the HA resource of a guest can turn out to be."""
+_MOST_OPEN_CHAINS = 3
+_WRITTEN_WITH = {
+    ResourceKind.ACCOUNT: ("file:/etc/pve/user.cfg", "file:/etc/passwd", "file:/etc/shadow", "file:/etc/group"),
+    ResourceKind.BACKUP_JOB: ("file:/etc/pve/jobs.cfg",),
+    ResourceKind.GUEST: ("file:/etc/pve/ha/",),
+    ResourceKind.HA_GROUP: ("file:/etc/pve/ha/",),
+    ResourceKind.HA_RULE: ("file:/etc/pve/ha/",),
+    ResourceKind.SERVICE: ("file:/etc/systemd/system/", "service:corosync-qdevice"),
+    ResourceKind.STORAGE: ("file:/etc/pve/storage.cfg",),
+}
+"""The other resources on which an action on each kind leaves a trace."""
 _EXECUTORS = ("", "root@pam", HA)
 """A command in a shell and a request to HA are carried out under these names, whoever asked."""
 
@@ -63,10 +80,21 @@ _EXECUTORS = ("", "root@pam", HA)
 def find_actions(view: TimelineIndex, changes: Sequence[Change]) -> tuple[Action, ...]:
     """Return the actions of all nodes in order of time."""
     traces = [trace for source in SOURCES for trace in source(view)]
+    traces = [_with_origin(view, trace) for trace in traces]
     traces += edits.actions_of_changes(changes)
     traces.sort(key=lambda trace: (_latest_us(trace), trace.trace))
-    actions = (_with_inferred_actor(view, action) for action in _join_traces(traces))
-    return tuple(sorted(actions, key=lambda action: action.at.us))
+    actions = sorted(_without_side_effects(list(_join_traces(traces))), key=lambda action: action.at.us)
+    return tuple(_with_inferred_actor(view, action) for action in mark_scheduled(view, actions))
+
+
+def _with_origin(view: TimelineIndex, trace: Action) -> Action:
+    """Return a task of root@pam with the account of the shell that ran its tool, or as the work of a scheduled job."""
+    if trace.actor != "root@pam" or not trace.guest:
+        return trace
+    for _, origin in view.events_between(trace.node, trace.at.us - SECOND, trace.at.us + SECOND, "journal_origin"):
+        if origin.fields["vmid"] == trace.guest.partition(":")[2]:
+            return replace(trace, actor=origin.fields["user"] or SCHEDULER)
+    return trace
 
 
 def _latest_us(trace: Action) -> int:
@@ -77,17 +105,23 @@ def _latest_us(trace: Action) -> int:
 def _join_traces(traces: Iterable[Action]) -> Iterator[Action]:
     """Yield each action once, with the time and actor of its first trace and the result of its last."""
     chains: list[list[Action]] = []
-    newest: dict[Resource | None, list[Action]] = {}
+    by_resource: dict[Resource | None, list[list[Action]]] = {}
     for trace in traces:
-        chain = newest.get(trace.resource) if trace.resource else None
-        if chain and _is_part_of(chain[-1], trace):
+        own = by_resource.setdefault(trace.resource, []) if trace.resource else []
+        if own and _is_part_of(own[-1][-1], trace):
             continue
-        if chain and _continues(chain, trace):
+        # HA can take so long to notice a request that the next command comes first.
+        open_chains = own[-_MOST_OPEN_CHAINS:] if trace.trace is ActionTrace.HA_STATE else own[-1:]
+        if chain := next((chain for chain in reversed(open_chains) if _continues(chain, trace)), None):
             chain.append(trace)
         else:
-            newest[trace.resource] = [trace]
-            chains.append(newest[trace.resource])
-    return map(_as_one_action, chains)
+            own.append([trace])
+            chains.append(own[-1])
+    return (_as_one_action(chain) for chain in chains if not _is_bare_cron_line(chain))
+
+
+def _is_bare_cron_line(chain: Sequence[Action]) -> bool:
+    return len(chain) == 1 and chain[0].actor == SCHEDULER and chain[0].trace is ActionTrace.REQUEST
 
 
 def _is_part_of(task: Action, trace: Action) -> bool:
@@ -107,8 +141,9 @@ def _continues(chain: Sequence[Action], trace: Action) -> bool:
             return trace.at.us // SECOND == last.at.us // SECOND and not (trace.change and trace.change.key)
         # A task saves its file before it ends, so a later time is the next attempt at a repair.
         return last.end is None or trace.at.us <= last.end.us
-    is_same_verb = first.verb in (trace.verb, Verb.RUN) or trace.verb in _IMPLIED_VERBS.get(first.verb, ())
-    return is_same_verb and last.trace < trace.trace and last.has_succeeded is not False
+    is_ha_edit = first.verb is Verb.CHANGE and first.detail == cluster.IN_HA
+    implied = _HA_REQUESTS if is_ha_edit else _IMPLIED_VERBS.get(first.verb, ())
+    return trace.verb in (first.verb, *implied) and last.trace < trace.trace and last.has_succeeded is not False
 
 
 def _as_one_action(chain: Sequence[Action]) -> Action:
@@ -118,7 +153,7 @@ def _as_one_action(chain: Sequence[Action]) -> Action:
         action = replace(action, evidence=evidence, change=action.change or trace.change)
         if trace.trace is ActionTrace.FILE_TIME:
             continue
-        if action.verb in (Verb.CHANGE, Verb.RUN) or trace.verb is Verb.REBOOT:
+        if action.verb is Verb.CHANGE or trace.verb is Verb.REBOOT:
             action = replace(action, verb=trace.verb, part=trace.part, detail=trace.detail)
         if trace.trace is ActionTrace.TASK:
             action = replace(action, node=trace.node, detail=trace.detail or action.detail)
@@ -127,14 +162,46 @@ def _as_one_action(chain: Sequence[Action]) -> Action:
     return action
 
 
+def _without_side_effects(actions: Sequence[Action]) -> Iterator[Action]:
+    """Yield the actions, except for the traces that one of them left on other resources."""
+    origins = (action for action in actions if action.resource and action.trace is not ActionTrace.FILE_TIME)
+    by_time = SpanIndex(origins, _period_of_effects)
+    for action in actions:
+        is_anonymous = not action.actor and action.trace >= ActionTrace.EFFECT
+        is_saved_file = action.change is not None and action.change.is_about("file")
+        concurrent = by_time.around(action.at) if is_anonymous or is_saved_file else ()
+        if not any(_has_left(origin, action) for origin in concurrent):
+            yield action
+
+
+def _period_of_effects(action: Action) -> Span:
+    """Return when an action can have left traces. HA notices a request after its file was saved."""
+    lead_us = cluster.HA_ROUND_US + SECOND if action.trace is ActionTrace.HA_STATE else 2 * SECOND
+    return action.at.us - lead_us, action.last_us + 3 * SECOND
+
+
+def _has_left(origin: Action, trace: Action) -> bool:
+    """Return whether a trace is only what a program wrote or ran to carry out another action."""
+    resource = origin.resource
+    if resource is None or origin is trace or (trace.node and trace.node != origin.node):
+        return False
+    if trace.operands and origin.trace < ActionTrace.EFFECT:
+        is_work_on_disks = origin.guest and origin.verb is not Verb.START
+        is_of_its_guest = is_work_on_disks and origin.guest.partition(":")[2] in vmids_in(trace.operands)
+        return bool(is_of_its_guest) or not set(origin.operands).isdisjoint(trace.operands)
+    if resource.kind is ResourceKind.SERVICE and resource.name != "corosync":
+        return origin.verb in (Verb.ENABLE, Verb.DISABLE) and trace.trace is ActionTrace.FILE_TIME
+    is_outside_ha = bool(origin.guest) and not origin.is_ha_request
+    return not is_outside_ha and str(trace.resource).startswith(_WRITTEN_WITH.get(resource.kind, ()))
+
+
 def _with_inferred_actor(view: TimelineIndex, action: Action) -> Action:
-    """Return an action that names nobody with the only account that was logged in then, if there is one."""
-    if action.actor or action.verb is Verb.BOOT:
+    """Return an action that names nobody with the account of the only login that can have been used."""
+    if action.actor or action.is_scheduled or action.verb is Verb.BOOT:
         return action
     first_us = action.at.us - (cluster.HA_ROUND_US if action.trace is ActionTrace.HA_STATE else SECOND)
     node = "" if action.trace in (ActionTrace.HA_COMMAND, ActionTrace.HA_STATE) else action.node
-    logins = logins_at(view, node, first_us, _latest_us(action))
-    if len({(login.user, login.address) for login in logins}) != 1:
+    login = sole_login(view, node, first_us, _latest_us(action))
+    if login is None:
         return action
-    login = logins[-1]
     return replace(action, actor=login.user, login=login, evidence=(*action.evidence, *login.evidence))

@@ -6,21 +6,24 @@ from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource
 from pveforensics.history.cluster.quorum import is_short_of_votes, windows_without_quorum
+from pveforensics.index.by_node import remembered
 from pveforensics.index.rings import ring_memberships
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.web_requests import WebRequest, web_requests
 from pveforensics.model import ClosedBy, Event
-from pveforensics.model.actions import HA_STACK, QUORUM, Action, ActionTrace, Verb
+from pveforensics.model.actions import HA, HA_STACK, QUORUM, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 HA_ROUND_US = 10 * SECOND
 """The HA manager notices a request within this time."""
 MAINTENANCE_MODE = "the maintenance mode"
+IN_HA = "in HA"
 
 _REQUESTS_OF_TRANSITIONS = {
-    ("error", "stopped"): (Verb.DISABLE, "in HA"),
-    ("recovery", "stopped"): (Verb.DISABLE, "in HA"),
+    ("error", "stopped"): (Verb.DISABLE, IN_HA),
+    ("recovery", "stopped"): (Verb.DISABLE, IN_HA),
     ("started", "request_stop"): (Verb.STOP, "through HA"),
     ("stopped", "request_start"): (Verb.START, "through HA"),
     ("stopped", "started"): (Verb.START, "through HA"),
@@ -33,10 +36,29 @@ def find_ha_requests(view: TimelineIndex) -> Iterator[Action]:
     """Yield what HA was asked to do."""
     kinds = ("crm_service_state_changed", "ha_service_added", "ha_service_removed", "ha_service_location_updated")
     for at, event in view.events_of_all(*kinds):
-        yield from _request_for_guest(at, event)
+        yield from (_with_requester(view, request) for request in _request_for_guest(at, event))
     for at, event in view.events_of_all("crm_command"):
-        yield from _crm_command(at, event)
+        is_rebalancing = view.times_of(event.node, "ha_auto_rebalance").any_between(at.us - HA_ROUND_US, at.us)
+        for command in _crm_command(at, event):
+            yield replace(command, actor=HA) if is_rebalancing and command.verb is Verb.MIGRATE else command
     yield from find_maintenance(view)
+
+
+def _with_requester(view: TimelineIndex, action: Action) -> Action:
+    """Return the addition of a guest to HA with its user. The access log does not say which guest a request added."""
+    recent = _additions(view).between(action.at.us - 3 * HA_ROUND_US, action.at.us) if action.verb is Verb.ADD else []
+    if len({request.user for request in recent}) != 1:
+        return action
+    request = recent[-1]
+    return replace(
+        action, at=request.at, end=action.at, actor=request.user, evidence=request.evidence + action.evidence
+    )
+
+
+@remembered
+def _additions(view: TimelineIndex) -> TimeSequence[WebRequest]:
+    requests = (each for each in web_requests(view) if (each.method, each.path) == ("POST", "cluster/ha/resources"))
+    return TimeSequence(requests, lambda request: request.at)
 
 
 def _request_for_guest(at: Instant, event: Event) -> Iterator[Action]:

@@ -9,11 +9,11 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.actions.commands import interpret_command, is_read_only
+from pveforensics.history.actions.cluster import IN_HA
+from pveforensics.history.actions.commands import interpret_command, is_read_only, with_command
 from pveforensics.history.actions.logins import logins_at
-from pveforensics.history.actions.resources import CONFIGURATION, METADATA, guest_resource, resource_on
+from pveforensics.history.actions.resources import CONFIGURATION, METADATA, guest_resource, resource_on, vmids_in
 from pveforensics.history.changes.edits import find_edits
-from pveforensics.history.changes.logged import changes_zfs_setup
 from pveforensics.history.changes.packages import find_package_changes
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.guests.guest_requests import guest_requests
@@ -37,21 +37,34 @@ _DENIED = "Permission denied"
 _PROXY_RETRY_US = 10 * SECOND
 """pveproxy replaces failed workers every 5 seconds, so a denial that persists is logged again within this time."""
 _RETRY_US = 10 * MINUTE
-_WRITTEN_BY_PMXCFS = "/etc/corosync/corosync.conf"
-_WRITTEN_BY_RELOAD = ("/etc/network/interfaces.d/sdn", "/etc/iproute2/rt_tables.d/ifupdown2_")
+_WRITTEN_BY_PROGRAMS = (
+    "/etc/.git/",
+    "/etc/corosync/corosync.conf",
+    "/etc/cron.d/vzdump",
+    "/etc/iproute2/rt_tables.d/ifupdown2_",
+    "/etc/network/run",
+)
+_WRITTEN_BY_RELOAD = "/etc/network/interfaces.d/sdn"
+_ZFS_SETTINGS = ("zfs set", "zfs inherit", "zfs rename", "zpool set")
+"""These commands are listed as changes, with their values."""
 _SUFFIX_OF_COPY = LazyPattern(r"(?:\.~\d+)?~$|[._-](?:bak|backup|old|orig|save)(?:[._-]?\d[\d._-]*)?$")
 _SAVED_GUEST_FILE = LazyPattern(r"/root/\d+\.conf")
-_GUEST_VOLUME = LazyPattern(r"(?<![a-z])(?:vm|base|subvol)-(?P<vmid>\d+)-")
 _GUEST_UPDATE = LazyPattern(r"update (?P<type>VM|CT) (?P<vmid>\d+):")
 _HA_GUEST = r"cluster/ha/resources/((?:vm|ct):\d+)"
 _REQUESTS = (
     (rf"DELETE {_HA_GUEST}", Verb.REMOVE, ResourceKind.GUEST, "from HA"),
-    (rf"PUT {_HA_GUEST}", Verb.CHANGE, ResourceKind.GUEST, "in HA"),
+    (rf"PUT {_HA_GUEST}", Verb.CHANGE, ResourceKind.GUEST, IN_HA),
     (rf"POST {_HA_GUEST}/(?:migrate|relocate)", Verb.MIGRATE, ResourceKind.GUEST, ""),
     (r"POST nodes/[^/]+/replication/(\d+-\d+)/schedule_now", Verb.START, ResourceKind.JOB, ""),
+    (r"PUT cluster/replication/(\d+-\d+)", Verb.CHANGE, ResourceKind.JOB, ""),
+    (r"DELETE cluster/replication/(\d+-\d+)", Verb.REMOVE, ResourceKind.JOB, ""),
+    (r"PUT cluster/ha/rules/([\w.-]+)", Verb.CHANGE, ResourceKind.HA_RULE, ""),
+    (r"PUT cluster/ha/groups/([\w.-]+)", Verb.CHANGE, ResourceKind.HA_GROUP, ""),
+    (r"PUT cluster/backup/([\w.-]+)", Verb.CHANGE, ResourceKind.BACKUP_JOB, ""),
+    (r"PUT storage/([\w.-]+)", Verb.CHANGE, ResourceKind.STORAGE, ""),
     (r"PUT access/users/([\w.@-]+)(?:/unlock-tfa)?", Verb.CHANGE, ResourceKind.ACCOUNT, ""),
 )
-"""The requests whose user neither a task nor a change of a configuration file names."""
+"""The requests that start no task, and that name what they change more closely than its file does."""
 
 
 class _DatedRow(NamedTuple):
@@ -87,7 +100,7 @@ def find_changed_files(view: TimelineIndex) -> Iterator[Action]:
     changes = _without_saved_copies(list(_changes_apart_from_boots(view, "changed_files")))
     for listed in filterfalse(partial(_is_part_of_reload, view), changes):
         at, node, row, _ = listed
-        if row["path"] == _WRITTEN_BY_PMXCFS or at.us < logs_begin_us.get(node, FOREVER_US):
+        if row["path"].startswith(_WRITTEN_BY_PROGRAMS) or at.us < logs_begin_us.get(node, FOREVER_US):
             continue
         is_unpacked = not _was_written(row) and upgrades[node].any_between(at.us - MINUTE, at.us + MINUTE)
         if not is_unpacked and (node, row["path"], at.us) not in compared:
@@ -213,30 +226,33 @@ def find_network_runs(view: TimelineIndex) -> Iterator[Action]:
 def find_storage_commands(view: TimelineIndex) -> Iterator[Action]:
     """Yield the commands that LVM archived, and those in `zpool history` that are not listed as changes."""
     for listed in _dated_rows(view, "lvm_commands", "time"):
-        yield _storage_action(view, listed, listed.row["program"], ResourceKind.VOLUME_GROUP, listed.row["vg"])
+        yield from _storage_actions(view, listed, listed.row["program"], ResourceKind.VOLUME_GROUP, listed.row["vg"])
     for listed in _dated_rows(view, "zpool_history", "at"):
         at, node, row, _ = listed
-        if row["of_job"] or not row["arguments"] or changes_zfs_setup(row):
+        if row["of_job"] or not row["arguments"] or row["action"] in _ZFS_SETTINGS:
             continue
         is_booting = view.starts_of_boots(node).any_between(at.us - 2 * MINUTE, at.us + MINUTE)
         if not (is_booting and row["action"] == "zpool import"):
             pool = re.split(r"[/@ ]", row["arguments"])[0]
-            yield _storage_action(view, listed, row["action"], ResourceKind.POOL, pool)
+            yield from _storage_actions(view, listed, row["action"], ResourceKind.POOL, pool)
 
 
-def _storage_action(view: TimelineIndex, listed: _DatedRow, program: str, kind: ResourceKind, name: str) -> Action:
-    """Return a command as an action on the guest whose volume it names, or else on its pool or volume group."""
+def _storage_actions(
+    view: TimelineIndex, listed: _DatedRow, program: str, kind: ResourceKind, name: str
+) -> Iterator[Action]:
+    """Yield a removal of volumes, or an action on the guest whose volume a command names, or on its pool or group."""
     at, node, row, lines = listed
-    volume = _GUEST_VOLUME.search(row["arguments"])
-    frees_space = program in ("zfs destroy", "lvremove")
-    if volume and not frees_space:
-        resource = guest_resource(name_guest(view, volume["vmid"]))
-    else:
-        resource = resource_on(node, kind, name)
-    command = f"{program} {row['arguments']}".strip()[:_LONGEST_COMMAND]
+    command = f"{program} {row['arguments']}".strip()
     # LVM also archives its metadata for a query, such as that of pvestatd, if its last copy is out of date.
-    is_routine = program.startswith("zfs snap") or "_vzdump" in command or is_read_only(command)
-    return Action(at, node, Verb.RUN, resource, ActionTrace.EFFECT, lines, command=command, is_routine=is_routine)
+    if "_vzdump" in command or "@vzdump" in command or "-fleece-" in command or is_read_only(command):
+        return
+    action = with_command(Action(at, node, Verb.RUN, None, ActionTrace.EFFECT, lines), command)
+    if program in ("zfs destroy", "lvremove"):
+        yield from interpret_command(view, action)
+        return
+    vmids = vmids_in([row["arguments"]])
+    resource = guest_resource(name_guest(view, vmids[0])) if vmids else resource_on(node, kind, name)
+    yield replace(action, resource=resource, is_routine=program.startswith("zfs snap"))
 
 
 def find_web_requests(view: TimelineIndex) -> Iterator[Action]:

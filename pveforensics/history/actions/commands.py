@@ -1,17 +1,19 @@
-"""The commands that were run through sudo, and those that log themselves."""
+"""The commands that were run through sudo or by cron, and those that log themselves."""
 
+import posixpath
 import re
 from collections.abc import Iterator
 
 from msgspec import Struct, convert
 from msgspec.structs import replace
 
-from pveforensics.common.command_lines import shorten_command
+from pveforensics.common.command_lines import shorten_command, split_commands, split_script
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
+from pveforensics.history.actions.signals import interpret_signal
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model.actions import Action, ActionTrace, Verb
+from pveforensics.model.actions import SCHEDULER, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.resources import read_table
 
@@ -25,30 +27,79 @@ class _CommandForm(Struct, frozen=True, forbid_unknown_fields=True):
     name: str = ""
     part: str = ""
     detail: str = ""
+    is_routine: bool = False
+    is_of_cluster: bool = False
+    """Whether it changes its resource for all nodes."""
 
 
 _TABLE = read_table(__file__, "commands.toml")
 _FORMS = convert(_TABLE["commands"], list[_CommandForm])
 _READ_ONLY = LazyPattern(_TABLE["read_only"])
-_COMMAND = LazyPattern(r"(?<!\S)(?P<user>[\w.@\\-]+) : (?:TTY|PWD)=.*? ; COMMAND=(?:/\S*/)?(?P<command>.+)")
+_WRITES_FILE = LazyPattern(r">>? ?/(?!dev/|tmp/)")
+_SUDO = LazyPattern(
+    r"(?<!\S)(?P<user>[\w.@\\-]+) : (?:TTY=\S+ ; )?PWD=(?P<directory>.*?) ; (?:.*? ; )?COMMAND=(?P<command>.+)"
+)
+_CRON = LazyPattern(r"\) CMD \((?P<script>.+)\)")
+_DIRECTORY_OF_PROGRAM = LazyPattern(r"^/\S*/")
+_TAKES_FILES = ("rm", "rmdir", "unlink", "cp", "mv", "nano", "vi", "vim", "touch")
+_OPERAND = LazyPattern(r"(?<![^\s,])(?:[\w.-]*[/@][^\s,]+|(?:vm|ct):\d+|[\w.-]+:(?:vm|base|subvol)-\S+)")
 _LONGEST_COMMAND = 200
 
 
 def find_commands(view: TimelineIndex) -> Iterator[Action]:
-    """Yield what each command that can change something did, once for each of its resources."""
+    """Yield what each sudo command that can change something did, once for each of its resources."""
     for event in (event for node in view.nodes for event in view.events_of_program(node, "sudo")):
-        typed = _COMMAND.search(event.text)
+        typed = _SUDO.search(event.text)
         if event.at is None or typed is None:
             continue
-        command = shorten_command(typed["command"])[:_LONGEST_COMMAND]
-        if event.kind != "sudo.command" or not is_read_only(command):
-            action = Action(event.at, event.node, Verb.RUN, None, ActionTrace.REQUEST, event.evidence[:1])
-            yield from interpret_command(view, replace(action, actor=typed["user"], command=command))
+        line = _without_directory(typed["command"])
+        parts = map(_without_directory, split_commands(line))
+        changing = [part for part in parts if event.kind != "sudo.command" or not is_read_only(part)]
+        request = Action(event.at, event.node, Verb.RUN, None, ActionTrace.REQUEST, event.evidence[:1], typed["user"])
+        known = [action for part in changing for action in _interpret_part(view, request, part, typed["directory"])]
+        if changing and not known:
+            yield with_command(request, shorten_command(line))
+        yield from known
+
+
+def find_cron_commands(view: TimelineIndex) -> Iterator[Action]:
+    """Yield what cron may have asked for. Its scripts have conditions, so only a later trace shows that it did."""
+    for at, event in view.events_of_all("cron.command"):
+        request = Action(at, event.node, Verb.RUN, None, ActionTrace.REQUEST, event.evidence[:1], SCHEDULER)
+        found = _CRON.search(event.text)
+        for part in split_script(found["script"]) if found else ():
+            yield from _interpret_part(view, request, _without_directory(part.strip()), "")
+
+
+def _without_directory(command: str) -> str:
+    return _DIRECTORY_OF_PROGRAM.sub("", command)
+
+
+def _interpret_part(view: TimelineIndex, request: Action, part: str, directory: str) -> Iterator[Action]:
+    """Yield the actions of one command of a script, if it is known."""
+    shown = _with_absolute_paths(shorten_command(part), directory)
+    return (action for action in interpret_command(view, with_command(request, shown)) if action.resource)
+
+
+def _with_absolute_paths(command: str, directory: str) -> str:
+    program, *arguments = command.split(" ")
+    if program not in _TAKES_FILES or not directory.startswith("/") or " " in directory:
+        return command
+    resolved = (word if word.startswith(("-", "/", "[")) else posixpath.join(directory, word) for word in arguments)
+    return " ".join((program, *resolved))
+
+
+def with_command(action: Action, command: str) -> Action:
+    """Return an action with a command that may be shown, and with its operands. `cp` only reads the first ones."""
+    operands = _OPERAND.findall(command)
+    is_copy = command.startswith(("cp ", "install ", "ln "))
+    return replace(action, command=command[:_LONGEST_COMMAND], operands=tuple(operands[-1:] if is_copy else operands))
 
 
 def is_read_only(command: str) -> bool:
-    """Return whether a command line changes nothing."""
-    return _READ_ONLY.fullmatch(command) is not None
+    """Return whether a command changes nothing."""
+    is_query = any(map(_READ_ONLY.fullmatch, (command, shorten_command(command))))
+    return is_query and not _WRITES_FILE.search(command)
 
 
 def interpret_command(view: TimelineIndex, action: Action) -> Iterator[Action]:
@@ -57,18 +108,20 @@ def interpret_command(view: TimelineIndex, action: Action) -> Iterator[Action]:
         if found := re.match(form.match, action.command):
             yield from _apply_form(view, action, form, found)
             return
-    yield action
+    yield from interpret_signal(view, action) or [action]
 
 
 def _apply_form(view: TimelineIndex, action: Action, form: _CommandForm, found: re.Match[str]) -> Iterator[Action]:
     groups = found.groupdict()
     word = groups.get("verb", form.verb)
-    action = replace(action, verb=Verb(_TABLE["verbs"].get(word, word)), detail=found.expand(form.detail))
+    verb = Verb(_TABLE["verbs"].get(word, word))
+    action = replace(action, verb=verb, detail=found.expand(form.detail), is_routine=form.is_routine)
     program = action.command.partition(" ")[0]
+    node = "" if form.is_of_cluster else action.node
     default_name = action.node if form.kind is ResourceKind.NODE else form.name
     for name in groups.get("names", "").split() or [default_name]:
         is_vmid = form.kind is ResourceKind.GUEST and name.isdigit()
-        resource = resource_on(action.node, form.kind, name_guest(view, name, program) if is_vmid else name)
+        resource = resource_on(node, form.kind, name_guest(view, name, program) if is_vmid else name)
         is_guest_file = resource.kind is not form.kind
         yield replace(action, resource=resource, part=CONFIGURATION if is_guest_file else form.part)
 

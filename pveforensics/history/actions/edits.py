@@ -15,14 +15,13 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, join_names
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.change_wording import word_edit
-from pveforensics.model.changes import SECTION_KEY
+from pveforensics.model.changes import REWRITTEN_FILES, SECTION_KEY
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.versions.file_times import manifests_with_times
 from pveforensics.timebase import SECOND, Instant
 
 _OPTION = LazyPattern(r"(?:^| )-([a-z][\w-]*) ")
 _BOOKKEEPING_KEYS = frozenset({"digest", "background_delay", "skiplock"})
-_HA_RESOURCES = "/etc/pve/ha/resources.cfg"
 _LONGEST_VALUE = 60
 _KINDS_OF_SUBJECTS = {
     **{kind.value: kind for kind in ResourceKind if kind is not ResourceKind.SERVICE},
@@ -110,6 +109,7 @@ def actions_of_changes(changes: Iterable[Change]) -> Iterator[Action]:
             change.at, change.node, Verb.CHANGE, resource_on(change.node, kind, name), trace, change.evidence
         )
         action = replace(action, actor=change.actor or "", change=change, is_routine=change.topic == "routine")
+        action = replace(action, operands=(name,) if kind is ResourceKind.DATASET else ())
         yield _with_values(action, change)
 
 
@@ -117,8 +117,10 @@ def _is_only_trace(change: Change) -> bool:
     """Return whether a change dates an action that no task or `update VM` line shows."""
     if change.kind == "task" or change.subject.endswith(":reload"):
         return False
-    if change.actor and change.name == _HA_RESOURCES:
-        return False  # The request itself names the guest.
+    if change.subject in REWRITTEN_FILES:
+        return False  # A request names the guest or the job itself, and the time of the file proves no edit.
+    if change.is_about("dataset", "pool") and not change.key:
+        return False  # The command says more.
     # Proxmox VE rewrites the file of a guest itself, so an edit may be much older than that file.
     return not change.guest or (change.is_time_exact and not (change.key and change.actor))
 

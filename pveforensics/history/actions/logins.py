@@ -5,28 +5,82 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, span_of_times
-from pveforensics.history.jobs.tasks import tasks_of_node
+from pveforensics.history.jobs.tasks import all_tasks, tasks_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows, pid_of_line
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import Login
-from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
+from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant
 
 _TASKS_THAT_CALL_TIMEDATECTL = ("vzstart", "vzreboot", "vzcreate", "vzrestore")
 _LONGEST_COLLECTION_US = 10 * MINUTE
+_SHELL_LOGIN_US = 5 * SECOND
 _BEFORE_COLLECTION_US = 30 * SECOND
 """The collection begins within this time of its own login."""
 
 
 @remembered
 def find_logins(view: TimelineIndex) -> tuple[Login, ...]:
-    """Return the logins of all nodes by their start. The nodes also log in to each other, which does not count."""
+    """Return the logins of people on all nodes by their start. The nodes also log in to each other."""
+    peers = _addresses_of_peers(view)
+    every = (_as_web_shell(view, login) if login.address in peers else login for login in _all_logins(view))
+    return tuple(sorted((login for login in every if login.address not in peers), key=lambda login: login.start.us))
+
+
+@remembered
+def _addresses_of_peers(view: TimelineIndex) -> set[str]:
     peers = {address for member in view.members for address in member.addresses}
-    peers.update(row["ip"] for dump in view.dumps("members") for row in dump.rows if row.get("ip"))
-    logins = (login for node in view.nodes for login in _logins_of_node(view, node) if login.address not in peers)
-    return tuple(sorted(logins, key=lambda login: login.start.us))
+    return peers | {row["ip"] for dump in view.dumps("members") for row in dump.rows if row.get("ip")}
+
+
+@remembered
+def _all_logins(view: TimelineIndex) -> list[Login]:
+    return [login for node in view.nodes for login in _logins_of_node(view, node)]
+
+
+def _as_web_shell(view: TimelineIndex, login: Login) -> Login:
+    """Return a login from a peer as that of a person, if it began with a shell in the web interface of that peer."""
+    shells = view.remember("web shells", lambda: _starts_of_web_shells(view))
+    is_shell = shells.any_between(login.start.us - _SHELL_LOGIN_US, login.start.us + SECOND)
+    return replace(login, address="") if is_shell else login
+
+
+def _starts_of_web_shells(view: TimelineIndex) -> SortedTimes:
+    return SortedTimes.build(task.start for task in all_tasks(view) if task.type == "vncshell" and task.start)
+
+
+def sole_login(view: TimelineIndex, node: str, first_us: int, last_us: int) -> Login | None:
+    """Return the login from which something was done in a period, if no other can have been used.
+
+    A lasting login from a peer may be a person's too. A session that was merely left open names nobody.
+    """
+    logins = logins_at(view, node, first_us, last_us)
+    if len({(login.user, login.address) for login in logins}) != 1 or not _is_in_use(view, logins[-1], last_us):
+        return None
+    lasting = view.remember("lasting logins", lambda: index_logins(list(filter(_is_lasting, _all_logins(view)))))
+    rivals = (other for other in lasting.touching(first_us, last_us) if node in ("", other.node))
+    own_starts = {login.start for login in logins}
+    return logins[-1] if all(rival.start in own_starts for rival in rivals) else None
+
+
+def has_worked_at(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether somebody had just logged in to a node as root, and was still there."""
+    logins = logins_at(view, node, at.us, at.us)
+    return any(login.user == "root" and at.us - login.start.us <= MINUTE for login in logins)
+
+
+def _is_lasting(login: Login) -> bool:
+    return login.end.us - login.start.us >= MINUTE
+
+
+def _is_in_use(view: TimelineIndex, login: Login, at_us: int) -> bool:
+    """Return whether a session recently gained the rights of root, at its login or through sudo."""
+    since_us = max(login.start.us, at_us - HOUR)
+    commands = view.events_between(login.node, since_us, at_us, "sudo.command", "change.network_command")
+    has_used_sudo = any(command.fields.get("user") == login.user for _, command in commands)
+    return has_used_sudo or (login.user == "root" and since_us == login.start.us)
 
 
 @remembered

@@ -1,12 +1,24 @@
 """What became of the notifications and mails of each node."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event
 from pveforensics.model.actions import Delivery, Notification
-from pveforensics.timebase import Instant
+from pveforensics.timebase import DAY, Instant
 
+_LIBRARY = "perl"
+"""The notification library logs under this name, with the PID of the service that called it."""
+_SENDERS = ("pve-ha-crm", "pvescheduler", "pveupdate")
+_DELAY = LazyPattern(r", delay=(\d+(?:\.\d+)?),")
 _DELIVERIES = {
     "notification.sent": Delivery.SENT,
     "mail.sent": Delivery.MAIL_SENT,
@@ -18,11 +30,33 @@ _DELIVERIES = {
 
 def find_notifications(view: TimelineIndex) -> tuple[Notification, ...]:
     """Return the logged attempts in order of time, and since when there has been no target, if that is so."""
-    attempts = (
-        Notification(at, event.node, _DELIVERIES[event.kind], event.program, event.evidence[:1])
-        for at, event in view.events_of_all(*_DELIVERIES)
-    )
+    attempts = (_as_notification(view, at, event) for at, event in view.events_of_all(*_DELIVERIES))
     return tuple(sorted((*attempts, *_missing_target(view)), key=lambda notification: notification.at.us))
+
+
+def _as_notification(view: TimelineIndex, at: Instant, event: Event) -> Notification:
+    notification = Notification(at, event.node, _DELIVERIES[event.kind], event.program, event.evidence[:1])
+    if delay := _DELAY.search(event.text):
+        return replace(notification, age_s=float(delay[1]))
+    pid = pid_of_line(event.text)
+    boot = view.boot_at(event.node, at)
+    since_us = max(at.us - DAY, boot.start.us if boot and boot.start else 0)
+    for task in _tasks_by_pid(view, event.node).get(pid, ()):
+        if task.start and since_us <= task.start.us <= at.us:
+            return replace(notification, program=task.type, job_start=task.start if task.type == "vzdump" else None)
+    if event.program != _LIBRARY:
+        return notification
+    return replace(notification, program=_senders_by_pid(view, event.node).get(pid, _LIBRARY))
+
+
+@remembered
+def _tasks_by_pid(view: TimelineIndex, node: str) -> Mapping[str, Sequence[NodeTask]]:
+    return group_by_key((task.pid, task) for task in tasks_of_node(view, node) if task.pid)
+
+
+@remembered
+def _senders_by_pid(view: TimelineIndex, node: str) -> Mapping[str, str]:
+    return {pid_of_line(event.text): event.program for event in view.events_of_program(node, *_SENDERS)}
 
 
 def _missing_target(view: TimelineIndex) -> Iterator[Notification]:

@@ -1,6 +1,7 @@
 """Names the actor and the resource of an action in one way, so that its traces from different sources meet."""
 
 import re
+from collections.abc import Iterable
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Evidence
@@ -8,6 +9,7 @@ from pveforensics.model.actions import HA, SCHEDULER
 from pveforensics.model.dependencies import Resource, ResourceKind
 
 _GUEST_FILE = LazyPattern(r"/etc/pve/(?:nodes/[^/]+/|local/)?(?P<type>qemu-server|lxc)/(?P<vmid>\d+)\.conf")
+_GUEST_VOLUME = LazyPattern(r"(?<![a-z])(?:vm|base|subvol)-(?P<vmid>\d+)-")
 _KINDS_OF_CLUSTER = frozenset(
     {
         ResourceKind.BACKUP_JOB,
@@ -49,6 +51,11 @@ def resource_on(node: str, kind: ResourceKind, name: str) -> Resource:
 def guest_resource(sid: str) -> Resource:
     """Return a guest such as `vm:100`, wherever it is."""
     return Resource(ResourceKind.GUEST, sid)
+
+
+def vmids_in(names: Iterable[str]) -> list[str]:
+    """Return the numbers of the guests whose volumes are among some names."""
+    return [found["vmid"] for found in filter(None, map(_GUEST_VOLUME.search, names))]
 
 
 def actor_of(*lines: Evidence) -> str | None:

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.actions.logins import logins_at
+from pveforensics.history.actions.logins import sole_login
 from pveforensics.history.changes.boots import find_boot_changes
 from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.changes.logged import find_logged_changes, without_side_effects
@@ -148,5 +148,5 @@ def _web_requests(view: TimelineIndex) -> Iterator[tuple[int, Change]]:
 def _with_open_logins(view: TimelineIndex, change: Change) -> Change:
     if change.actor or change.at is None or not change.node or not (change.file or change.is_about("file")):
         return change
-    logins = logins_at(view, change.node, change.at.us, change.at.us)
-    return replace(change, open_logins=tuple(sorted({login.user for login in logins})))
+    login = sole_login(view, change.node, change.at.us, change.at.us + SECOND)
+    return replace(change, open_logins=(login.user,)) if login else change

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
-from pveforensics.incidents.causes.change_reach import (
+from pveforensics.incidents.causes.footing import (
     PARTS,
     Footing,
     excluding_rules,
@@ -188,13 +188,13 @@ class ChangeIndex:
         # What was in effect in an earlier boot worked in that boot.
         nodes = [change.node] if change.node else candidate.failure.nodes
         booted_us = min((self._last_boot_us(node, failed_us) for node in nodes), default=0)
-        if failed_us - booted_us <= _SETTLING_US and self._has_joined(candidate.failure, booted_us, failed_us):
+        if failed_us - booted_us <= _SETTLING_US and self.has_joined(candidate.failure, booted_us, failed_us):
             booted_us += SECOND
         if start and start.meaning is not Meaning.OUTPUT:
             return max(booted_us, failed_us - _SETTLING_US)
         return max(booted_us, failed_us - (_LATENT_US if is_cause else DAY))
 
-    def _has_joined(self, fault: Finding, booted_us: int, failed_us: int) -> bool:
+    def has_joined(self, fault: Finding, booted_us: int, failed_us: int) -> bool:
         """Return whether the nodes of a cluster fault worked together after a boot, which then did not cause it."""
         nodes = set(fault.nodes)
         is_about_nodes = fault.is_about("node", "cluster", "link")

@@ -10,7 +10,6 @@ from pveforensics.model import (
     BackupPeriod,
     Boot,
     Case,
-    CauseBasis,
     Event,
     Finding,
     IncidentCategory,
@@ -120,8 +119,6 @@ class _LeadUpMaker:
         notable = _notable_courses(courses, relevance)
         text, evidence = describe_courses(notable or courses, at, failure, self._grown_guest(summary, node, courses))
         start = max(period.start, min(course.drawn[0].sample.start for course in courses))
-        # Even normal values help if a node went down for no known reason, because they speak against an overload.
-        is_unexplained_loss = head.is_node_end and summary.cause.basis is CauseBasis.UNKNOWN
         return LeadUp(
             incident=summary.incident,
             text=" ".join((text, *_describe_other_nodes(candidates[1:]))),
@@ -132,7 +129,7 @@ class _LeadUpMaker:
             backups=self._backups(node, start, period.end),
             charts=tuple(draft.finish() for draft in drafts),
             evidence=evidence,
-            notable=bool(notable) or (is_unexplained_loss and relevance.are_worth_stating(courses)),
+            notable=bool(notable),
         )
 
     def _draft_nodes(self, summary: IncidentSummary, head: Finding, at: Instant) -> Iterator[_NodeDraft]:

@@ -34,10 +34,6 @@ class MetricRelevance(NamedTuple):
         is_past_burst = course.gauge.quantity in _CPU_LOADS and course.behavior is Behavior.PEAKED
         return self._can_be_overload() and not is_past_burst and not self._is_load_of_startup(course)
 
-    def are_worth_stating(self, courses: Sequence[GaugeCourse]) -> bool:
-        """Return whether a sentence about these courses would name no high value that is beside the point."""
-        return all(course.behavior is Behavior.UNREMARKABLE or self.can_matter(course) for course in courses)
-
     def _can_be_overload(self) -> bool:
         fault = self.fault
         if self.node not in fault.nodes:

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Sequence
 
+from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.fences import describe_earlier_fault
 from pveforensics.incidents.causes.root_cause import cause_name, find_lead_up
@@ -19,8 +20,11 @@ from pveforensics.summary.last_messages import describe_repetition, recurs_until
 from pveforensics.summary.stories.general import stated_reason
 from pveforensics.summary.stories.plot import with_equals
 from pveforensics.summary.stories.statements import Statement, lines_of
-from pveforensics.summary.times import sentence_time
+from pveforensics.summary.times import opening_time, sentence_time
+from pveforensics.summary.triggers import describe_aggravation, describe_trigger, told_trigger
 from pveforensics.timebase import duration_words
+
+_MOST_AGGRAVATIONS = 3
 
 
 def tell_contributing(logs: LogContext, incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
@@ -92,6 +96,21 @@ def _tell_lead_up(
             yield Statement(role, text, lines_of(group))
 
 
+def tell_trigger(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield the action that set off the first fault."""
+    if action := told_trigger(incident):
+        text = f"{opening_time(action.at)}, {describe_trigger(action)}."
+        yield Statement(NarrativeRole.TRIGGER, text, action.evidence, action.author, action.at)
+
+
+def tell_aggravations(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield the earlier actions that made the outage worse, or that explain a loss of data."""
+    for aggravation in incident.aggravations[:_MOST_AGGRAVATIONS]:
+        is_about_data = aggravation.harm in (AddedHarm.OLD_REPLICA, AddedHarm.SECOND_COPY)
+        role = NarrativeRole.EFFECT if is_about_data else NarrativeRole.CONTRIBUTING
+        yield Statement(role, describe_aggravation(aggravation), aggravation.action.evidence, aggravation.action.author)
+
+
 def tell_requester(requests: Sequence[Action]) -> Iterator[Statement]:
     """Yield who asked for the planned shutdowns that the previous sentence reports."""
     if requests:
@@ -113,7 +132,7 @@ def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[State
 def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield what the logs leave open about the cause, and what would settle it."""
     root = incident.cause.finding
-    if root.headline.because or quoted_reason(root) or root.headline.known or incident.revealing_edit:
+    if root.headline.because or quoted_reason(root) or root.headline.known or incident.correction or incident.trigger:
         return
     texts = list(_describe_open_reason(logs, incident))
     deciding = describe_deciding_evidence(incident.view.head, root)

@@ -106,6 +106,8 @@ class _Narration:
             events[0] = replace(events[0], role=NarrativeRole.TRIGGER, starts_paragraph=False)
         yield from without_repeated_times(events)
         labeled = self._labeled
+        if self._incident.trigger and self._incident.trigger.is_certain:
+            labeled = [statement for statement in labeled if statement.role is not NarrativeRole.UNKNOWN]
         if SharedPart.CONTRIBUTING not in self._replaced:
             labeled += background.tell_contributing(self._index, self._incident, self._covered)
         if SharedPart.UNKNOWN not in self._replaced:
@@ -131,7 +133,12 @@ class _Narration:
         if SharedPart.SURVIVORS not in self._replaced:
             effects += self._general.tell_survivors()
         restarts += background.tell_old_replica(index, incident, self._covered)
-        events = merge_by_time([*chain, effects, *consequences, self._tell_recovery(), restarts])
+        aggravations = group_by_key((each.role, each) for each in background.tell_aggravations(incident))
+        restarts += aggravations[NarrativeRole.EFFECT]
+        self._labeled += aggravations[NarrativeRole.CONTRIBUTING]
+        # A trigger comes first even if its effect is dated by an earlier sign of life.
+        events = [*background.tell_trigger(incident)]
+        events += merge_by_time([*chain, effects, *consequences, self._tell_recovery(), restarts])
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
         afterward = (*background.tell_overwritten_data(incident), *background.tell_related(index, incident))

@@ -4,7 +4,7 @@ import pytest
 
 from pveforensics.advice.states.context import Need
 from pveforensics.advice.states.undo import prefer_undos
-from pveforensics.incidents.causes.change_reach import footing_of_need
+from pveforensics.incidents.causes.footing import footing_of_need
 from pveforensics.model import Change, Criticality, Finding, RequirementRow
 
 FAILURE = Finding("no-route-out", "network_failure", Criticality.HIGH, 0.9, "", "", nodes=("alpha",))

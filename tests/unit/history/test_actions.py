@@ -21,8 +21,20 @@ def test_commands_are_worded_by_their_effect_and_without_private_arguments():
         "rm /mnt/pve/nas/dump/tulip": "removed a file of storage nas",
         "rm -f /var/lock/qemu-server/lock-102.conf": "removed the lock file of VM 102",
         "ip link set tap103i0 master vmbr1": "attached VM 103 to vmbr1",
-        "cp tulip /root/tulip": "ran `cp [withheld]`",
-        "systemctl restart tulip": "ran `systemctl restart [withheld]`",
+        "rm user.yaml": "removed /root/user.yaml",
+        "sh -c 'df -h; rm /mnt/ssd/export.*'": "removed /mnt/ssd/export.*",
+        "sh -c 'echo tulip > /etc/hostname'": "changed /etc/hostname",
+        "mv /etc/hosts /root/": "moved /etc/hosts to /root/",
+        "mv /etc/hosts.bak /etc/hosts": "changed /etc/hosts",
+        "zfs destroy tank/vm-101-disk-0@old": "removed snapshot tank/vm-101-disk-0@old",
+        "pvesr disable 101-0": "disabled replication job 101-0",
+        "pvesm set nas --disable 1": "disabled storage nas",
+        "ifdown eno2": "stopped interface eno2",
+        "pkill -STOP pmxcfs": "paused pve-cluster",
+        "unlock tulip": "ran `unlock [withheld]`",
+        "systemctl restart nginx": "restarted nginx",
+        "pct exec 200 -- df -h": "",
+        "multipath -ll": "",
         "systemctl status pveproxy": "",
         "journalctl -b": "",
     }
@@ -96,3 +108,56 @@ def test_the_maintenance_mode_is_read_from_the_state_of_its_node():
     assert [(change.subject, change.what) for change in changes] == [
         ("ha:mode", "the maintenance mode of beta was enabled")
     ]
+
+
+def actions(log):
+    return [(action.verb, action.actor, action.is_automatic) for action in log.analyze(rules=False).history.actions]
+
+
+def test_a_query_does_not_take_over_the_next_task_of_its_guest():
+    log = RepairLog()
+    log.sudo(100, "pct exec 200 -- /opt/probe", "zabbix")
+    log.task(108, "vzreboot", 200, "root@pam", program="pct")
+    assert actions(log) == [("run", "zabbix", False), ("reboot", "root@pam", False)]
+
+
+def test_one_command_is_one_action_although_ha_notices_it_after_the_next():
+    log = RepairLog()
+    log.sudo(100, "ha-manager remove vm:100")
+    log.sudo(105, "mv /etc/pve/nodes/beta/qemu-server/100.conf /etc/pve/nodes/alpha/qemu-server/")
+    log.say(107, "pve-ha-crm[600]: removing stale service 'vm:100' (no config)")
+    assert actions(log) == [("remove", "kim", False), ("move", "kim", False)]
+
+
+def test_a_task_after_its_cron_line_is_automatic_and_that_line_alone_is_no_action():
+    log = RepairLog()
+    for second in (100, 700):
+        log.say(second, "CRON[91]: (root) CMD (qm status 100 | grep -q running || /usr/sbin/qm start 100)")
+    log.task(701, "qmstart", 100, "root@pam", program="qm")
+    assert actions(log) == [("start", "a scheduled job", True)]
+
+
+def test_only_the_tasks_at_fixed_intervals_are_automatic():
+    log = RepairLog()
+    seconds = (100, 700, 910, 1300, 1901, 2500)
+    for second in seconds:
+        log.task(second, "qmreboot", 100)
+    assert [is_automatic for *_, is_automatic in actions(log)] == [second != 910 for second in seconds]
+
+
+def test_a_migration_of_the_load_balancer_is_that_of_ha():
+    log = RepairLog()
+    log.login(50, 200)
+    log.say(
+        100, "pve-ha-crm[600]: auto rebalance - migrate vm:100 to beta (expected change for imbalance from 0.5 to 0.2)"
+    )
+    log.say(100, "pve-ha-crm[600]: got crm command: migrate vm:100 beta")
+    assert actions(log) == [("migrate", "HA", True)]
+
+
+@pytest.mark.parametrize(("login", "user"), [((50, 2900), "kim"), ((-9000, 2900), "root")])
+def test_a_session_that_was_left_open_names_nobody(login, user):
+    log = RepairLog()
+    log.login(*login, user)
+    log.restart(2000, "pveproxy")
+    assert actions(log) == [("restart", "", False)]

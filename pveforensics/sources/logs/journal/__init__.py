@@ -14,6 +14,7 @@ from pveforensics.sources.logs.journal.entries import EntryColumns, JournalClock
 from pveforensics.sources.logs.journal.fields import JournalFields
 from pveforensics.sources.logs.journal.header import JournalHeader, read_header
 from pveforensics.sources.logs.journal.lines import write_lines
+from pveforensics.sources.logs.journal.origins import find_origins
 from pveforensics.sources.logs.journal.payload import FieldUnpacker
 from pveforensics.sources.logs.scan import scan_log
 from pveforensics.sources.readings import MatchedLine, ScannedLog, WrittenStamp
@@ -42,7 +43,7 @@ def scan_journal(path: str, chunks: Iterable[bytes], index: SignatureIndex, **ho
         if len(data) < size
         else []
     )
-    steps: Iterable[MatchedLine] = ()
+    derived: Iterable[MatchedLine] = ()
     if len(cells) > _LEAST:
         stated_layout = None
         if header is not None:
@@ -59,11 +60,11 @@ def scan_journal(path: str, chunks: Iterable[bytes], index: SignatureIndex, **ho
         problems += _problems(size, header, older + len(entries.at), len(every.entry), unpacker)
         if len(stepped) > MOST_CLOCK_STEPS:
             problems.append(f"limit: only the newest {MOST_CLOCK_STEPS} of {len(stepped):,} clock steps were examined")
-        steps = _clock_step_records(entries, fields, stepped[-MOST_CLOCK_STEPS:])
+        derived = [*_clock_step_records(entries, fields, stepped[-MOST_CLOCK_STEPS:]), *find_origins(entries, fields)]
         lines = write_lines(entries, fields)
     name = f"journal-binary {header.features}".rstrip() if header is not None else "journal-binary"
     scan = scan_log(path, lines, index, recognition=FileKind((name,), 1.0, "journal"), **how)
-    records = tuple(sorted((*steps, *scan.records), key=lambda record: record.line))
+    records = tuple(sorted((*derived, *scan.records), key=lambda record: record.line))
     return replace(scan, format=name, records=records, problems=(*problems, *scan.problems))
 
 

@@ -25,6 +25,7 @@ NAMES = (
     b"_HOSTNAME=",
     b"_PID=",
     b"SYSLOG_PID=",
+    b"_SYSTEMD_UNIT=",
     b"_SOURCE_MONOTONIC_TIMESTAMP=",
     b"_SOURCE_REALTIME_TIMESTAMP=",
 )

@@ -25,7 +25,7 @@ def _lines_of(entries: EntryColumns, rows: slice, fields: JournalFields, writer:
 
     Most are only a timestamp, an author and a message, and are formatted in bulk. The `writer` formats the others.
     """
-    message, name, command, host, pid, syslog_pid, printed, sent = entries.fields[rows].T
+    message, name, command, host, pid, syslog_pid, _, printed, sent = entries.fields[rows].T
     programs = fields.texts(np.where(name, name, command))
     pids = fields.texts(np.where(pid, pid, syslog_pid))
     texts = fields.texts(message)

@@ -36,8 +36,8 @@ _LAST_TIME_SOURCES = 20
 _LAST_TEARDOWNS = 20
 _PORT_LINES = 500
 _LOGIN_KINDS = frozenset({"session.opened", "ssh_password_login"})
-_INFREQUENT_KINDS = frozenset({"service.started", "service.stopped", "storage.zed_event"})
-_UNIT = re.compile(rb"(?:: (?:Started|Stopping|Stopped) | class=)([^@.]+)")
+_INFREQUENT_KINDS = frozenset({"service.started", "service.stopped", "storage.zed_event", "timer.run"})
+_UNIT = re.compile(rb"(?:: (?:Starting|Started|Finished|Stopping|Stopped) | class=)([^@.]+)")
 """The unit or its description without an instance name, or the class of a ZFS event with its pool."""
 
 _GUEST_PATTERNS = (

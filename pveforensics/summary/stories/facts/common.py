@@ -10,6 +10,7 @@ from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.headline import quote_error
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.general import describe_end, describe_reason, time_of_last
+from pveforensics.summary.triggers import told_trigger
 
 FACTS = {
     "failure": "The clause of the rule, with the time of the failure.",
@@ -24,6 +25,7 @@ FACTS = {
     "cause": "The ID of the leading cause, if it is at least possible.",
     "is_main": "It is the main failure of the incident.",
     "is_first": "No other finding led to it.",
+    "has_trigger": "The narrative begins with the action that set off the first fault.",
     "is_later_fault": "It is a second fault that kept a node from returning to service.",
     "is_ongoing": "It persists at the end of the logs.",
     "is_doubtful": "The finding is not certain enough to be stated as a fact.",
@@ -50,6 +52,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "cause": next((cause.cause for cause in claimed_causes(finding)), None),
         "is_main": incident.view.head in group,
         "is_first": incident.cause.finding in group,
+        "has_trigger": told_trigger(incident) is not None,
         "is_later_fault": incident.later_fault in group,
         "is_ongoing": any(member.id in index.ongoing for member in group),
         "is_doubtful": bool(doubt_about(finding)),

@@ -29,9 +29,9 @@ def _find_responder(context: StoryContext) -> StoryFact | None:
     fault = context.incident.interrupted_fault
     if fault is None or fault.start is None or fault.end is None:
         return None
-    logins = context.index.actions.logins.touching(fault.start.us, fault.end.us)
     # A session that has been open for long shows nobody at work.
-    new = [login for login in logins if login.node in fault.nodes and login.start >= fault.start]
+    logins = (login for login in context.index.case.history.logins if login.node in fault.nodes)
+    new = [login for login in logins if fault.start <= login.start <= fault.end]
     return StoryFact(new[-1].user, new[-1].evidence) if new else None
 
 

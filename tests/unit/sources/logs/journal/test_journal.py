@@ -296,3 +296,20 @@ def test_no_damage_raises(seed, flips, packing, compact, shuffle):
 def test_no_bytes_raise(data):
     assert scan(b"LPKSHHRH" + data).lines <= len(data)
     assert scan(data).lines <= len(data)
+
+
+@pytest.mark.parametrize(
+    ("unit", "shell_unit", "origins"),
+    [
+        ("cron.service", "session-1.scope", [("", "cron.service")]),
+        ("session-1.scope", "session-1.scope", [("kim", "session-1.scope")]),
+        ("session-2.scope", "session-1.scope", []),
+        ("pvescheduler.service", "session-1.scope", []),
+    ],
+)
+def test_the_unit_of_a_tool_shows_a_script_or_the_account_of_a_root_shell(unit, shell_unit, origins):
+    shell = "     kim : TTY=pts/0 ; PWD=/home/kim ; USER=root ; COMMAND=/bin/bash"
+    task = "<root@pam> starting task UPID:alpha:00001000:00002000:69B4B312:qmstart:100:root@pam:"
+    entries = [entry(0, "sudo", shell, _SYSTEMD_UNIT=shell_unit), entry(1, "qm", task, _SYSTEMD_UNIT=unit)]
+    records = [record for record in scan(written(entries)).records if record.kind == "journal_origin"]
+    assert [(record.fields["user"], record.fields["unit"]) for record in records] == origins

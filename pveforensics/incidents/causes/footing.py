@@ -1,4 +1,4 @@
-"""Decides whether a change touches what a failure rests on, and whether its value explains the failure."""
+"""What a failure rests on, and whether the value of a changed setting explains it."""
 
 import functools
 import re
@@ -219,6 +219,12 @@ def _with_refusal(footing: Footing, fault: Finding) -> Footing:
         footing = replace(footing, things=footing.things | {f"volume:{volume}"}, missing_volume=f"volume:{volume}")
     # The tools of a storage have other names for a volume than the configuration does.
     return replace(footing, refusal=reason) if not volume or ":" in volume else footing
+
+
+def full_storage_of(failure: Finding) -> str:
+    """Return the storage whose lack of space made a task fail or paused a VM, or an empty string."""
+    fields = failure.facts[-1].first.fields if failure.facts else {}
+    return fields.get("storage" if failure.rule == "guest-was-paused" else "full_storage", "")
 
 
 def excluding_rules(finding: Finding) -> list[str]:

@@ -1,0 +1,365 @@
+"""The one test of whether an action bears on a failure. Triggers, leads, the steps of a repair and its milestones ask it.
+
+An action bears on a failure if it touches what failed, something that this needed, or a name in the error.
+Closeness in time counts only for a command whose effect is unknown. A login bears on nothing.
+"""
+
+from collections.abc import Sequence
+from enum import IntEnum
+from fnmatch import fnmatchcase
+from functools import cached_property
+from pathlib import PurePosixPath
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.actions.resources import CONFIGURATION, vmids_in
+from pveforensics.incidents.causes.footing import (
+    PARTS,
+    ConfiguredPart,
+    Footing,
+    footing_of_fault,
+    full_storage_of,
+    name_thing,
+    parts_of,
+    terms_in,
+)
+from pveforensics.incidents.disruptions import Disruption
+from pveforensics.incidents.failures import failure_time, is_failed_start
+from pveforensics.model import Finding, History
+from pveforensics.model.actions import HA_STACK, QUORUM, START_AT_BOOT, Action, ActionTrace, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.outages import Aspect
+from pveforensics.setup.service_table import SERVICES
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
+
+VERBS_OF_JOBS = {
+    Aspect.BACKUP: (Verb.BACK_UP,),
+    Aspect.MIGRATION: (Verb.MIGRATE,),
+    Aspect.REPLICATION: (),
+    Aspect.TASK: (Verb.CREATE, Verb.MOVE, Verb.REMOVE, Verb.RESIZE, Verb.RESTORE, Verb.ROLL_BACK),
+}
+"""The actions that try such work again. A guest can be started and stopped without any bearing on it."""
+_GUEST_EDITS = (Verb.CHANGE, Verb.SET, Verb.UNLOCK, Verb.RESIZE, Verb.REMOVE, Verb.MOVE)
+_POWER_VERBS = (Verb.START, Verb.STOP, Verb.SHUT_DOWN, Verb.REBOOT, Verb.RESET, Verb.RESUME, Verb.BOOT)
+_VOLUME_KINDS = (ResourceKind.DATASET, ResourceKind.VOLUME)
+_STORAGE_KINDS = (ResourceKind.STORAGE, ResourceKind.POOL, ResourceKind.THIN_POOL, ResourceKind.VOLUME_GROUP)
+_FILE_KINDS = (ResourceKind.FILE, ResourceKind.PATH)
+_KINDS_WITH_PATHS = (*_FILE_KINDS, *_VOLUME_KINDS)
+_QUOTED_NAME = LazyPattern(r"'([\w.-]+)'")
+_WEB_CERTIFICATES = ("pveproxy-ssl", "pve-ssl")
+_BACKUP_SETTINGS = ("file:/etc/pve/jobs.cfg", "file:/etc/vzdump.conf", "backup_job:")
+_SSH_SETTINGS = ("file:/etc/ssh/", "file:/root/.ssh/", "service:ssh")
+_SETTINGS_OF_ASPECTS = {
+    Aspect.BACKUP: _BACKUP_SETTINGS,
+    Aspect.BACKUPS: _BACKUP_SETTINGS,
+    Aspect.JOB: _SSH_SETTINGS,
+    Aspect.MIGRATION: _SSH_SETTINGS,
+    Aspect.LOGIN: ("account:", "file:/etc/pve/user.cfg", "file:/etc/shadow", *PARTS["login"].settings),
+    Aspect.OTHER: ("file:/etc/pve/firewall/{vmid}.fw",),
+}
+"""What a function needs apart from the dependency model, as prefixes of resources."""
+_KNOWN_SETTINGS = (
+    *_BACKUP_SETTINGS,
+    *_SSH_SETTINGS,
+    "file:/etc/pve/",
+    *(name for part in PARTS.values() for name in part.settings),
+)
+"""It is known what these are for, so they bear only on the failures that rest on them."""
+_WORDS_FOR_NO_SPACE = ("space", "nospace", "ENOSPC", "quota", "io-error")
+_WORDS_FOR_SNAPSHOTS = ("snapshot", "snapshot-delete", "snapshots")
+_REMOUNT_US = 3 * MINUTE
+_LONGEST_PREPARATION_US = 10 * MINUTE
+
+
+class Bearing(IntEnum):
+    """What an action has to do with a failure."""
+
+    NONE = 0
+    POSSIBLE = 1
+    """It is a command with an unknown effect, or the restart of a daemon that shows the failure. It is never credited."""
+    NEEDED = 2
+    """It concerns something that the resource needs, or that the failure names."""
+    DIRECT = 3
+
+
+class BearingTest:
+    """What some failures rest on. It is worked out only if there is an action to judge."""
+
+    def __init__(self, failures: Sequence[Finding], history: History) -> None:
+        self._failures = failures
+        self._history = history
+        self.nodes = frozenset(node for failure in failures for node in failure.nodes)
+
+    def bearing_of(self, action: Action, disruption: Disruption | None = None) -> Bearing:
+        """Return what an action has to do with the failures: during one of their disruptions, or else before them."""
+        if action.resource in ([disruption.resource] if disruption else self.failed):
+            return Bearing.DIRECT if self._bears_on_itself(action, disruption) else Bearing.NONE
+        if action.is_automatic or (disruption and _is_beside(disruption, action)):
+            return Bearing.NONE
+        if self._is_needed(action, disruption):
+            return Bearing.NEEDED
+        return Bearing.POSSIBLE if action.node in self.nodes and self._may_bear(action, disruption) else Bearing.NONE
+
+    def is_in_error(self, action: Action) -> bool:
+        """Return whether the errors name the resource of an action."""
+        resource = action.resource
+        if resource is None or not self._is_within_reach(resource.name, resource.node):
+            return False
+        return resource.name in self._quoted_names or (
+            resource.kind in _KINDS_WITH_PATHS and self._is_quoted(resource.name)
+        )
+
+    def has_value_in_error(self, action: Action) -> bool:
+        """Return whether the errors name an option that a command set, or its value."""
+        _, _, options = action.command.partition(" -")
+        keys = tuple(word.lstrip("-") for word in f"-{options}".split() if word.startswith("--"))
+        return not self._quoted_names.isdisjoint(terms_in(options)) or any(
+            term.startswith(keys) for term in self._terms
+        )
+
+    def is_named(self, action: Action) -> bool:
+        """Return whether an action is on a resource that the failures are known to need, and not just on one of its kind."""
+        resource = action.resource
+        if resource is None or resource.node not in ("", *self.nodes):
+            return False
+        if name_thing(str(resource)) in self._things:
+            return True
+        path = PurePosixPath(resource.name)
+        is_certificate = path.stem in _WEB_CERTIFICATES and path.parent.name in self.nodes
+        is_needed = f"path:{path}" in self._things or (is_certificate and "service:pveproxy" in self._things)
+        return resource.kind in _FILE_KINDS and is_needed
+
+    def says(self, *terms: str) -> bool:
+        """Return whether one of these words is in the errors."""
+        return not self._terms.isdisjoint(terms)
+
+    @cached_property
+    def failed(self) -> list[Resource]:
+        """What failed itself. The guests of a node, a service or a storage are only its victims."""
+        observed = (seen.resource for failure in self._failures for seen in failure.observations)
+        guests = (Resource(ResourceKind.GUEST, thing) for thing in sorted(self._things) if thing[:3] in ("vm:", "ct:"))
+        return list(dict.fromkeys((*observed, *guests)))
+
+    def _bears_on_itself(self, action: Action, disruption: Disruption | None) -> bool:
+        """Return whether an action on what failed can have to do with the way in which it failed."""
+        if action.is_of_snapshot and not self._full_storages and not self.says(*_WORDS_FOR_SNAPSHOTS):
+            return disruption is not None and disruption.aspect in (Aspect.TASK, Aspect.UNLOCKED)
+        if _is_blind_edit(action) and not self._can_rest_on_option(action.guest):
+            return False
+        if disruption is None:
+            return _can_precede(action)
+        if disruption.guest and disruption.aspect in VERBS_OF_JOBS:
+            return action.verb in (*VERBS_OF_JOBS[disruption.aspect], *_GUEST_EDITS)
+        # A guest starts whether or not it can be reached.
+        return action.verb is not Verb.BACK_UP and not (disruption.is_cut_off and action.actor == START_AT_BOOT)
+
+    def _can_rest_on_option(self, guest: str) -> bool:
+        """Return whether an edit with unknown values can matter. Most options take effect only with a start."""
+        if self._full_storages or self.says("locked") or any(failure.storages for failure in self._failures):
+            return False
+        own = (failure for failure in self._failures if guest in failure.guests and not failure.is_node_end)
+        return any(is_failed_start(failure) or failure.impact.effect != "down" for failure in own)
+
+    def _is_needed(self, action: Action, disruption: Disruption | None) -> bool:
+        """Return whether an action concerns something that the failures name or need, other than their guests."""
+        if action.verb is Verb.BOOT and not (disruption and disruption.resource.kind is ResourceKind.NODE):
+            return disruption is not None and _has_remounted(disruption, action)
+        if action.guest:
+            return action.has_freed_space and not self._full_storages.isdisjoint(self._storages_before(action))
+        operands = (name for name in action.operands if self._is_within_reach(name, action.node))
+        is_quoted = self.is_in_error(action) or any(map(self._is_quoted, operands))
+        is_needed = is_quoted or self.is_named(action) or self._sets_up(action, disruption)
+        return is_needed or self._frees_space(action) or self._is_of_failed_part(action)
+
+    def _is_of_failed_part(self, action: Action) -> bool:
+        """Return whether an action concerns the part of the setup that failed, such as the cluster network."""
+        resource = action.resource
+        if resource is None:
+            return False
+        if vmids := vmids_in(action.operands):
+            return any(failed.name.partition(":")[2] in vmids for failed in self.failed)
+        if resource.kind is ResourceKind.NODE:
+            return resource.name in self.nodes or PARTS["cluster"] in self._parts
+        if resource in (QUORUM, HA_STACK):
+            return PARTS["cluster" if resource == QUORUM else "ha"] in self._parts
+        is_local = resource.node in ("", *self.nodes)
+        return any(_belongs_to(part, resource) for part in self._parts if is_local or part.spans_cluster)
+
+    def _frees_space(self, action: Action) -> bool:
+        """Return whether something was deleted on a node that was short of space. Its file system is not known."""
+        return action.is_deletion and action.node in self.nodes and self.is_short_of_space
+
+    def _sets_up(self, action: Action, disruption: Disruption | None) -> bool:
+        """Return whether an action concerns the settings of a function that failed, such as the backup jobs."""
+        observed = (seen.capability.aspect for failure in self._failures for seen in failure.observations)
+        vmid = disruption.guest.partition(":")[2] if disruption else ""
+        aspects = [disruption.aspect] if disruption else observed
+        prefixes = (prefix.format(vmid=vmid) for aspect in aspects for prefix in _SETTINGS_OF_ASPECTS.get(aspect, ()))
+        return str(action.resource).startswith(tuple(prefixes))
+
+    def _may_bear(self, action: Action, disruption: Disruption | None) -> bool:
+        """Return whether an action on an affected node may have to do with the failures, although nothing shows how."""
+        if disruption is None:
+            return _has_unknown_effect(action) and -SECOND <= self._onset_us - action.at.us <= MINUTE
+        if _is_restart_of_daemon(action):
+            return not disruption.is_of_job or bool(action.author)
+        # An edit can be made at any time between the last failure and the next attempt.
+        end_us = disruption.end_us
+        since_us = min(end_us - MINUTE, max(disruption.last_failure_us, end_us - _LONGEST_PREPARATION_US))
+        return _has_unknown_effect(action) and since_us <= action.at.us
+
+    def _is_within_reach(self, name: str, node: str) -> bool:
+        """Return whether a name on a node means the same thing as in the errors. A replica is on another node."""
+        is_replica = any(failure.jobs for failure in self._failures)
+        return is_replica or node in ("", *self.nodes) or name.startswith(("/etc/pve/", "/mnt/pve/"))
+
+    def _is_quoted(self, name: str) -> bool:
+        """Return whether the errors name a path or something in it. They name a volume only by the end of its path."""
+        volume, _, snapshot = name.partition("@") if not name.startswith("/") else (name, "", "")
+        is_common_base = snapshot.startswith("__replicate_") and self.says(*_WORDS_FOR_SNAPSHOTS)
+        if snapshot and not (is_common_base or self.says(snapshot)):
+            return False
+        parts = volume.rpartition(":")[2].rstrip("/").split("/")
+        for quoted in self._quoted_paths:
+            is_same = len(quoted) <= len(parts) and all(map(fnmatchcase, reversed(quoted), reversed(parts)))
+            is_parent = len(parts) > 3 and quoted[: len(parts)] == parts
+            if is_same or is_parent or quoted[:-1] == parts:
+                return True
+        return False
+
+    def _storages_before(self, action: Action) -> Sequence[str]:
+        """Return where a guest had disks before an action. One that is gone can have been anywhere."""
+        storages = self._history.storages_at(action.guest, action.at)
+        return tuple(self._full_storages) if storages is None else storages
+
+    @cached_property
+    def _onset_us(self) -> int:
+        return min((at.us for at in map(failure_time, self._failures) if at), default=FOREVER_US)
+
+    @cached_property
+    def is_short_of_space(self) -> bool:
+        """Whether a storage or a file system was full."""
+        aspects = {seen.capability.aspect for failure in self._failures for seen in failure.observations}
+        return bool(self._full_storages) or Aspect.SYSTEM_DISK in aspects or self.says(*_WORDS_FOR_NO_SPACE)
+
+    @cached_property
+    def _full_storages(self) -> set[str]:
+        capabilities = (seen.capability for failure in self._failures for seen in failure.observations)
+        full = {capability.name for capability in capabilities if capability.aspect is Aspect.SPACE}
+        full.update(filter(None, map(full_storage_of, self._failures)))
+        if full or not self.says(*_WORDS_FOR_NO_SPACE):
+            return full
+        named = {name for failure in self._failures for name in failure.storages}
+        guests = ((guest, failure.start) for failure in self._failures for guest in failure.guests)
+        return named or {name for guest, at in guests for name in self._history.storages_at(guest, at) or ()}
+
+    @cached_property
+    def _errors(self) -> set[str]:
+        """What the rules read from the lines of the failures."""
+        steps = (step for failure in self._failures for match in failure.facts for step in match.steps.values())
+        return {
+            *(value for step in steps for value in step.fields.values()),
+            *(failure.headline.detail for failure in self._failures),
+        }
+
+    @cached_property
+    def _terms(self) -> set[str]:
+        return {term for error in self._errors for term in terms_in(error)}
+
+    @cached_property
+    def _quoted_names(self) -> set[str]:
+        """The names that the errors put in quotation marks, such as those of storages, pools and bridges."""
+        return {name for error in self._errors for name in _QUOTED_NAME.findall(error)}
+
+    @cached_property
+    def _quoted_paths(self) -> list[list[str]]:
+        """The components of the paths and volumes in the errors, without the names of their storages."""
+        names = {term.rpartition(":")[2].rstrip("/") for term in self._terms}
+        return [name.split("/") for name in names if "/" in name or vmids_in([name])]
+
+    @cached_property
+    def _footings(self) -> list[Footing]:
+        return [footing_of_fault(failure, self._history) for failure in self._failures]
+
+    @cached_property
+    def _things(self) -> set[str]:
+        things = {thing for footing in self._footings for thing in footing.things}
+        things.update(name_thing(str(seen.resource)) for failure in self._failures for seen in failure.observations)
+        things.update(f"storage:{name}" for failure in self._failures for name in failure.storages)
+        for service in [service for unit, service in SERVICES.items() if f"service:{unit}" in things]:
+            things.update(f"service:{unit}" for unit in service.needs)
+            things.update(f"file:{path}" for path in (*service.files, *service.scripts))
+        return things
+
+    @cached_property
+    def _parts(self) -> set[ConfiguredPart]:
+        """The parts that failed. A guest needs both storage and network, so its error has to name one of them."""
+        named = [thing for thing in self._things if thing.partition(":")[2] in self._terms]
+        parts = {part for footing in self._footings for part in footing.parts}
+        parts.update(parts_of(thing.replace("interface:", "bridge:") for thing in named))
+        # Only the subject of a network failure shows whether it is one of the cluster network.
+        for class_ in {failure.class_ for failure in self._failures} - {"network_failure"}:
+            parts.update(parts_of((), class_))
+        if any(footing.missing_bridge for footing in self._footings):
+            parts.add(PARTS["network"])
+        if self._full_storages:
+            parts.add(PARTS["storage"])
+        if any(failure.class_ == "ha_failure" for failure in self._failures):
+            parts.add(PARTS["placement"])
+        return parts
+
+
+def _is_beside(disruption: Disruption, action: Action) -> bool:
+    """Return whether a disruption has no repair of its own, or is that of another node than the action."""
+    own_node = disruption.resource.node
+    other_node = action.resource.node if action.resource else ""
+    return disruption.is_side_effect or (bool(own_node) and other_node not in ("", own_node))
+
+
+def _can_precede(action: Action) -> bool:
+    """Return whether an action on a resource can have led to its failure. A completed operation shows that it worked."""
+    if action.has_succeeded is False or action.is_of_system or action.is_ha_request:
+        return False
+    if not action.guest or action.part or (action.command and action.detail):
+        return action.verb not in (Verb.START, Verb.BOOT)
+    return action.verb not in (*_POWER_VERBS, Verb.BACK_UP, Verb.CREATE, Verb.UNLOCK)
+
+
+def _is_blind_edit(action: Action) -> bool:
+    """Return whether the access log alone shows the edit of a guest, which may have been a new tag."""
+    return action.part == CONFIGURATION and action.trace is ActionTrace.REQUEST and not action.command
+
+
+def _has_unknown_effect(action: Action) -> bool:
+    """Return whether an action is a sudo command of which nothing shows what it is for."""
+    resource = action.resource
+    if action.trace is not ActionTrace.REQUEST or not action.command:
+        return False
+    if resource is None or not resource.name:
+        return resource is None or (resource.kind is not ResourceKind.ACCOUNT and not vmids_in(action.operands))
+    if resource.kind is ResourceKind.SERVICE:
+        return resource.name not in SERVICES
+    return resource.kind is ResourceKind.FILE and not str(resource).startswith(_KNOWN_SETTINGS)
+
+
+def _is_restart_of_daemon(action: Action) -> bool:
+    """Return whether a daemon of Proxmox VE was restarted. They report every failure, so people try them first."""
+    resource = action.resource
+    service = SERVICES.get(resource.name) if resource and resource.kind is ResourceKind.SERVICE else None
+    return service is not None and bool(service.roles) and action.verb is Verb.RESTART
+
+
+def _has_remounted(disruption: Disruption, boot: Action) -> bool:
+    """Return whether a boot mounted a failed storage again."""
+    is_after_errors = disruption.aspect is Aspect.STORAGE and disruption.last_failure_us < boot.at.us
+    return is_after_errors and disruption.end_us - boot.at.us <= _REMOUNT_US
+
+
+def _belongs_to(part: ConfiguredPart, resource: Resource) -> bool:
+    if not resource.name:
+        return (ResourceKind.STORAGE if resource.kind in _STORAGE_KINDS else resource.kind) in part.things
+    if resource.kind is ResourceKind.NIC:
+        return part == PARTS["network"]
+    if resource.kind in (ResourceKind.HA_RULE, ResourceKind.HA_GROUP):
+        return part == PARTS["placement"]
+    subject = f"{resource.kind}:{resource.name}"
+    return subject in part.things or subject.startswith((*part.settings, *part.software))

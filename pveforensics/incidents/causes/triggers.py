@@ -1,0 +1,204 @@
+"""Finds the action that set off a failure. It bears on that failure, and it explains the error or the repair undid it."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.incidents.bearing import Bearing, BearingTest
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.candidate_changes import CandidateChange
+from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure
+from pveforensics.incidents.response import IncidentResponse
+from pveforensics.model import Change, Finding
+from pveforensics.model.action_wording import describe_edit
+from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
+from pveforensics.model.changes import ChangeRole
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.timebase import DAY, MINUTE, SECOND
+
+_EDITS = (Verb.CHANGE, Verb.SET, Verb.REMOVE, Verb.MOVE, Verb.DISABLE)
+_REMOVALS = (Verb.REMOVE, Verb.MOVE)
+_INTERRUPTIONS = (Verb.STOP, Verb.SHUT_DOWN, Verb.ABORT, Verb.PAUSE, Verb.UNMOUNT, Verb.BLOCK, Verb.DISABLE)
+_SETTLING_US = 10 * MINUTE
+"""A guest that starts with a harmful setting can take this long to fail."""
+_NOTICED_US = 90 * SECOND
+"""What was interrupted is missed within this time. A watchdog takes a minute."""
+_LONGEST_DELAY_US = 30 * DAY
+_VOLUME = LazyPattern(r" [a-zA-Z][\w.-]*:\w")
+
+
+class Trigger(NamedTuple):
+    """An action that set off the first fault. Unless it is certain, only the order of events points to it."""
+
+    action: Action
+    is_certain: bool = False
+
+
+class Origin(NamedTuple):
+    """What people did to the thing that failed first: the trigger, the edit that repaired it, and the relevant changes."""
+
+    trigger: Trigger | None
+    correction: Action | None
+    changes: Sequence[CandidateChange]
+
+
+def find_origin(
+    index: CaseIndex, root: Finding, response: IncidentResponse | None, candidates: Sequence[CandidateChange]
+) -> Origin:
+    """Return the origin of a first fault. Of a setting and an action that both explain it, the later one is the trigger."""
+    failed = failure_time(root) or (response.milestones.first_sign if response else index.end)
+    if failed is None or (response is None and not is_failure(root)):
+        return Origin(None, None, candidates)
+    search = _TriggerSearch(index, root, failed.us)
+    correction, undone = search.find_correction(response)
+    found = [*search.find_explanations(), *undone]
+    trigger = max(found, key=lambda one: (one.is_certain, one.action.at.us), default=None)
+    causes = (known for known in candidates if known.role is ChangeRole.CAUSE and known.failure.id == root.id)
+    cause = next(causes, None)
+    if cause and not _supersedes(trigger, cause):
+        return Origin(search.find_command_behind(cause), correction, candidates)
+    if trigger is None:
+        return Origin(None, correction, candidates)
+    return Origin(trigger, correction, _with_trigger(candidates, root, trigger.action))
+
+
+def _supersedes(trigger: Trigger | None, cause: CandidateChange) -> bool:
+    return trigger is not None and trigger.is_certain and trigger.action.at.us > cause.at.us + SECOND
+
+
+def _with_trigger(candidates: Sequence[CandidateChange], root: Finding, action: Action) -> list[CandidateChange]:
+    """Return the trigger as the cause, which clears the mere candidates and any other change behind the first fault."""
+    change = _change_of(action, [known.change for known in candidates])
+    certain = (known for known in candidates if known.role is not ChangeRole.CANDIDATE)
+    others = (known for known in certain if known.role is ChangeRole.KEEPS_DOWN or known.failure.id != root.id)
+    return [CandidateChange(action.at, change, root, ChangeRole.CAUSE), *others]
+
+
+class _TriggerSearch:
+    """Searches the actions that bear on one fault and came before it."""
+
+    def __init__(self, index: CaseIndex, root: Finding, failed_us: int) -> None:
+        self._index = index
+        self._root = root
+        self._failed_us = failed_us
+        self._test = BearingTest([root], index.case.history)
+
+    def find_explanations(self) -> Iterator[Trigger]:
+        """Yield the last action on each resource, if it accounts for the failure."""
+        own = [Resource(ResourceKind.GUEST, guest) for guest in self._root.guests[:1]] + self._test.failed[:3]
+        recent = self._index.actions.around_resources(
+            own, self._failed_us - _LONGEST_DELAY_US, self._failed_us + SECOND
+        )
+        done = (action for action in recent if action.has_succeeded is not False)
+        # The shutdown of a guest does not replace an edit of its configuration.
+        by_target = group_by_key(((action.resource, action.part if action.guest else ""), action) for action in done)
+        for *_, last in by_target.values():
+            yield from self._as_trigger(last)
+
+    def _as_trigger(self, action: Action) -> Iterator[Trigger]:
+        bearing = self._test.bearing_of(action)
+        if bearing < Bearing.NEEDED:
+            return
+        is_untried = not self._has_started_since(action)
+        is_edit_before_start = is_untried and is_failed_start(self._root) and action.verb in _EDITS
+        if is_untried and self._has_taken_away(action):
+            yield Trigger(action, is_certain=True)
+        elif self._has_interrupted(action, bearing):
+            yield Trigger(action, is_certain=bearing is Bearing.DIRECT or self._is_subject(action))
+        elif is_edit_before_start and self._test.has_value_in_error(action):
+            yield Trigger(action)
+
+    def _has_started_since(self, action: Action) -> bool:
+        """Return whether a guest of the failure has started since an action. That says nothing about its replica."""
+        guests = () if self._root.jobs else self._root.guests
+        starts_us = (us for guest in guests for us in self._index.case.history.guest_starts_us.get(guest, ()))
+        return any(action.at.us < us < self._failed_us - SECOND for us in starts_us)
+
+    def _has_taken_away(self, action: Action) -> bool:
+        """Return whether an action removed or disabled what the error misses. A full storage misses nothing."""
+        test = self._test
+        if action.resource is None or action.guest or test.is_short_of_space:
+            return False
+        if action.verb is Verb.DISABLE:
+            return test.says("disabled", "masked") and (test.is_named(action) or test.is_in_error(action))
+        is_denied = action.command.startswith(("chmod ", "chown ")) and test.says("denied", "executable")
+        # pvestatd mounts a share again within seconds.
+        is_unmounted = action.verb is Verb.UNMOUNT and action.resource.kind is not ResourceKind.STORAGE
+        is_removed = action.verb in _REMOVALS and not action.part
+        return (is_removed or is_denied or is_unmounted) and test.is_in_error(action)
+
+    def _has_interrupted(self, action: Action, bearing: Bearing) -> bool:
+        """Return whether an action stopped something that was missed at once. A bare stop is the failure itself."""
+        resource = action.resource
+        if resource is None or resource.kind is ResourceKind.NODE or self._failed_us - action.at.us > _NOTICED_US:
+            return False
+        if bearing is Bearing.DIRECT or self._is_subject(action):
+            return action.verb in _INTERRUPTIONS and (bool(action.command) or bool(action.author))
+        is_network_restart = action.verb is Verb.RESTART and resource.name == NETWORKING
+        is_own_node = action.node in self._test.nodes or resource.kind is not ResourceKind.SERVICE
+        return is_own_node and (is_network_restart or (action.verb in _INTERRUPTIONS and bool(action.command)))
+
+    def _is_subject(self, action: Action) -> bool:
+        return str(action.resource) == self._root.subject
+
+    def find_correction(self, response: IncidentResponse | None) -> tuple[Action | None, list[Trigger]]:
+        """Return the edit that repaired the fault, and the earlier one that it undid. Of several, one must undo one."""
+        steps = response.actions if response and self._root.start else ()
+        edits = (judged.action for judged in steps if judged.result.is_credited and _is_edit(judged.action))
+        fixes = [edit for edit in edits if self._test.bearing_of(edit) >= Bearing.NEEDED and not edit.is_deletion]
+        for fix in reversed(fixes):
+            undone = self._find_undone(fix)
+            if undone and not (is_failed_start(self._root) and self._has_started_since(undone)):
+                return fix, [Trigger(undone)]
+        is_unambiguous = len({(fix.resource, fix.part) for fix in fixes}) == 1
+        return fixes[-1] if is_unambiguous else None, []
+
+    def _find_undone(self, fix: Action) -> Action | None:
+        """Return the last edit of the same thing before the failure, unless that thing has worked since."""
+        settling_us = 0 if self._root.class_ == "task_failure" else _SETTLING_US
+        failed_us = self._root.start.us if self._root.start else self._failed_us
+        for action in reversed(
+            self._index.actions.on_resource(fix.resource, 0 if fix.guest else failed_us - DAY, failed_us)
+        ):
+            has_worked = action.verb in (Verb.START, Verb.REBOOT) and action.has_succeeded
+            if has_worked and failed_us - action.at.us > settling_us:
+                return None
+            if action.verb in _EDITS and action.part == fix.part and self._test.bearing_of(action):
+                is_same_value = bool(fix.detail) and action.detail == fix.detail
+                # The API attaches only a volume that exists, so it was lost afterward.
+                return None if is_same_value or (fix.guest and _VOLUME.search(action.detail)) else action
+        return None
+
+    def find_command_behind(self, cause: CandidateChange) -> Trigger | None:
+        """Return the sudo command that made a change. Proxmox VE logs it as root@pam, or only saves the file."""
+        change = cause.change
+        guests = [Resource(ResourceKind.GUEST, change.guest)] if change.guest else []
+        for action in self._index.actions.around_resources(guests, cause.at.us - MINUTE, cause.at.us + SECOND):
+            is_same = action.change == change or not set(change.evidence).isdisjoint(action.evidence)
+            if is_same and action.command and action.trace is ActionTrace.REQUEST:
+                return Trigger(action, is_certain=cause.need is None or cause.need.basis != "suspected")
+        return None
+
+
+def _is_edit(action: Action) -> bool:
+    """Return whether an action changed a setting or a file, as opposed to a task or command that deleted data."""
+    is_removed_option = action.verb is Verb.REMOVE and action.has_succeeded is None and action.trace >= ActionTrace.TASK
+    return action.verb in (Verb.CHANGE, Verb.SET, Verb.ENABLE) or (is_removed_option and bool(action.part))
+
+
+def _change_of(action: Action, known: Sequence[Change]) -> Change:
+    """Return the record of a trigger. It is a new one if only the action shows the change or its author."""
+    is_recorded = (
+        change
+        for change in known
+        if not set(change.evidence).isdisjoint(action.evidence) or (change.key and change.at == action.at)
+    )
+    recorded = next(is_recorded, action.change)
+    if recorded and (recorded.actor or not action.author):
+        return recorded
+    subject = f"{action.resource.kind}:{action.resource.name}" if action.resource else ""
+    change = Change(action.at, action.node, describe_edit(action), "config", action.evidence)
+    return replace(change, guest=action.guest, subject=subject, actor=action.author or None)

@@ -1,0 +1,46 @@
+"""Words the action that set off a failure, and those that made it worse, with their accounts and commands."""
+
+from msgspec.structs import replace
+
+from pveforensics.incidents.causes.aggravations import AddedHarm, Aggravation
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model.action_wording import describe_deed, name_command
+from pveforensics.model.actions import Action, ActionTrace
+from pveforensics.model.wording import guest_label
+
+_HARMS = {
+    AddedHarm.OLD_REPLICA: "The data of {guest} was that old because {deed}.",
+    AddedHarm.NO_REPLICA: "{deed}, although {guest} had no replica on {node}.",
+    AddedHarm.WRONG_NODE: "{deed}. Afterward, HA could place {guest} on {node}, which lacked its disk.",
+    AddedHarm.NO_NODE: "{deed}. Afterward, HA had no node on which it could recover {guest}.",
+    AddedHarm.SECOND_COPY: "{deed}, while the first instance was still running.",
+}
+
+
+def told_trigger(incident: AssessedIncident) -> Action | None:
+    """Return the trigger if the narrative tells it. A setting or a file time is told under the recent changes."""
+    action = incident.trigger.action if incident.trigger else None
+    if action is None:
+        return None
+    is_edit = action.trace is ActionTrace.FILE_TIME or bool(incident.changes[0].change.key)
+    return action if action.command or not is_edit else None
+
+
+def trigger_clause(incident: AssessedIncident) -> str:
+    """Return a short clause for a headline, such as `dana had removed /etc/hosts`, or nothing without a certain trigger."""
+    action = told_trigger(incident)
+    if action is None or not (incident.trigger and incident.trigger.is_certain and action.author):
+        return ""
+    return describe_deed(replace(action, command=""), is_earlier=True, names_node=False)
+
+
+def describe_trigger(action: Action) -> str:
+    """Return a clause with the account, the node and the command."""
+    return describe_deed(action) + name_command([action])
+
+
+def describe_aggravation(aggravation: Aggravation) -> str:
+    """Return the sentences on an action and the harm that it added."""
+    action = aggravation.action
+    deed = f"{describe_deed(action, is_earlier=True)} at {action.at.utc_words()}{name_command([action])}"
+    return _HARMS[aggravation.harm].format(deed=deed, guest=guest_label(aggravation.guest), node=aggravation.node)
