@@ -691,6 +691,14 @@
 
 - causes: storage_failure
   effects: storage_failure
+  cause_rules: ceph-key-refused
+  effect_rules: [storage-command-failed, storage-offline]
+  shared: same
+  within: 10s
+  because: a Ceph storage cannot be opened without an accepted key
+
+- causes: storage_failure
+  effects: storage_failure
   cause_rules: [nas-not-responding, storage-offline, iscsi-lost]
   effect_rules: [nas-not-responding, storage-offline, iscsi-lost]
   shared: server

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pveforensics.resources import read_table
 
 
-class Origin(enum.StrEnum):
+class TextOrigin(enum.StrEnum):
     """Where a text comes from."""
 
     PROGRAM = "program"
@@ -45,8 +45,8 @@ class Origin(enum.StrEnum):
     """Failures in the notation of --fail."""
 
 
-def _by_field(declared: Mapping[str, str]) -> dict[str, Origin]:
-    return {field: Origin(origin) for origin, fields in declared.items() for field in fields.split()}
+def _by_field(declared: Mapping[str, str]) -> dict[str, TextOrigin]:
+    return {field: TextOrigin(origin) for origin, fields in declared.items() for field in fields.split()}
 
 
 _TABLE = read_table(__file__, "origins.toml")
@@ -56,13 +56,13 @@ _BY_NAME = _by_field(_TABLE["by_name"])
 
 
 @functools.cache
-def declared_origin(struct: type, field: str) -> Origin | None:
+def declared_origin(struct: type, field: str) -> TextOrigin | None:
     """Return the origin that is declared for a field of a class or of its bases, or None."""
     declared = (_BY_CLASS.get(base.__name__, {}).get(field) for base in struct.__mro__)
     return next(filter(None, declared), None)
 
 
-def origin_of(owner: object, field: str) -> Origin:
+def origin_of(owner: object, field: str) -> TextOrigin:
     """Return the origin of a field of any value."""
     struct: type = type(owner)
-    return declared_origin(struct, field) or _BY_NAME.get(field, Origin.SENTENCE)
+    return declared_origin(struct, field) or _BY_NAME.get(field, TextOrigin.SENTENCE)

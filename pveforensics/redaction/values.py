@@ -21,21 +21,21 @@ from pveforensics.redaction.collect import (
 )
 from pveforensics.redaction.excerpts import NeighborFilter
 from pveforensics.redaction.name_map import NameMap
-from pveforensics.redaction.origins import Origin, origin_of
+from pveforensics.redaction.origins import TextOrigin, origin_of
 from pveforensics.redaction.replace import Context, Replacer
 from pveforensics.redaction.sentences import Sentences
 from pveforensics.setup.versions.settings import LINE_SEPARATOR
 from pveforensics.timebase import Instant
 
 _FIELD_OF_ORIGIN = {
-    Origin.NODE: "node",
-    Origin.STORAGE: "storage",
-    Origin.POOL: "pool",
-    Origin.TAG: "group",
-    Origin.ACCOUNT: "actor",
+    TextOrigin.NODE: "node",
+    TextOrigin.STORAGE: "storage",
+    TextOrigin.POOL: "pool",
+    TextOrigin.TAG: "group",
+    TextOrigin.ACCOUNT: "actor",
 }
 """The origins that are names of a known kind, each with the field of an event that holds the same kind."""
-_NAMES = frozenset({*_FIELD_OF_ORIGIN, Origin.NAME, Origin.GUEST_NAME, Origin.CLUSTER})
+_NAMES = frozenset({*_FIELD_OF_ORIGIN, TextOrigin.NAME, TextOrigin.GUEST_NAME, TextOrigin.CLUSTER})
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
 WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})
 _SENTENCE_FIELDS = frozenset({"why"})
@@ -60,20 +60,20 @@ def _fields_of(value: Any) -> Iterator[tuple[str, Any]]:
         yield from ((name, getattr(value, name)) for name in value.__struct_fields__)
 
 
-def _context(origin: Origin, text: str) -> Context:
+def _context(origin: TextOrigin, text: str) -> Context:
     """Return whether a text is a name, a quoted line or one of our sentences.
 
     That decides whether an ordinary word in it, such as a node called `backup`, is replaced.
     """
-    if origin is Origin.ACCOUNT and ("@" in text or not is_account(text)):
+    if origin is TextOrigin.ACCOUNT and ("@" in text or not is_account(text)):
         return Context.SENTENCE  # A realm or a word in the name of a job may also be the name of a node.
     if origin in _NAMES:
         return Context.NAME
-    return Context.QUOTE if origin is Origin.QUOTE else Context.SENTENCE
+    return Context.QUOTE if origin is TextOrigin.QUOTE else Context.SENTENCE
 
 
-def _is_fixed(origin: Origin, text: str) -> bool:
-    return origin is Origin.PROGRAM and _WORD.fullmatch(text) is not None
+def _is_fixed(origin: TextOrigin, text: str) -> bool:
+    return origin is TextOrigin.PROGRAM and _WORD.fullmatch(text) is not None
 
 
 def collect_names(value: Any, collector: Collector, owner: Any = None, key: str = "") -> None:
@@ -86,7 +86,7 @@ def collect_names(value: Any, collector: Collector, owner: Any = None, key: str 
         _collect_text(value, collector, owner, key)
     elif isinstance(value, _CHANGES):
         collect_from_change(value, collector)
-    elif origin_of(owner, key) is Origin.FIELDS:
+    elif origin_of(owner, key) is TextOrigin.FIELDS:
         collector.read_fields(value)
     elif isinstance(value, Mapping | list | tuple | frozenset):
         for each in value.values() if isinstance(value, Mapping) else value:
@@ -98,20 +98,24 @@ def collect_names(value: Any, collector: Collector, owner: Any = None, key: str 
 def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None:
     """Give the text of the field `key` to the collector, according to its origin."""
     origin = origin_of(owner, key)
-    if origin in (Origin.HASH, Origin.FAILURES, Origin.SUBJECT) or _is_fixed(origin, text) or _ID.fullmatch(text):
+    if (
+        origin in (TextOrigin.HASH, TextOrigin.FAILURES, TextOrigin.SUBJECT)
+        or _is_fixed(origin, text)
+        or _ID.fullmatch(text)
+    ):
         return
-    if origin is Origin.PATH:
+    if origin is TextOrigin.PATH:
         collector.read_path(text)
-    elif origin is Origin.RESOURCE:
+    elif origin is TextOrigin.RESOURCE:
         collector.read_resource(text)
-    elif origin is Origin.GUEST_NAME:
+    elif origin is TextOrigin.GUEST_NAME:
         collector.add_guest(text, owner.guest)
     elif origin in _FIELD_OF_ORIGIN:
         collector.read_field(_FIELD_OF_ORIGIN[origin], text)
-    elif origin is Origin.THING:
+    elif origin is TextOrigin.THING:
         collector.read_text(text.rpartition("@")[0] or text, is_quoted=False)  # `disk:sda@pve` names no user.
     else:
-        collector.read_text(text, is_quoted=origin is Origin.QUOTE)
+        collector.read_text(text, is_quoted=origin is TextOrigin.QUOTE)
 
 
 class Rewriter:
@@ -149,18 +153,18 @@ class Rewriter:
         if _is_fixed(origin, text):
             return self._replacer.replace(text, Context.OUTPUT)
         match origin:
-            case Origin.HASH:
+            case TextOrigin.HASH:
                 return text and self._map.digest(text)[: _HASH_LENGTHS[key]]
             # A cluster can share its name with a node, so its own pseudonym is looked up first.
-            case Origin.CLUSTER if pseudonym := self._map.names.get("cluster", {}).get(text.lower()):
+            case TextOrigin.CLUSTER if pseudonym := self._map.names.get("cluster", {}).get(text.lower()):
                 return pseudonym
-            case Origin.PATH:
+            case TextOrigin.PATH:
                 return self._path(text)
-            case Origin.RESOURCE:
+            case TextOrigin.RESOURCE:
                 return self._resource(text)
-            case Origin.FAILURES:
+            case TextOrigin.FAILURES:
                 return _FAILURE_TARGET.sub(lambda target: self._replacer.replace(target[0], Context.NAME), text)
-            case Origin.SUBJECT | Origin.THING:
+            case TextOrigin.SUBJECT | TextOrigin.THING:
                 return self._subject(text)
         return self._plain_text(text, key, _context(origin, text))
 
@@ -195,7 +199,7 @@ class Rewriter:
 
     def _mapping(self, mapping: Mapping[str, Any], owner: Any, key: str) -> dict[str, Any]:
         """Return a redacted mapping. Its keys change only in `fields`, and where they are ids or nodes."""
-        if origin_of(owner, key) is Origin.FIELDS:
+        if origin_of(owner, key) is TextOrigin.FIELDS:
             return self.fields(mapping)
         if key == "evidence":  # The order of the old ids would tell something about them.
             return dict(sorted((self.text(name, None, ""), self.value(each)) for name, each in mapping.items()))

@@ -288,6 +288,35 @@
       fields: {}
   not:
     - 'Mar 14 02:15:06 alpha pvestatd[1820]: unable to open file ''/etc/pve/nodes/alpha/lrm_status.tmp'' - Transport endpoint is not connected'
+- id: nfs-fileid-changed
+  kind: storage.nfs_files_replaced
+  says: The NFS server responds, but identifies a file differently than before. The export was likely recreated, so the mount is stale.
+  program: [kernel]
+  match: 'NFS: server (?P<server>\S+) error: fileid changed'
+  storm: true
+  versions: all
+  source: 'torvalds/linux:fs/nfs/inode.c (nfs_update_inode)'
+  severity: warning
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: NFS: server 192.0.2.5 error: fileid changed'
+      fields:
+        server: '192.0.2.5'
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, timed out'
+- id: ceph-key-refused
+  kind: storage.ceph_key_refused
+  says: The Ceph monitors refused the authentication of a client on this node.
+  program: [kernel]
+  match: 'libceph: auth (?:protocol ''\w+'' \w+ authentication failed: |method ''\w+'' error )-(?:13|1)\b'
+  storm: true
+  versions: all
+  source: 'torvalds/linux:net/ceph/auth.c'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: libceph: auth protocol ''cephx'' mauth authentication failed: -13'
+      fields: {}
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: libceph: auth method ''x'' error -110'
 - id: cifs-not-responding
   kind: storage.cifs_down
   says: An SMB server is not responding.

@@ -51,6 +51,13 @@ steps:
     otherwise: Repeat the command, because the call that mounts a share still shows it as `inactive`.
   - {include: start-guest, each: running}
 examples:
+  - name: the server is back with other file IDs, and storage.cfg is missing
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvestatd[1820]: storage 'vault' is not online
+        Mar 14 02:14:57 alpha kernel: NFS: server 192.0.2.5 error: fileid changed
+        Mar 14 02:14:57 alpha pvestatd[1820]: unable to activate storage 'vault' - directory '/mnt/pve/vault' does not exist or is unreachable
+    expect: {commands: [stat -f /mnt/pve/vault, umount /mnt/pve/vault], never: [umount -f]}
   - name: a share that may hold guest disks is never forced
     lines:
       alpha: |

@@ -38,6 +38,15 @@
   verdict: trouble
   diagnose: [storages, blocked]
   rules: [nas-not-responding]
+- kinds: [storage.nfs_files_replaced]
+  verdict: depends
+  when: Some servers cause it while files are moved. If the storage has become unusable, it must be mounted again.
+  diagnose: [storages]
+  rules: [storage-offline]
+- kinds: [storage.ceph_key_refused]
+  verdict: trouble
+  diagnose: [storages]
+  rules: [ceph-key-refused]
 - kinds: [storage.iscsi_down, storage.iscsi_lost, storage.iscsi_connect_failed]
   verdict: trouble
   diagnose: [iscsi, paths]

@@ -90,3 +90,32 @@ def test_command_output_is_read_beside_a_longer_log(tmp_path):
 def test_a_typed_process_list_shows_blocked_daemons(tmp_path, listing, is_blocked):
     case = case_of(tmp_path, f"root@elm:~# {listing}\nroot@elm:~# journalctl -n 1\n{stamped(LATER)}")
     assert ("processes-blocked" in rules_of(case)) == is_blocked
+
+
+@pytest.mark.parametrize(("module", "is_named"), [("alx", True), ("kvm_intel", False)])
+def test_a_lockup_names_the_module_in_its_trace_unless_a_guest_was_running(tmp_path, module, is_named):
+    lines = (
+        "06:00:00 kernel: watchdog: BUG: soft lockup - CPU#3 stuck for 26s! [worker:41]",
+        f"06:00:00 kernel: RIP: 0010:some_function+0x142/0x2d0 [{module}]",
+    )
+    (lockup,) = case_of(tmp_path, stamped(*lines)).findings
+    assert (module in lockup.summary, module in lockup.causes[0].decided_by) == (is_named, is_named)
+
+
+def test_a_refused_write_gets_a_check_of_the_quorum(tmp_path):
+    case = case_of(tmp_path, stamped("06:00:00 pvesr[20]: cfs-lock 'file-replication_cfg' error: no quorum!"))
+    assert "pvecm status" in [step.remedy.command for step in case.steps if step.immediate]
+
+
+def test_a_guest_is_started_only_after_the_ceph_daemons_that_it_waits_for(tmp_path):
+    session = (
+        "root@elm:~# qm start 300\ntimeout waiting on systemd\nroot@elm:~# ceph health detail\n"
+        "HEALTH_WARN 1/3 mons down, quorum a,b; 9 slow ops, oldest one blocked for 900 sec, daemons [osd.0] have slow ops.\n"
+        "[WRN] MON_DOWN: 1/3 mons down, quorum a,b\n"
+        "    mon.elm (rank 0) addr [v2:192.0.2.11:3300/0,v1:192.0.2.11:6789/0] is down (out of quorum)\n"
+        "[WRN] SLOW_OPS: 9 slow ops, oldest one blocked for 900 sec, daemons [osd.0] have slow ops.\n"
+        "root@elm:~# qm config 300\nmemory: 512\nname: web\nscsi0: pool:vm-300-disk-0,size=4G\n"
+        "root@elm:~# cat /etc/pve/storage.cfg\nrbd: pool\n\tcontent images\n\tpool pool\n"
+    )
+    commands = [step.remedy.command for step in case_of(tmp_path, session).steps if step.immediate]
+    assert commands.index("systemctl start ceph-mon@elm") < commands.index("qm start 300")

@@ -6,6 +6,7 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import Need, StateContext
 from pveforensics.history.storage.ceph_absences import daemon_of_unit, find_crashed_daemons, find_down_daemons
 from pveforensics.history.storage.ceph_settings import find_low_full_ratio
+from pveforensics.incidents.failures import is_failed_start
 from pveforensics.model import Finding, Interval, RepairStage
 from pveforensics.model.wording import sort_names
 
@@ -57,7 +58,16 @@ def _down_daemons(
         **_describe_health(lacking),
     }
     answered = (*findings, *_contributing_findings(context, hosts)) if startable else findings
-    yield Need("ceph-daemon-down", subject="Ceph", facts=facts, findings=answered, stage=_stage_of(facts))
+    waiting = _guests_not_started(context, health)
+    stage = _stage_of(facts, has_waiting_guests=bool(waiting))
+    yield Need("ceph-daemon-down", subject="Ceph", facts=facts, findings=answered, guests=waiting, stage=stage)
+
+
+def _guests_not_started(context: StateContext, health: Sequence[Finding]) -> list[str]:
+    """Return the guests whose disks Ceph delays and whose start has failed. Another start must wait for Ceph."""
+    delayed = {guest for finding in health for guest in finding.guests}
+    starts = filter(context.may_persist, filter(is_failed_start, context.case.findings))
+    return sort_names(delayed.intersection(guest for start in starts for guest in start.guests))
 
 
 def _contributing_findings(context: StateContext, hosts: Mapping[str, str]) -> Iterator[Finding]:
@@ -69,11 +79,11 @@ def _contributing_findings(context: StateContext, hosts: Mapping[str, str]) -> I
             yield finding
 
 
-def _stage_of(facts: RepairFacts) -> RepairStage:
+def _stage_of(facts: RepairFacts, *, has_waiting_guests: bool) -> RepairStage:
     """Return the urgency. Starting a monitor restores their quorum sooner than the return of a lost node."""
     if facts["is_silent"] and facts["daemons"]:
         return RepairStage.QUORUM
-    return RepairStage.STORAGE if facts["is_blocked"] else RepairStage.REDUNDANCY
+    return RepairStage.STORAGE if facts["is_blocked"] or has_waiting_guests else RepairStage.REDUNDANCY
 
 
 def _findings_of_units(context: StateContext, units: Sequence[Interval]) -> list[Finding]:

@@ -71,7 +71,11 @@ def _may_be_stale(context: StateContext, outage: StepMatch) -> bool:
     pvestatd logs that without the error number, so a stale mount looks like a hung one.
     """
     name = outage.fields["storage"]
-    if outage.fields["kind"] not in _PROTOCOLS or outage.fields.get("source") != "daemon":
+    # Without storage.cfg, the kind is `network` once pvestatd has found the server offline.
+    is_share = outage.fields["kind"] in (*_PROTOCOLS, "network")
+    has_stale_files = bool(context.view.events_of(outage.node, "storage.nfs_files_replaced", "storage.nfs_stale"))
+    may_be_share = has_stale_files and context.configuration.storage(name) is None
+    if not (is_share or may_be_share) or outage.fields.get("source") != "daemon":
         return False
     reports = context.view.events_of(outage.node, "storage.unreachable", "storage.offline")
     kinds = [report.kind for report in reports if report.fields.get("storage") == name]

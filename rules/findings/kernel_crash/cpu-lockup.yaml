@@ -1,9 +1,10 @@
 id: cpu-lockup
 class: kernel_crash
 title: "The kernel of {node} reported a CPU lockup or stall"
-summary: "The kernel of {node} reported a CPU lockup or RCU stall.[[ The first report is from {stuck.start}, and the stall began before that: “{stuck.quote}”.]]"
+summary: "The kernel of {node} reported a CPU lockup or RCU stall.[[ The first report is from {stuck.start}, and the stall began before that: “{stuck.quote}”.]][[ Its trace shows the CPU in the kernel module {place.fields.module}.]]"
 headline:
   says: "reported a CPU lockup or stall"
+  consequence: "[[The trace shows the CPU in the kernel module {place.fields.module}.]]"
   reason: "a CPU[[ of {elsewhere}]] stalled"
 course: event
 intermittent: true
@@ -17,6 +18,8 @@ per: node
 merge: 10m
 find:
   - {as: stuck, event: [soft_lockup, hard_lockup, rcu_stall], on: same}
+  # A CPU that runs a guest is in KVM, which shows nothing about the cause.
+  - {as: place, event: [kernel_fault_place, kernel_trace_module], where: {module: {not: ["", kvm, kvm_intel, kvm_amd]}}, on: same, between: [stuck.start, stuck.start + 1s], optional: true}
 causes:
   - name: starved
     cause: starved_host
@@ -31,6 +34,12 @@ causes:
       - {weight: 2.0, because: "the kernel also logged an oops, which suggests a kernel bug", event: kernel_oops, on: same, between: [stuck.start - 1h, stuck.start + 1m]}
     asks_for: node_log
     decided_by: "the call trace of the lockup"
+  - name: module
+    cause: unknown
+    prior: -5.0
+    for:
+      - {weight: 7.0, because: "the trace shows the CPU in a driver or file system", event: [kernel_fault_place, kernel_trace_module], where: {module: {not: ["", kvm, kvm_intel, kvm_amd]}}, on: same, between: [stuck.start, stuck.start + 1s]}
+    decided_by: "[[whether the lockups in {place.fields.module} stop with another kernel]]"
   - name: storage
     cause: storage_stall
     prior: 0.0
@@ -55,6 +64,7 @@ fix:
   - text: "Migrate guests away from {node} while it still responds"
     standalone: "Shut down the guests of {node} while it still responds"
     while: lasting
+  - text: "If all traces show {place.fields.module}, boot another kernel, and update the firmware of any device that uses this module"
 why: |
   While CPUs are stuck, corosync can miss its token, and the HA services may fail to update the watchdog.
 not_to_confuse:
@@ -62,6 +72,12 @@ not_to_confuse:
 references:
   - https://pve.proxmox.com/wiki/Proxmox_VE_Kernel
 examples:
+  - name: the trace names a driver
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha kernel: watchdog: BUG: soft lockup - CPU#3 stuck for 26s! [ksoftirqd/3:41]
+        Mar 14 02:13:07 alpha kernel: RIP: 0010:alx_poll+0x142/0x2d0 [alx]
+    expect: {fires: {nodes: [alpha]}}
   - name: a soft lockup
     lines:
       alpha: |

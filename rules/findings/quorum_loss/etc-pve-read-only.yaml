@@ -28,7 +28,11 @@ find:
     coverage: best_effort
   # The start of guests at boot normally waits for the cluster to form.
   - {as: formed, absence: {event: guests_got_quorum, on: same, between: [refused.end, refused.end + 5m]}, coverage: best_effort}
-diagnose: []
+diagnose:
+  - text: "Check whether {node} has quorum now"
+    on: "{node}"
+    command: "pvecm status"
+    expect: "`Quorate: Yes`. Otherwise, check the links with `corosync-cfgtool -s`, and the service with `systemctl status corosync`."
 avoid: []
 fix: []
 why: |
