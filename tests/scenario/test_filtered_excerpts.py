@@ -119,3 +119,11 @@ def test_a_guest_is_started_only_after_the_ceph_daemons_that_it_waits_for(tmp_pa
     )
     commands = [step.remedy.command for step in case_of(tmp_path, session).steps if step.immediate]
     assert commands.index("systemctl start ceph-mon@elm") < commands.index("qm start 300")
+
+
+def test_a_stop_of_corosync_without_a_reset_is_called_planned(tmp_path):
+    case = case_of(
+        tmp_path, stamped("06:00:00 corosync[15]:   [MAIN  ] Corosync Cluster Engine exiting normally", LATER)
+    )
+    (stop,) = case.findings
+    assert stop.headline.says == "left the cluster in a planned corosync stop"

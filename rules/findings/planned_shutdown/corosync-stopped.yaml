@@ -3,10 +3,11 @@ class: planned_shutdown
 title: "corosync was stopped cleanly on {node}"
 summary: "corosync was stopped cleanly on {node}[[ at {stop.start}]]. Link and membership messages on the other nodes at that time are expected."
 headline:
-  says: "left the cluster {reset.fields.manner}[[ when it was {outside.fields.state}]]"
+  says: "left the cluster[[ {planned.fields.ended}]][[ {reset.fields.manner}]][[ when it was {outside.fields.state}]]"
   reason: "corosync was stopped[[ on {elsewhere}]]"
 phrases:
-  reset.fields.manner: {"": "in a planned corosync stop", unclean: "because corosync was stopped"}
+  planned.fields.ended: {clean: "in a planned corosync stop"}
+  reset.fields.manner: {unclean: "because corosync was stopped"}
   outside.fields.state: {inquorate: "already without quorum"}
 course: event
 criticality: info
@@ -27,6 +28,11 @@ find:
   - {as: outside, state: node.inquorate, on: same, between: [stop.start - 10s, stop.start - 10s], optional: true}
   # Nobody plans a stop for which the watchdog resets the node.
   - {as: reset, state: node.ended, where: {manner: unclean}, on: same, between: [stop.start, stop.start + 2m], optional: true}
+  - as: planned
+    all:
+      - {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [stop.start, stop.start]}
+      - {absence: {state: node.ended, where: {manner: unclean}, on: same, between: [stop.start, stop.start + 2m]}, coverage: best_effort}
+    optional: true
 start: stop.start
 end: stop.end
 diagnose:
