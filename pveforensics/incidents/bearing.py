@@ -154,7 +154,11 @@ class BearingTest:
 
     def _can_rest_on_option(self, guest: str) -> bool:
         """Return whether an edit with unknown values can matter. Most options take effect only with a start."""
-        if self._full_storages or self.says("locked") or any(failure.storages for failure in self._failures):
+        if (
+            self._full_storages
+            or self.says("locked")
+            or any(failure.storages or failure.jobs for failure in self._failures)
+        ):
             return False
         own = (failure for failure in self._failures if guest in failure.guests and not failure.is_node_end)
         return any(is_failed_start(failure) or failure.impact.effect != "down" for failure in own)

@@ -6,7 +6,7 @@
   unless: 'kdump|[Ee]mergency|[Rr]escue'
   says: A systemd unit began to start or reload. A later line shows the result.
   source: systemd, job.c
-  samples: ['systemd[1]: Starting logrotate.service - Rotate log files...']
+  samples: ['systemd[1]: Starting man-db.service - Daily man-db regeneration...']
   not: ['systemd[1]: Starting kdump-tools-dump.service - Kernel crash dump capture service...']
 
 - id: routine.unit-started

@@ -244,6 +244,21 @@ def test_a_command_before_a_lost_link_needs_a_bearing_on_it(command, second, rol
     assert ("dana" in terminal_summary(make_document(report))) is bool(role)
 
 
+@pytest.mark.parametrize(
+    ("error", "is_named"), [("CT is locked (backup)", False), ("startup for container '200' failed", True)]
+)
+def test_an_edit_with_unknown_values_is_named_only_if_an_option_can_explain_the_error(error, is_named):
+    log = RepairLog()
+    log.task(20, "vzstart", 200)
+    log.task(180, "vzshutdown", 200)
+    log.task(200, "vzstart", 200, status=error)
+    request = (
+        '::1 - dana@pve [14/03/2026:02:02:00 +0000] "PUT /api2/extjs/nodes/alpha/lxc/200/config HTTP/1.1" 200 25\n'
+    )
+    report = case(log.files() | {"alpha/var/log/pveproxy/access.log": request})
+    assert ("dana" in terminal_summary(make_document(report))) is is_named
+
+
 def test_a_login_alone_is_no_lead():
     log = dead_nas()
     log.login(390, 420, "dana")

@@ -53,6 +53,7 @@ def find_origin(
     if failed is None or (response is None and not is_failure(root)):
         return Origin(None, None, candidates)
     search = _TriggerSearch(index, root, failed.us)
+    candidates = [known for known in candidates if not search.is_bystander(known)]
     correction, undone = search.find_correction(response)
     found = [*search.find_explanations(), *undone]
     trigger = max(found, key=lambda one: (one.is_certain, one.action.at.us), default=None)
@@ -85,6 +86,16 @@ class _TriggerSearch:
         self._root = root
         self._failed_us = failed_us
         self._test = BearingTest([root], index.case.history)
+
+    def is_bystander(self, candidate: CandidateChange) -> bool:
+        """Return whether a mere candidate for this fault is the work on a guest that does not bear on it."""
+        change = candidate.change
+        if candidate.role is not ChangeRole.CANDIDATE or candidate.failure.id != self._root.id or not change.guest:
+            return False
+        guest = Resource(ResourceKind.GUEST, change.guest)
+        recent = self._index.actions.on_resource(guest, candidate.at.us - MINUTE, candidate.at.us + SECOND)
+        own = [action for action in recent if not set(action.evidence).isdisjoint(change.evidence)]
+        return bool(own) and not any(map(self._test.bearing_of, own))
 
     def find_explanations(self) -> Iterator[Trigger]:
         """Yield the last action on each resource, if it accounts for the failure."""
