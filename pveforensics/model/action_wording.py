@@ -64,14 +64,17 @@ def describe_deed(action: Action, *alike: Action, is_earlier: bool = False, name
 
 
 def name_command(actions: Sequence[Action]) -> str:
-    """Return the command of a step in parentheses, or only its program if the sentence has the rest."""
+    """Return the command of a step in parentheses, without a path that the sentence has."""
     first = actions[0]
-    program, _, arguments = first.command.partition(" ")
+    program = first.command.partition(" ")[0]
     if first.verb is Verb.RUN or not program:
         return ""
     is_whole = WITHHELD not in first.command and all(action.command == first.command for action in actions)
-    is_repetition = first.resource is not None and "/" in arguments and arguments == first.resource.name
-    return f" (`{first.command}`)" if is_whole and not is_repetition else f" (with `{program}`)"
+    if not is_whole:
+        return f" (with `{program}`)"
+    head, _, last = first.command.rpartition(" ")
+    repeats_path = "/" in last and first.resource is not None and last == first.resource.name and "/" not in head
+    return f" (with `{head}`)" if repeats_path and first.verb is Verb.REMOVE else f" (`{first.command}`)"
 
 
 def describe_edit(action: Action) -> str:

@@ -4,12 +4,13 @@ from typing import NamedTuple
 
 from pveforensics.incidents.causes.certainty import claimed_causes, doubt_about
 from pveforensics.incidents.causes.fences import describe_earlier_fault, describe_mechanism
+from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.incidents.failures import REQUIREMENT_RULE, confidence_word, failure_time, is_risk
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import CONFIRMED, CauseBasis, Finding, IncidentCause, KeyFact
+from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact
 from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.headline import quote_error
@@ -109,6 +110,9 @@ def _own_reason(incident: AssessedIncident) -> CauseWords:
 
 def _unexplained_failure(head: Finding) -> CauseWords:
     """Word a failure that nothing explains, with the log's own words unless they would only repeat its title."""
+    if (storage := full_storage_of(head)) and not head.headline.detail:
+        clause = f"storage {storage} was full"
+        return CauseWords(_qualify(clause, LIKELY), brief=_hedge(clause, LIKELY))
     title = title_of(head)
     statement = as_sentence(doubt_about(head) + title)
     if head.headline.detail and not repeats_error(title, head.headline.detail):

@@ -263,12 +263,13 @@ def _describe_ending(response: IncidentResponse) -> Iterator[str]:
         means = sorted({_AUTOMATIC_ACTORS.get(restart.actor, restart.actor) for restart in restarts})
         yield f"Nobody had to act, because {join_names(means)} restarted {list_guests(guests) or join_names(services)}."
     elif steps := _deciding_steps(response):
-        outage = "failure" if all(disruption.is_of_job for disruption in response.disruptions) else "outage"
+        is_of_jobs = all(disruption.is_of_job for disruption in response.disruptions)
+        outcome = "The next run succeeded" if is_of_jobs else "The outage ended"
         first, *others = (describe_deed(*step) for step in steps)
         # One account that took both steps is named once.
         author = f"{steps[0][0].actor} " if len({step[0].actor for step in steps}) == 1 else ""
         clauses = (first, *(other.removeprefix(author) for other in others))
-        yield f"The {outage} ended after {' and '.join(clauses)}."
+        yield f"{outcome} after {' and '.join(clauses)}."
 
 
 def _deciding_steps(response: IncidentResponse) -> list[list[Action]]:

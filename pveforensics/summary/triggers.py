@@ -1,7 +1,5 @@
 """Words the action that set off a failure, and those that made it worse, with their accounts and commands."""
 
-from msgspec.structs import replace
-
 from pveforensics.incidents.causes.aggravations import AddedHarm, Aggravation
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.action_wording import describe_deed, name_command
@@ -31,7 +29,7 @@ def trigger_clause(incident: AssessedIncident) -> str:
     action = told_trigger(incident)
     if action is None or not (incident.trigger and incident.trigger.is_certain and action.author):
         return ""
-    return describe_deed(replace(action, command=""), is_earlier=True, names_node=False)
+    return describe_deed(action, is_earlier=True, names_node=False)
 
 
 def describe_trigger(action: Action) -> str:

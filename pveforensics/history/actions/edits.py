@@ -119,6 +119,8 @@ def _is_only_trace(change: Change) -> bool:
         return False
     if change.subject in REWRITTEN_FILES:
         return False  # A request names the guest or the job itself, and the time of the file proves no edit.
+    if change.is_about("job") and change.key in ("source", "target"):
+        return False  # A job is reversed when its guest moves.
     if change.is_about("dataset", "pool") and not change.key:
         return False  # The command says more.
     # Proxmox VE rewrites the file of a guest itself, so an edit may be much older than that file.

@@ -7,6 +7,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from journal_files import BOOT, INDEX, NEXT_BOOT, START, entry, export, needs_remote, random_entries, real, written
 
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
 from pveforensics.sources.logs.journal import scan_journal
 from pveforensics.sources.logs.journal.buffer import JournalBuffer
 from pveforensics.sources.logs.scan import make_matcher, scan_log
@@ -313,3 +315,21 @@ def test_the_unit_of_a_tool_shows_a_script_or_the_account_of_a_root_shell(unit, 
     entries = [entry(0, "sudo", shell, _SYSTEMD_UNIT=shell_unit), entry(1, "qm", task, _SYSTEMD_UNIT=unit)]
     records = [record for record in scan(written(entries)).records if record.kind == "journal_origin"]
     assert [(record.fields["user"], record.fields["unit"]) for record in records] == origins
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("unit", "actor"),
+    [("session-1.scope", "kim"), ("watch.service", "a scheduled job"), ("session-2.scope", "root@pam")],
+)
+def test_the_origin_of_a_tool_names_the_actor_of_its_task(tmp_path, unit, actor):
+    shell = "     kim : TTY=pts/0 ; PWD=/home/kim ; USER=root ; COMMAND=/bin/bash"
+    upid = f"UPID:alpha:00001000:00002000:{START // SECOND + 100:08X}:qmstart:100:root@pam:"
+    entries = [
+        entry(0, "sudo", shell, _SYSTEMD_UNIT="session-1.scope"),
+        entry(100, "qm", f"<root@pam> starting task {upid}", _SYSTEMD_UNIT=unit),
+        entry(102, "qm", f"<root@pam> end task {upid} OK", _SYSTEMD_UNIT=unit),
+    ]
+    (tmp_path / "system.journal").write_bytes(written(entries))
+    case = analyze([str(tmp_path)], load_pack(examples=False))
+    assert [action.actor for action in case.history.actions] == [actor]
