@@ -29,6 +29,8 @@ _MOST_NAMED_GUESTS = 6
 _MOST_NOTES = 20
 _MOST_LINES = 4
 _LONGEST_LINE = 320
+_END_OF_MESSAGE = 24
+"""Lines that end in this many equal characters are one message, as several logs or repeats have it."""
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 _STATUS_NAMES = {**STATUSES, Status.UNKNOWN.value: "Recovery not confirmed"}
 
@@ -130,13 +132,11 @@ class Brief:
             yield LabeledText("Data loss", " ".join(map(_describe_loss, lost)))
         elif self._incident.impact_level == "critical" and not lasting and self._incident.impact_reason:
             yield LabeledText("Critical", self._private.prose(self._incident.impact_reason))
-        if not self._report.doc.complete:
-            yield LabeledText("Incomplete analysis", "Some logs could not be read, so events may be missing.")
 
     @property
     def impact_text(self) -> str:
-        """What is known about the guests, unless the table shows that."""
-        if not self._is_failure or any(row.is_guest for row in self.rows):
+        """What is known about the guests, unless the table or an alert says that."""
+        if not self._is_failure or any(row.is_guest for row in self.rows) or any(self.alerts):
             return ""
         return " ".join(self._texts([self._incident.impact_reason]))
 
@@ -230,15 +230,16 @@ class Brief:
         if not self._is_failure:
             return []
         report = self._report
-        repairs = (repair for repair in report.repairs if self._is_own(repair.findings))
-        goals = (repair.title for repair in repairs if not repair.is_alternative)
-        steps = (action.text for action in report.actions if self._is_follow_up(action))
+        repairs = (repair for repair in report.doc.repairs or () if self._is_own(repair.findings))
+        goals = (as_sentence(repair.goal) for repair in repairs if repair.alternative_to is None)
+        steps = (_as_goal(action) for action in report.actions if self._is_follow_up(action))
         done = (measure.text for measure in report.doc.prevention_done if measure.incident == self._id)
         return self._texts([*goals, *steps, *(f"Done: {as_sentence(text)}" for text in done)])[:_MOST_FOLLOW_UPS]
 
     def _is_follow_up(self, action: AdvisedAction) -> bool:
         """Return whether a step is a goal for this incident. Only the leading one has steps on the first screen."""
-        is_goal = not action.is_caution and action.purpose != Purpose.DIAGNOSE and "`" not in action.text
+        has_code = "`" in _as_goal(action)
+        is_goal = not action.is_caution and action.purpose != Purpose.DIAGNOSE and not has_code
         is_prominent = action.is_immediate or not (self._is_lead or action.is_check)
         return is_goal and is_prominent and self._is_own(action.finding_ids)
 
@@ -249,12 +250,22 @@ class Brief:
     def lines(self) -> list[LabeledText]:
         """The log lines that prove the incident, in order of time. One that does not name its node is labeled."""
         cited = self._report.key_evidence(self._incident) if self._is_failure else []
-        shown = [(line, text) for line in cited if not line.derived and (text := self._private.log_line(line.text))]
-        shown = sorted(shown[:_MOST_LINES], key=lambda pair: (pair[0].at is None, pair[0].at or ""))
-        quotes = (
-            LabeledText("" if line.node in text else line.node, shorten(text, _LONGEST_LINE)) for line, text in shown
-        )
-        return list(dict.fromkeys(quotes))
+        quoted = [line for line in cited if not line.derived]
+        # A row of a command's output means little without its heading.
+        logged = [line for line in quoted if line.written] or quoted
+        by_message = {line.text[-_END_OF_MESSAGE:]: line for line in reversed(logged)}
+        lines = [line for line in logged if line in by_message.values() and self._private.log_line(line.text)]
+        in_order = sorted(lines[:_MOST_LINES], key=lambda line: (line.at is None, line.at or ""))
+        return list(map(self._quote, in_order))
+
+    def _quote(self, line: schema.Evidence) -> LabeledText:
+        text = self._private.log_line(line.text)
+        return LabeledText("" if line.node in text else line.node, shorten(text, _LONGEST_LINE))
+
+
+def _as_goal(action: AdvisedAction) -> str:
+    """Return the text of a step. One that somebody might take at once keeps its caution."""
+    return action.text_with_caution if action.purpose == Purpose.NOW else action.text
 
 
 def _has_lost_data(row: schema.ImpactRow) -> bool:
