@@ -52,6 +52,8 @@ from pveforensics.incidents.impact.guest_outages import add_guest_outages, resto
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.incidents.linking.requirements import add_requirements
 from pveforensics.incidents.log_context import find_wall_clock
+from pveforensics.incidents.outage_rows import add_outages
+from pveforensics.incidents.unexplained_outages import report_unexplained_outages
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Case, Event, Facts, Finding, History, Options, Timeline, Verdicts
@@ -284,6 +286,7 @@ def _draw_conclusions(given: _DatedInput, pack: RulePack, options: Options, entr
     else:
         case = add_downtimes(write_summary(case, assessment, choose_opening, planner, teller))
         case = _add_next_failure(_add_lead_ups(case), reconstruction)
+    case = add_outages(case, assessment.incidents, assessment.counted)
     case = _add_leads(case, assessment, ErrorMessages(given.alarms, case.benign, pack), reconstruction.view)
     reconstruction.view.forget()
     return case
@@ -334,7 +337,9 @@ def _find_incidents(given: _DatedInput, history: History, pack: RulePack, option
     verdicts = account_for_errors(alarms, line_count, verdicts, facts, pack, cut_paths)
     earlier = list(_diagnose_earlier(given, pack, options))
     verdicts, known = add_earlier_failures(verdicts, facts, earlier)
-    history = with_findings(add_earlier_changes(history, earlier), verdicts.findings)
+    history = add_earlier_changes(history, earlier)
+    verdicts = report_unexplained_outages(verdicts, with_findings(history, verdicts.findings), facts, pack)
+    history = with_findings(history, verdicts.findings)
     incidents = order_incidents(verdicts.findings, history, pack.consequences, known)
     timeline = replace(timeline, sources=add_cited_sources(timeline.sources, earlier, verdicts, history))
     return compile_case(sources, names, timeline, history, verdicts, incidents, options, pack.sha256)

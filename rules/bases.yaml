@@ -251,6 +251,14 @@
       memory: 2048
       name: web
       scsi0: nas:100/vm-100-disk-0.qcow2,size=32G
+- name: guest-on-nas-behind-one-uplink
+  base: guest-on-nas
+  files:
+    alpha/etc/network/interfaces: |
+      auto vmbr0
+      iface vmbr0 inet static
+          address 192.0.2.11/24
+          bridge-ports nic0
 - name: ha-guest-on-nas
   base: guest-on-nas
   files:

@@ -109,6 +109,14 @@
   fix:
     - text: "Check that sshd is running on {error.fields.host} and that no firewall rejects port {error.fields.port}"
 
+- id: node-without-address
+  means: unreachable
+  match: 'hostname lookup ''(?P<host>[^'']+)'' failed'
+  because: "the address of {error.fields.host} could not be found"
+  sample: "hostname lookup 'beta' failed - failed to get address info for: beta: Name or service not known"
+  fix:
+    - text: "Check that {error.fields.host} is online. Without an entry in /etc/hosts, a node has an address only while it is a member"
+
 - id: ssh-unreachable
   means: unreachable
   match: 'connect to host (?P<host>\S+) port \d+: (?:No route to host|Network is unreachable|Connection timed out)'

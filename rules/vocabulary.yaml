@@ -173,7 +173,7 @@ states:
     down: {fields: from_id to_id ended last_link to link}
 
   qdevice:
-    lost: {fields: lines closed_by repeated}
+    lost: {fields: lines closed_by repeated at_start}
 
   service:
     listed_failed: {fields: unit}
@@ -254,7 +254,7 @@ states:
     unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar emptied_at_boot option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes unapplied, shown_by: guest_config}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up hung_backup guest_io lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up hung_backup guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
     without_inodes: {fields: storage mount, shown_by: inodes}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
@@ -363,6 +363,17 @@ states:
 
   error:  # A series of errors that no other rule reports. These states are derived after all other rules have run.
     unrecognized: {fields: class program module reason about lines repeated every closed_by address backend mount job storage pool filesystem disk device nic vm ct service}
+
+  outage:  # A main outage that no other rule states, by its depth. These states are derived last.
+    node: {fields: capability aspect effect basis name unit guests closed_by}
+    uplink: {fields: capability aspect effect basis name unit guests closed_by}
+    quorum: {fields: capability aspect effect basis name unit guests closed_by}
+    pmxcfs: {fields: capability aspect effect basis name unit guests closed_by}
+    storage: {fields: capability aspect effect basis name unit guests closed_by}
+    lock: {fields: capability aspect effect basis name unit guests closed_by}
+    guest: {fields: capability aspect effect basis name unit guests closed_by}
+    service: {fields: capability aspect effect basis name unit guests closed_by}
+    job: {fields: capability aspect effect basis name unit guests closed_by}
 
   worked:
     again: {seen_by: any}

@@ -9,6 +9,7 @@ from pveforensics.advice.adapt import find_prohibitions, is_forbidden
 from pveforensics.advice.backup_server_steps import needs_proxmox_ve
 from pveforensics.advice.done_prevention import set_aside_done_prevention
 from pveforensics.advice.finished_steps import without_finished_steps
+from pveforensics.advice.gate import admit_needs, protects_data
 from pveforensics.advice.pacemaker import is_general_repair, is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts, fill_shell, names_in, select_facts
 from pveforensics.advice.plan.drafts import RepairDraft, uses_table, write_goal
@@ -64,10 +65,12 @@ class RepairPlanner:
         needs = prefer_undos(attempt(notes, (), find_undos, context, loss=_LOSS), needs)
         for finder in FINDERS:
             needs += attempt(notes, (), finder, context, loss=_LOSS)
+        needs = list(admit_needs(needs, self._procedures, context))
         # A missing repair may be the one that has to precede the start of a guest.
         starts = find_guests_down(context) if len(notes) == len(case.notes) else ()
         # What is switched off may be all that protects data.
-        is_safe = len(notes) == len(case.notes) and not any(map(self._protects_data, needs))
+        is_data_at_risk = any(protects_data(need, self._procedures[need.procedure]) for need in needs)
+        is_safe = len(notes) == len(case.notes) and not is_data_at_risk
         needs += attempt(notes, (), find_leftovers, context, needs, loss=_LOSS) if is_safe else ()
         needs = combine_needs(_complete(needs, context), self._corrections)
         prohibitions = find_prohibitions(case.findings, case.history, case.at_end)
@@ -83,9 +86,6 @@ class RepairPlanner:
         return replace(
             _without_forbidden(case, by_repairs), repairs=require_access(repairs, case.at_end), notes=tuple(notes)
         )
-
-    def _protects_data(self, need: Need) -> bool:
-        return need.unsaved is not None or (need.stage or self._procedures[need.procedure].stage) is RepairStage.DATA
 
     def _list_prohibitions(self, needs: Iterable[Need]) -> Iterator[tuple[str, Need, str]]:
         for need in needs:

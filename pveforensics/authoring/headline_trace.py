@@ -17,7 +17,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.rulepack import RulePack
 from pveforensics.summary import assemble
 from pveforensics.summary.accepted_findings import without_accepted
-from pveforensics.summary.headline import plain_text
+from pveforensics.summary.headline_parts import HeadlinePart, plain_text
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import Opening
 
@@ -114,6 +114,8 @@ class _Authors:
     def _record(self, value: object, frame: FrameType) -> None:
         if isinstance(value, Opening):
             self._record(value.headline, frame)
+        if isinstance(value, HeadlinePart):
+            self._record(value.sentence, frame)
         for part in value if isinstance(value, tuple) else (value,):
             if isinstance(part, Phrase | Opening):
                 path = frame.f_globals["__name__"].removeprefix("pveforensics.").replace(".", "/")
@@ -126,8 +128,8 @@ def _describe_lead(opening: Opening, incidents: Sequence[AssessedIncident]) -> I
     if opening.incident is None:
         yield "  No incident leads, because none is a recent failure."
     else:
-        yield f"  The finding of {opening.incident.view.head.rule} has the highest weight in the incident that leads."
-        yield "  Incidents are ranked by standing, then by whether they are the latest, and then by weight."
+        yield f"  The finding of {opening.incident.view.head.rule} is the main failure of the incident that leads."
+        yield "  Incidents are ranked by standing, by whether they are the latest, by what they stopped, and then by weight."
     for finding in opening.findings:
         yield f"  Based on {finding.rule}: {finding.title}"
     for incident in sorted(incidents, key=lambda incident: incident.rank):
@@ -139,7 +141,7 @@ def _describe_incident(incident: AssessedIncident, *, is_leading: bool) -> Itera
     facts = (
         f"standing {incident.priority.standing.name.lower()}",
         "latest" if incident.priority.is_latest else "",
-        f"weight {incident.priority.weight}",
+        f"weight {incident.priority.weight}" if view.depth is None else f"stopped {view.depth.name.lower()}",
         f"status {incident.status.value}",
         f"impact {incident.rating.level.value}",
         incident.category.value,

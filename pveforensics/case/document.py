@@ -75,6 +75,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         at_end=twins.convert(case.at_end),
         impact=twins.convert(case.impact),
         downtimes=twins.convert(case.downtimes),
+        outages=twins.convert(case.outages),
         story=twins.convert(case.story),
         annotations=twins.convert(case.annotations),
         prevention_done=twins.convert(case.prevention_done),
@@ -133,6 +134,12 @@ def replace_downtimes(document: schema.Document, case: model.Case) -> schema.Doc
     """Return a report with the downtimes of the case that was restored from it."""
     twins = TwinMaker(CitedLines(document.evidence))
     return replace(document, downtimes=twins.convert(case.downtimes), evidence=twins.cited.lines)
+
+
+def replace_outages(document: schema.Document, case: model.Case) -> schema.Document:
+    """Return a report with the outages of the case that was restored from it."""
+    twins = TwinMaker(CitedLines(document.evidence))
+    return replace(document, outages=twins.convert(case.outages), evidence=twins.cited.lines)
 
 
 def replace_periods(document: schema.Document, case: model.Case) -> schema.Document:

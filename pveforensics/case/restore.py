@@ -73,6 +73,7 @@ def restore_case(document: schema.Document) -> model.Case:
         checks=restorer.twins(model.Check, document.checks),
         unexplained=tuple(map(restorer.unexplained, document.unexplained)),
         downtimes=restorer.twins(model.DowntimeRow, document.downtimes or ()),
+        outages=restorer.twins(model.OutageRow, document.outages or ()),
         metrics=restorer.twins(model.LeadUp, document.metrics),
         guest_story=restorer.twin(model.GuestStory, document.guest_story) if document.guest_story else None,
         next_failure=restorer.twin(model.NextFailure, document.next_failure) if document.next_failure else None,

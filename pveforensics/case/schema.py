@@ -766,6 +766,23 @@ class DowntimeRow(ImpactRow, frozen=True, kw_only=True, gc=False):
     finding: str = ""
 
 
+class OutageRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    subject: str
+    effect: str = "failing"
+    start: Time = None
+    end: Time = None
+    start_bound: str = "exact"
+    end_bound: str = "exact"
+    planned: bool = False
+    basis: str = "logged"
+    incident: str | None = None
+    evidence: list[str] = []
+    name: str = ""
+    ongoing: bool = False
+    duration_s: float | None = None
+    bound: str = "exact"
+
+
 class Downtime(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     start: Time = None
     end: Time = None
@@ -809,6 +826,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     at_end: AtEnd = AtEnd()
     impact: list[ImpactRow] = []
     downtimes: list[DowntimeRow] | None = None
+    outages: list[OutageRow] | None = None  # It is None in the report of an earlier release.
     story: list[StoryRow] = []
     annotations: list[Annotation] = []
     log_excerpts: list[LogExcerpt] = []

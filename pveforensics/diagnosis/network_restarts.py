@@ -1,34 +1,45 @@
 """Finds the guest ports that a restart of networking.service detached. It creates each bridge again, without them."""
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.history.guests.bridges import last_port_message
 from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Event, Interval
+from pveforensics.model import ClosedBy, Event, History, Interval
 from pveforensics.model.actions import NETWORKING
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import NodeNetwork, network_of
 from pveforensics.setup.dependencies.guest_networks import network_devices
 from pveforensics.setup.dependencies.node_defects import is_in_this_boot
-from pveforensics.setup.parts import bridge_of, port_names
+from pveforensics.setup.parts import Guest, bridge_of, port_names
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, Instant, Meaning
 
 _UNIT = f"{NETWORKING}.service"
+_ATTACHING_TASKS = STARTING_TASKS | {"vzreboot"}  # The reboot of a VM is followed by a start task of its own.
 _RESTART_US = 2 * MINUTE  # The service has started again within this time of its stop.
+
+
+class NetworkRestartPeriod(NamedTuple):
+    """A stop of networking.service, and the start that followed it with its event."""
+
+    stopped: Instant
+    started: Instant
+    event: Event
 
 
 def with_network_restart(view: TimelineIndex, cut: Interval, ports: Sequence[str]) -> Interval:
     """Return the state of a bridge whose guests are still detached, dated by the restart that did this to all of them."""
-    restart = _last_restart(view, cut.node)
+    restart = last_restart(view, cut.node)
     if restart is None:
         return cut
-    at, event = restart
+    at, _, event = restart
     network = network_of(view, cut.node)
     messages = filter(None, (last_port_message(view, cut.node, port) for port in ports))
     if any(message.at and abs(message.at.us - at.us) > _RESTART_US for message in messages):
@@ -40,42 +51,56 @@ def with_network_restart(view: TimelineIndex, cut: Interval, ports: Sequence[str
     return replace(cut, start=at, fields={**cut.fields, "restarted": _UNIT}, evidence=lines)
 
 
-def track(view: TimelineIndex, configuration: Configuration, _intervals: Sequence[Interval]) -> Iterator[Interval]:
+def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `bridge:<name>@<n>` lost_guest for the ports that are attached again, if the kernel log lacks them.
 
-    Only the collection limits such an outage, so a restart that is more than an hour older is left out.
+    Only the next start of the guest or the collection limits such an outage. One of over an hour is left out.
     """
+    restarts = {node: restart for node in view.nodes if (restart := last_restart(view, node))}
+    homes = {guest.sid: guest.current_node for guest in configuration.guests.values()}
+    records = guest_records(History(view.cluster, tuple(intervals), guest_nodes=homes)) if restarts else {}
     for guest in configuration.guests.values():
-        restart = _last_restart(view, guest.node)
-        network = network_of(view, guest.node)
-        listed = network.listing.at if network.listing else None
-        if restart is None or listed is None:
+        if restart := restarts.get(guest.node):
+            yield from _lost_ports(view, guest, records[guest.sid], restart)
+
+
+def _lost_ports(
+    view: TimelineIndex, guest: Guest, record: GuestRecord, restart: NetworkRestartPeriod
+) -> Iterator[Interval]:
+    network = network_of(view, guest.node)
+    listed = network.listing.at if network.listing else None
+    later = requests_between(view, guest.sid, restart.started.us, FOREVER_US)
+    start = next((task for task in later if task.has_succeeded and task.type in _ATTACHING_TASKS), None)
+    end = start.end if start else listed
+    if end is None or not 0 < end.us - restart.stopped.us <= HOUR:
+        return
+    for key in network_devices(guest):
+        bridge = bridge_of(guest.options[key])
+        port = next((network.live[name] for name in port_names(guest.vmid, key) if name in network.live), None)
+        if port is None or port.master != bridge or last_port_message(view, guest.node, port.name):
             continue
-        at, event = restart
-        if not 0 < listed.us - at.us <= HOUR or _was_started_after(view, guest.sid, at):
-            continue
-        for key in network_devices(guest):
-            bridge = bridge_of(guest.options[key])
-            port = next((network.live[name] for name in port_names(guest.vmid, key) if name in network.live), None)
-            if port is None or port.master != bridge or last_port_message(view, guest.node, port.name):
-                continue
-            if _is_older_than_bridge(network, port.name, bridge):
-                fields = {"bridge": bridge, "guest": guest.sid, "restarted": _UNIT, "closed_by": ClosedBy.DUMP}
-                lines = distinct_lines(*event.evidence[:1], network.live[bridge].evidence, port.evidence)
-                end = listed.meant_as(Meaning.OUTPUT)
-                yield Interval(f"bridge:{bridge}@{guest.node}", "lost_guest", at, end, fields, lines)
+        subject = f"bridge:{bridge}@{guest.node}"
+        fields = {"bridge": bridge, "guest": guest.sid, "restarted": _UNIT}
+        if start and record.was_running_at(restart.stopped) and record.node_at(restart.stopped) == guest.node:
+            lines = distinct_lines(*restart.event.evidence[:1], *start.evidence[-1:])
+            yield Interval(subject, "lost_guest", restart.stopped, end, fields | {"closed_by": ClosedBy.STARTED}, lines)
+        elif start is None and _is_older_than_bridge(network, port.name, bridge):
+            lines = distinct_lines(*restart.event.evidence[:1], network.live[bridge].evidence, port.evidence)
+            shown = end.meant_as(Meaning.OUTPUT)
+            yield Interval(subject, "lost_guest", restart.stopped, shown, fields | {"closed_by": ClosedBy.DUMP}, lines)
 
 
 @remembered
-def _last_restart(view: TimelineIndex, node: str) -> tuple[Instant, Event] | None:
-    """Return the end of the last restart in the current boot. A reload keeps the ports, and does not stop the unit."""
+def last_restart(view: TimelineIndex, node: str) -> NetworkRestartPeriod | None:
+    """Return the last restart in the current boot. A reload keeps the ports, and does not stop the unit."""
     starts = view.events_with(node, "unit", NETWORKING, "service.started")
     if not starts:
         return None
     started, event = starts[-1]
     stops = (at for at, _ in view.events_with(node, "unit", _UNIT, "service.stopped"))
-    was_stopped = any(0 <= started.us - at.us <= _RESTART_US and is_in_this_boot(view, node, at) for at in stops)
-    return (started, event) if was_stopped else None
+    recent = (at for at in stops if 0 <= started.us - at.us <= _RESTART_US and is_in_this_boot(view, node, at))
+    stopped = max(recent, default=None)
+    return NetworkRestartPeriod(stopped, started, event) if stopped else None
 
 
 def _is_older_than_bridge(network: NodeNetwork, port: str, bridge: str) -> bool:

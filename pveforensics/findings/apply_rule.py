@@ -127,7 +127,7 @@ def _draft_finding(
     subject = subject_of_match(rule, finding, bound, context.facts.containers)
     members = guests_in_state(primary) or aspects_in_state(subject, primary) or (subject,)
     finding = replace(finding, subject=subject, member_subjects=members)
-    finding = observe_finding(finding, primary, context.facts.outages)
+    finding = observe_finding(finding, rule, primary, context.facts.outages)
     return FindingDraft(finding, bound, confidence_remarks, known_fault, _count_occurrences(rule, primary))
 
 

@@ -15,10 +15,12 @@ from pveforensics.findings.index import CannotTell, FactIndex, start_us
 from pveforensics.findings.merge import write_findings
 from pveforensics.findings.rule_run import PRIMARIES, RuleRun
 from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
+from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.findings.starts import mark_starts
 from pveforensics.findings.time_order import time_order
-from pveforensics.model import Benign, Check, Criticality, Facts, Finding, Outcome, Verdicts, join_names
+from pveforensics.model import Benign, Check, Criticality, Facts, Finding, Interval, Outcome, Verdicts, join_names
 from pveforensics.model.wording import count_words, sort_names
+from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.clauses import BenignRule, EventClause, Question, Rule
 from pveforensics.rulepack.signatures import Signature
 
@@ -56,6 +58,24 @@ def apply_rules(
         benign=_drop_disputed([row for each in by_rule for row in each.benign], findings),
         notes=tuple(chain.from_iterable(each.notes for each in by_rule)),
         limits=tuple(chain.from_iterable(each.limits for each in by_rule)),
+    )
+
+
+def add_later_findings(
+    rules: Sequence[Rule], states: Sequence[Interval], verdicts: Verdicts, facts: Facts, pack: RulePack
+) -> Verdicts:
+    """Return the verdicts with those of the rules whose states could be derived only after all others had run."""
+    facts = replace(facts, history=replace(facts.history, intervals=(*facts.history.intervals, *states)))
+    added = apply_rules(rules, pack.questions, facts)
+    findings = sort_findings((*verdicts.findings, *SharedIds(pack).mark_findings(added.findings)))
+    repeated = {rule.id for rule in rules}
+    checks = (*(check for check in verdicts.checks if check.rule not in repeated), *added.checks)
+    return replace(
+        verdicts,
+        findings=tuple(findings),
+        checks=qualify_checks(checks, pack.rules, findings, facts),
+        notes=(*verdicts.notes, *added.notes),
+        limits=(*verdicts.limits, *added.limits),
     )
 
 

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.time_order import end_us
-from pveforensics.model import LAPSED_AT, ClosedBy, Criticality, Ending, Finding
+from pveforensics.model import LAPSED_AT, ClosedBy, Course, Criticality, Ending, Finding
 from pveforensics.model.outages import (
     Aspect,
     Capability,
@@ -22,6 +22,7 @@ from pveforensics.model.outages import (
     SeenIn,
 )
 from pveforensics.resources import read_table
+from pveforensics.rulepack.clauses import Rule
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _FAILURES: Sequence[Mapping[str, Any]] = read_table(__file__, "failed_capabilities.toml")["failure"]
@@ -32,11 +33,44 @@ _NO_FAILURES = ("misconfiguration", "planned_shutdown", "evidence_gap", "near_mi
 _FIELD = re.compile(r"\{(\w+)\}")
 
 
-def observe_finding(finding: Finding, match: FactMatch, outages: Outages) -> Finding:
+def observe_finding(finding: Finding, rule: Rule, match: FactMatch, outages: Outages) -> Finding:
     """Return the finding with its observations, and with `recovered_by` if all that failed is shown working again."""
-    options = (replace(finding, needs_working=things) for things in _things_that_failed(match, finding.rule))
+    fields = {**match.fields, "node": match.node}
+    if finding.class_ == "replication_divergence" and not fields.get("jobid"):
+        # The log of a migration names only the disk, so the error may be that of any job of its guest.
+        fields["jobid"] = " ".join(job for guest in finding.guests for job in outages.jobs_of(guest))
+    if broken := tuple(thing for template in rule.breaks for thing in _fill(template, fields)):
+        return _with_observations(replace(finding, needs_working=broken), match, outages)
+    options = (replace(finding, needs_working=things) for things in _things_that_failed(match, fields, finding.rule))
     observed = [_with_observations(option, match, outages) for option in options]
-    return min(observed, key=lambda option: option.recovered_by.us if option.recovered_by else FOREVER_US)
+    finding = min(observed, key=lambda option: option.recovered_by.us if option.recovered_by else FOREVER_US)
+    finding = replace(finding, observations=tuple(replace(seen, is_message=True) for seen in finding.observations))
+    return finding if finding.needs_working else _end_passing_message(finding, rule, match, outages)
+
+
+def _end_passing_message(finding: Finding, rule: Rule, match: FactMatch, outages: Outages) -> Finding:
+    """Return a finding with `recovered_by` if its messages have stopped, and what it concerns worked afterward."""
+    has_stopped = finding.end is not None and finding.course is not Course.FAULT and not has_logged_recovery(finding)
+    concerned = _concerned_capability(finding, rule) if has_stopped and finding.observations else None
+    failure = next(_last_failures(finding, match, [concerned]), None) if concerned else None
+    proof = outages.worked_after(failure) if failure else None
+    return _with_proofs(finding, [proof]) if proof else finding
+
+
+def _concerned_capability(finding: Finding, rule: Rule) -> Capability | None:
+    """Return what a message about a node, a service or a storage concerns. That about a guest needs its own proof."""
+    node = next(iter(finding.nodes), "")
+    if rule.component == "qdevice":
+        return Capability(Aspect.QDEVICE, node=node)
+    if finding.guests or finding.is_node_end:
+        return None
+    if finding.class_ == "service_failure" and finding.is_about("service"):
+        return Capability(Aspect.WORK, finding.subject_name, node)
+    if finding.class_ == "storage_failure" and len(finding.storages) == 1:
+        return Capability(Aspect.STORAGE, finding.storages[0], node)
+    if finding.class_ == "stuck_lock":
+        return Capability(Aspect.PMXCFS, node=node)
+    return Capability(Aspect.MEMBER, node=node) if rule.component == "cluster" else None
 
 
 def _with_observations(finding: Finding, match: FactMatch, outages: Outages) -> Finding:
@@ -52,8 +86,10 @@ def _with_observations(finding: Finding, match: FactMatch, outages: Outages) -> 
     if has_logged_recovery(finding) or not finding.needs_working:
         return finding
     proofs = list(filter(None, map(outages.worked_after, failures)))
-    if len(proofs) < len(capabilities):
-        return finding
+    return _with_proofs(finding, proofs) if len(proofs) == len(capabilities) else finding
+
+
+def _with_proofs(finding: Finding, proofs: Sequence[Observation]) -> Finding:
     last = max(proofs, key=lambda proof: proof.at.us)
     is_output = last.source is SeenIn.OUTPUT or last.at.meaning is Meaning.OUTPUT
     recovered_by = last.at if is_output else last.at.meant_as(Meaning.DETECTED)
@@ -119,10 +155,9 @@ def join_recoveries(merged: Finding, members: Sequence[Finding]) -> Finding:
     return replace(merged, recovered_by=recovered_by, recovery_proof=tuple(lines))
 
 
-def _things_that_failed(failure: FactMatch, rule: str = "") -> Iterator[tuple[str, ...]]:
+def _things_that_failed(failure: FactMatch, fields: Mapping[str, str], rule: str) -> Iterator[tuple[str, ...]]:
     """Yield each set of things whose working shows that a failure is over, or an empty one if nothing can show that."""
     found = f"{failure.subject_kind}.{failure.what}" if failure.subject else failure.what
-    fields = {**failure.fields, "node": failure.node}
     for entry in _FAILURES_BY_KIND.get(found, ()):
         if rule not in entry.get("rules", (rule,)) or not _has_fields(entry, fields):
             continue

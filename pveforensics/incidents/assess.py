@@ -10,14 +10,21 @@ from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.fences import find_fence_facts
 from pveforensics.incidents.causes.root_cause import (
     decide_cause,
+    find_failed_recoveries,
     find_interrupted_fault,
     find_later_fault,
-    find_node_loss,
     find_risks,
 )
 from pveforensics.incidents.causes.triggers import find_origin
-from pveforensics.incidents.failures import failure_time, is_failure, is_risk, nodes_of
-from pveforensics.incidents.impact.downtime_rows import rows_of_other_stops
+from pveforensics.incidents.failures import (
+    failure_time,
+    is_failure,
+    is_orderly_shutdown,
+    is_risk,
+    is_undone_stop,
+    nodes_of,
+)
+from pveforensics.incidents.impact.downtime_rows import rows_of_other_stops, rows_of_planned_stops, rows_of_undone_stops
 from pveforensics.incidents.impact.exposed_guests import find_nodes_without_guests, find_storages_without_guests
 from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.impact.impact_rows import find_impact
@@ -27,11 +34,12 @@ from pveforensics.incidents.long_standing import mark_long_standing
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import (
     view_notable_finding,
+    view_planned_round,
     view_requested_stops,
     view_undated_errors,
     view_undone_stop,
 )
-from pveforensics.incidents.outages import is_management_outage, is_outage, length_of_failure, outages_of_incident
+from pveforensics.incidents.outages import is_management_outage, is_outage, outages_of_incident, period_of_failure
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
@@ -61,6 +69,7 @@ def assess_case(case: Case) -> Assessment:
         incidents.append(assess_incident(index, notable))
     elif any(incident.has_failed for incident in incidents):
         incidents += (assess_incident(index, view) for view in view_undated_errors(index, views))
+    incidents += (assess_incident(index, view) for view in view_planned_round(index))
     return Assessment(index, rank_incidents(index, mark_long_standing(index, incidents)))
 
 
@@ -99,8 +108,9 @@ def assess_incident(
         status = status_of_incident(index, view, impact)
     cause = decide_cause(index, view)
     risks = find_risks(index, view)
-    node_loss = find_node_loss(view)
-    failed_at = min(filter(None, map(failure_time, node_loss or _dating_failures(view))), default=None)
+    period = period_of_failure(index, view)
+    first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
+    failed_at = period.start if period and period.is_of_one_outage else first_sign
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
     outages = outages_of_incident(index, view)
     response = find_response(index, view, outages, impact, status)
@@ -120,10 +130,10 @@ def assess_incident(
         rating=rate_impact(index, view.findings, impact, status),
         at=failed_at or view.start or view.end,
         end=_last_sign(view, impact),
-        length=length_of_failure(index, view),
+        period=period,
         is_main_failure_over=index.has_recovered(view.head),
         ongoing=ongoing,
-        node_loss=node_loss,
+        failed_recoveries=find_failed_recoveries(view),
         interrupted_fault=find_interrupted_fault(view),
         later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
         nodes_without_guests=() if impact else find_nodes_without_guests(index, view.findings),
@@ -132,7 +142,7 @@ def assess_incident(
         risks=risks,
         obstacles=_obstacles(index, impact),
         delays=index.look_up(key for outage in index.outages_in(view.incident.id) for key in outage.prolonged_by),
-        planned_downtimes=rows_of_other_stops(index, view.incident.id, impact),
+        planned_downtimes=_planned_downtimes(index, view, impact),
         lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),
@@ -147,13 +157,21 @@ def assess_incident(
 
 
 def _categorize(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow], status: Status) -> IncidentCategory:
-    if view.head.class_ == "guest_stopped":
+    if view.head.class_ == "guest_stopped" or is_orderly_shutdown(view.head):
         return IncidentCategory.PLANNED
     if status is Status.NO_FAILURE:
         return IncidentCategory.RISK
     if is_failure(view.head) and is_planned_work(view, index.ongoing):
         return IncidentCategory.PLANNED
     return IncidentCategory.OUTAGE if is_outage(view, impact) else IncidentCategory.WARNING
+
+
+def _planned_downtimes(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow]) -> Sequence[ImpactRow]:
+    if is_orderly_shutdown(view.head):
+        return rows_of_planned_stops(index, view.group)
+    if is_undone_stop(view.head):
+        return rows_of_undone_stops(index, view.group)
+    return rows_of_other_stops(index, view.incident.id, impact)
 
 
 def _first_faults(view: IncidentView, root: Finding) -> list[Finding]:

@@ -21,6 +21,7 @@ from pveforensics.incidents.failures import is_failure, role_of_requirement
 from pveforensics.incidents.impact.disk_losses import DiskLoss, find_disk_losses
 from pveforensics.incidents.log_context import find_wall_clock
 from pveforensics.incidents.recovery import is_over
+from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSeries
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import Case, Ending, Event, Evidence, Finding, GuestOutage, Incident, Interval, working_things
@@ -131,7 +132,7 @@ class CaseIndex:
 
     @cached_property
     def _disk_losses(self) -> Mapping[tuple[str, str], Sequence[DiskLoss]]:
-        return find_disk_losses(self.case.findings, self.case.history.intervals, self.guests)
+        return find_disk_losses(self.case.findings, self.case.history.intervals, self.guests, self.outages)
 
     def findings_of_rules(self, rules: Iterable[str]) -> list[Finding]:
         """Return the findings of these rules."""
@@ -279,7 +280,13 @@ class CaseIndex:
     def outages(self) -> Outages:
         """When each capability failed and worked again."""
         boots = tuple(boot for node in self.case.nodes for boot in node.boots)
-        return outages_of(replace(self.case.history, boots=boots))
+        periods = {node.name: node.periods for node in self.case.nodes}
+        return outages_of(replace(self.case.history, boots=boots, node_periods=periods))
+
+    @cached_property
+    def reported(self) -> ReportedOutages:
+        """The groups of outages, and the findings that report each."""
+        return ReportedOutages(self.outages, self.case.history, self.case.findings)
 
     def has_recovered(self, finding: Finding) -> bool:
         """Return whether there is positive evidence that a failure is over."""

@@ -28,15 +28,21 @@ def bounded_duration(seconds: float, bound: str) -> str:
         return f"at least {lower_bound_words(seconds)}"
     if bound == "at_most":
         return f"up to {upper_bound_words(seconds)}"
-    return duration_words(seconds)
+    return f"about {duration_words(seconds)}" if bound == "about" else duration_words(seconds)
+
+
+def bound_of_span(start: Instant, end: Instant) -> str:
+    """Return how the time between two edges is to be read: `exact`, `at_least`, `at_most` or `about`."""
+    may_be_longer = start.meaning.is_latest or end.meaning.is_earliest
+    may_be_shorter = start.meaning.is_earliest or end.meaning.is_latest
+    if may_be_longer:
+        return "about" if may_be_shorter else "at_least"
+    return "at_most" if may_be_shorter else "exact"
 
 
 def duration_between(start: Instant, end: Instant) -> str:
-    """Return the time from a start to a logged end, with the bound that follows from the meaning of the start."""
-    seconds = end.seconds_since(start)
-    if start.meaning.is_latest:
-        return bounded_duration(seconds, "at_least")
-    return bounded_duration(seconds, "at_most" if start.meaning.is_earliest else "exact")
+    """Return the time from a start to an end, with the bound that follows from their meanings."""
+    return bounded_duration(end.seconds_since(start), bound_of_span(start, end))
 
 
 def uptime_between(downtimes: Sequence[ImpactRow]) -> float:
@@ -74,7 +80,8 @@ def _is_estimate(row: ImpactRow) -> bool:
     if row.bound == "at_most":
         # The node's own last line gives a strict bound. Its peers notice the loss only seconds after it.
         return row.start_bound == "detected" and row.end_bound != "latest"
-    return row.restart == "doubled"  # The second instance may have outlived the last line of its node.
+    # A second instance may have outlived the last line of its node.
+    return row.bound == "about" or row.restart == "doubled"
 
 
 def joint_duration(rows: Sequence[ImpactRow]) -> str:

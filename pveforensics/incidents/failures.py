@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.guests.lock_holders import lock_in_error
-from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Finding, Interval
-from pveforensics.timebase import Instant, Meaning
+from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, FailureHarm, Finding, Interval
+from pveforensics.timebase import MINUTE, Instant, Meaning
 
 HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss", "guest_stopped"})
 REQUIREMENT_RULE = "requirement-unmet"
@@ -42,6 +42,29 @@ def is_lasting_stop(finding: Finding | schema.Finding) -> bool:
 def is_undone_stop(finding: Finding | schema.Finding) -> bool:
     """Return whether a guest was stopped although nothing failed, and has been started again."""
     return finding.class_ == "guest_stopped" and finding.end is not None
+
+
+def is_orderly_shutdown(finding: Finding | schema.Finding) -> bool:
+    """Return whether a node was shut down or rebooted on request, and nothing went wrong in that."""
+    return finding.class_ == "planned_shutdown" and finding.criticality == Criticality.INFO
+
+
+def is_loss_for_guests(failure: Finding) -> bool:
+    """Return whether a node went down, or was without quorum or a storage for more than a moment."""
+    if failure.traits.harm in (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN):
+        return True  # However brief, it can have damaged data.
+    if failure.is_node_end:
+        # A node survives an oops or a lockup, unless another finding shows its end.
+        return failure.class_ != "kernel_crash" or failure.rule == "kernel-panicked"
+    if failure.class_ not in ("quorum_loss", "storage_failure") or failure.course is not Course.OUTAGE:
+        return False
+    return failure.criticality.rank >= Criticality.HIGH.rank and not is_brief(failure)
+
+
+def is_brief(failure: Finding) -> bool:
+    """Return whether a recovery was logged within a minute."""
+    is_short = bool(failure.start and failure.end and failure.end.us - failure.start.us < MINUTE)
+    return is_short and failure.ending is Ending.RECOVERY
 
 
 def failure_time(finding: Finding) -> Instant | None:

@@ -1,6 +1,6 @@
 """An incident with its main failure, and how much each incident and finding deserves the headline."""
 
-from collections.abc import Collection, Hashable, Iterable, Sequence
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from functools import cached_property, partial
 
 from pveforensics.common.grouping import group_by_key
@@ -9,6 +9,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import interrupts_web_interface, is_failed_start, is_problem
 from pveforensics.incidents.linking.links import reach
 from pveforensics.model import Course, Criticality, Ending, Finding, Incident
+from pveforensics.model.outages import Depth
 from pveforensics.timebase import DAY, MINUTE, Meaning
 
 _SIDE_EFFECTS = frozenset(
@@ -50,10 +51,11 @@ _PLANNED = 25
 class IncidentView:
     """An incident with its findings, causes first.
 
-    `head` is the most important finding, and `group` holds it together with the findings of the same kind.
+    `head` is the finding that states its deepest outage, and `group` holds it together with those of the same kind.
+    `depths` has the depth of each finding that stopped something. Weights choose among equally deep ones.
     """
 
-    def __init__(self, incident: Incident, findings: Sequence[Finding]) -> None:
+    def __init__(self, incident: Incident, findings: Sequence[Finding], depths: Mapping[str, Depth] = {}) -> None:
         self.incident = incident
         self.findings = findings
         self._by_id = {finding.id: finding for finding in findings}
@@ -62,7 +64,11 @@ class IncidentView:
         self.effects_of = group_by_key((link.cause, link.effect) for link in incident.links)
         self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
         self.weights = {finding.id: self._weigh(finding) for finding in self.problems}
-        heaviest = max(self.problems, key=lambda each: (self.weights[each.id], each.confidence, -start_us(each)))
+        self.depth = min(depths.values(), default=None)
+        # Where only a service or a job was out, a message can say more, such as that a watchdog will expire.
+        is_shallow = self.depth is None or self.depth >= Depth.SERVICE
+        deepest = [each for each in self.problems if is_shallow or depths.get(each.id) is self.depth]
+        heaviest = max(deepest, key=lambda each: (self.weights[each.id], each.confidence, -start_us(each)))
         self.head = self._main_failure(heaviest)
         self.group = [each for each in self.problems if is_same_failure(self.head, each)]
         is_guest_missing = any(guest.down_to is None for guest in self.guests)
@@ -259,7 +265,8 @@ def view_incidents(index: CaseIndex) -> list[IncidentView]:
     for incident in index.case.incidents:
         findings = [unplaced.pop(key) for key in dict.fromkeys(incident.findings) if key in unplaced]
         if any(map(is_problem, findings)):
-            views.append(IncidentView(incident, findings))
+            depths = {each.id: depth for each in findings if (depth := index.reported.depth_of(each)) is not None}
+            views.append(IncidentView(incident, findings, depths))
     views += [view_alone([finding]) for finding in unplaced.values() if is_problem(finding)]
     return sorted(views, key=lambda view: (view.start is None, view.start.us if view.start else 0))
 

@@ -1,14 +1,14 @@
-"""What can lead a report although it is no failure: a requested stop, a risk, or an error without a time."""
+"""What can lead a report although it is no failure: a requested stop, planned work, a risk, or an error without a time."""
 
 from collections.abc import Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_lasting_stop, is_undone_stop
+from pveforensics.incidents.failures import is_lasting_stop, is_orderly_shutdown, is_undone_stop
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
 from pveforensics.model import Criticality, Finding, FindingKind
-from pveforensics.timebase import HOUR
+from pveforensics.timebase import DAY, HOUR
 
 _MAINTENANCE_ROUND_US = 4 * HOUR
 """Planned shutdowns this close together are reported as one round."""
@@ -28,6 +28,18 @@ def view_undone_stop(index: CaseIndex) -> list[IncidentView]:
     return [_view_equals([stop for stop in alike if end_us(stop) > start_us(stops[0])])] if stops else []
 
 
+def view_planned_round(index: CaseIndex) -> list[IncidentView]:
+    """Return a view of the last round of shutdowns, if that was orderly and began on the last day of the logs."""
+    stops = last_round([stop for stop in index.case.findings if stop.class_ == "planned_shutdown" and stop.start])
+    is_recent = bool(stops) and index.end is not None and index.end.us - start_us(stops[-1]) <= DAY
+    return [_view_equals(stops)] if is_recent and all(map(is_orderly_shutdown, stops)) else []
+
+
+def last_round(stops: Sequence[Finding]) -> list[Finding]:
+    """Return the last of some shutdowns or restarts, with those like it that belong to the same maintenance."""
+    return [stop for stop in stops if is_same_failure(stops[-1], stop) and _is_same_round(stop, stops[-1])]
+
+
 def view_undated_errors(index: CaseIndex, others: Sequence[IncidentView]) -> list[IncidentView]:
     """Return a view of each kind of configuration error that was logged without a time, and so may be the newest."""
     viewed = {finding.id for view in others for finding in view.findings}
@@ -43,7 +55,7 @@ def view_notable_finding(index: CaseIndex) -> IncidentView | None:
     worst = max(notable, key=lambda finding: (finding.start is not None, finding.criticality.rank), default=None)
     if worst is None:
         return None
-    equals = (other for other in notable if is_same_failure(worst, other) and is_same_round(other, worst))
+    equals = (other for other in notable if is_same_failure(worst, other) and _is_same_round(other, worst))
     return _view_equals([worst, *(other for other in equals if other.id != worst.id)])
 
 
@@ -65,7 +77,7 @@ def _is_notable(finding: Finding) -> bool:
     return is_warning and is_serious and bool(finding.headline.says)
 
 
-def is_same_round(one: Finding, other: Finding) -> bool:
+def _is_same_round(one: Finding, other: Finding) -> bool:
     """Return whether two findings belong to one round of maintenance, or are both undated."""
     if one.start is None or other.start is None:
         return one.start is other.start

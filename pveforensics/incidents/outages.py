@@ -7,25 +7,44 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import bounded_duration, duration_between
-from pveforensics.incidents.failures import interrupts_web_interface, is_failure
+from pveforensics.incidents.durations import bound_of_span, duration_between
+from pveforensics.incidents.failures import interrupts_web_interface, is_failed_start, is_failure, is_loss_for_guests
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import Course, Criticality, Ending, FailureHarm, Finding, GuestOutage, ImpactRow
-from pveforensics.model.outages import ANY_SIGN, Aspect, Capability, Outage, SeenIn
+from pveforensics.model import Course, Ending, Finding, GuestOutage, ImpactRow
+from pveforensics.model.outages import ANY_SIGN, Aspect, Capability, Depth, Outage, SeenIn
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning, merge_spans
 
 _LONGEST_RETRY_US = 30 * MINUTE
 """A failed replication, which is the slowest to do so, is retried within this time."""
 _SAME_FAILURE_US = 10 * SECOND
 """A node and its peers log one failure up to this far apart."""
+SAME_SPAN_US = 15 * SECOND
+"""Nodes poll in rounds of their own, so they log the edges of one outage up to this far apart."""
 _OF_NODES = (Aspect.ONLINE, Aspect.SERVICE, Aspect.PMXCFS, Aspect.WEB)
 
 
-class OutageLength(NamedTuple):
-    """How long an outage lasted. The text includes the bound, as in `up to 81 s`."""
+class OutagePeriod(NamedTuple):
+    """When the main failure of an incident began and ended. If it recurred, this is its longest period."""
 
-    seconds: float
-    text: str
+    start: Instant
+    end: Instant
+    is_of_one_outage: bool = False
+    """Whether it is a row of the table of outages, or several rows that coincide."""
+
+    @property
+    def seconds(self) -> float:
+        """The time between its edges."""
+        return self.end.seconds_since(self.start)
+
+    @property
+    def text(self) -> str:
+        """Its duration with the bound, as in `up to 81 s`."""
+        return duration_between(self.start, self.end)
+
+    @property
+    def is_estimate(self) -> bool:
+        """Whether it may have been longer or shorter, because neither edge is the moment of the change."""
+        return bound_of_span(self.start, self.end) == "about"
 
 
 def outages_of_incident(index: CaseIndex, view: IncidentView) -> list[Outage]:
@@ -65,25 +84,12 @@ def is_management_outage(view: IncidentView, impact: Sequence[ImpactRow], downti
     restarted -= {down.guest for down in downtimes if not down.is_repair and not down.planned}
     harmed = (row for row in impact if row.has_known_effect)
     has_lost_guest = any(row.effect != "down" or row.guest not in restarted for row in harmed)
-    return not has_lost_guest and not any(map(_is_loss_for_guests, filter(is_failure, view.findings)))
+    return not has_lost_guest and not any(map(is_loss_for_guests, filter(is_failure, view.findings)))
 
 
 def is_loss(failure: Finding) -> bool:
     """Return whether a node went down, or was without quorum, its web interface or a storage for more than a moment."""
-    return _is_loss_for_guests(failure) or (interrupts_web_interface(failure) and _has_lasted(failure))
-
-
-def _is_loss_for_guests(failure: Finding) -> bool:
-    if failure.traits.harm in (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN):
-        return True  # However brief, it can have damaged data.
-    if failure.is_node_end:
-        # A node survives an oops or a lockup, unless another finding shows its end.
-        return failure.class_ != "kernel_crash" or failure.rule == "kernel-panicked"
-    if failure.class_ not in ("quorum_loss", "storage_failure") or failure.course is not Course.OUTAGE:
-        return False
-    is_short = bool(failure.start and failure.end and failure.end.us - failure.start.us < MINUTE)
-    is_brief = failure.ending is Ending.RECOVERY and is_short
-    return failure.criticality.rank >= Criticality.HIGH.rank and not is_brief
+    return is_loss_for_guests(failure) or (interrupts_web_interface(failure) and _has_lasted(failure))
 
 
 def _has_lasted(failure: Finding) -> bool:
@@ -100,14 +106,6 @@ def time_of_restoration(outages: Sequence[Outage], main: Sequence[Finding]) -> I
     return max(filter(None, ends), default=None) if all(ends) else None
 
 
-def return_of_service(outages: Sequence[Outage], main: Sequence[Finding]) -> Instant | None:
-    """Return when a service started again, if it was down throughout the repeated errors of the main failure."""
-    broken = {seen.capability for failure in main for seen in failure.observations}
-    own = [outage for outage in outages if outage.capability in broken]
-    is_one_service = len(own) == 1 and own[0].capability.aspect is Aspect.SERVICE
-    return _dated_end(own[0]) if is_one_service and any(failure.intermittent for failure in main) else None
-
-
 def _dated_end(outage: Outage) -> Instant | None:
     proof = outage.worked_again
     if proof is None or proof.source is SeenIn.OUTPUT or proof.at.meaning is Meaning.OUTPUT:
@@ -116,33 +114,32 @@ def _dated_end(outage: Outage) -> Instant | None:
     return proof.at if silence_us <= _LONGEST_RETRY_US else None
 
 
-def _length_of_web_outage(outages: Sequence[Outage]) -> OutageLength | None:
-    """Return the length of a single outage that is over. Unless a start dates its end, its last error bounds it."""
-    if len(outages) != 1 or outages[0].worked_again is None:
+def period_of_failure(index: CaseIndex, view: IncidentView) -> OutagePeriod | None:
+    """Return the time from the main failure to its recovery, if both are known. Its outages decide, if it has any."""
+    outages = index.reported.main_outages_of(view.group) if _shares_times_of_outage(index, view) else []
+    spans: list[tuple[Instant | None, Instant | None]]
+    if outages:
+        spans = [(outage.failures[0].at, outage.end if outage.worked_again else None) for outage in outages]
+    else:
+        spans = [(failure.start, _recovery_of(index, failure)) for failure in view.group]
+    dated = [(start, end) for start, end in spans if start and end]
+    if len(dated) < len(spans):
         return None
-    start = outages[0].failures[0].at
-    proof = outages[0].worked_again
-    if proof.dates_recovery:
-        return OutageLength(proof.at.seconds_since(start), duration_between(start, proof.at))
-    seconds = outages[0].failures[-1].at.seconds_since(start)
-    return OutageLength(seconds, bounded_duration(seconds, "at_least")) if seconds >= 1 else None
+    start, end = max(merge_spans(dated), key=lambda span: span[1].us - span[0].us)
+    coincide = all(max(abs(first.us - start.us), abs(last.us - end.us)) <= SAME_SPAN_US for first, last in dated)
+    # Output shows only that an outage was over, which may have been long before.
+    is_measured = bool(outages) and end.us - start.us >= SECOND and end.meaning is not Meaning.OUTPUT
+    return OutagePeriod(start, end, is_of_one_outage=is_measured and coincide)
 
 
-def length_of_failure(index: CaseIndex, view: IncidentView) -> OutageLength | None:
-    """Return the time from the main failure to its recovery, if both are known.
-
-    If the failure recurred within the incident, this is its longest period, because the time in between is no outage.
-    """
-    if interrupts_web_interface(view.head) and (length := _length_of_web_outage(index.outages.of_findings(view.group))):
-        return length
-    spans = []
-    for failure in view.group:
-        recovery = _recovery_of(index, failure)
-        if failure.start is None or recovery is None:
-            return None
-        spans.append((failure.start, recovery))
-    start, end = max(merge_spans(spans), key=lambda period: period[1].us - period[0].us)
-    return OutageLength(end.seconds_since(start), duration_between(start, end))
+def _shares_times_of_outage(index: CaseIndex, view: IncidentView) -> bool:
+    """Return whether the main failure is an outage that is over. An event, or a second instance, only occurs in one."""
+    head = view.head
+    if head.is_node_end or is_failed_start(head) or view.depth is Depth.DATA:
+        return False
+    is_repeated_start = head.intermittent and head.class_ == "service_failure"
+    is_past = index.ongoing.isdisjoint(failure.id for failure in view.group)
+    return is_past and (head.course is not Course.EVENT or is_repeated_start)
 
 
 def _recovery_of(index: CaseIndex, failure: Finding) -> Instant | None:

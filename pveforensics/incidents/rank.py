@@ -3,21 +3,20 @@
 Correct a wrong leader by changing this key, never by adding a `weight` to a rule.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from operator import attrgetter
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, nodes_of
 from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.long_standing import WEEK_US, findings_of_trouble
 from pveforensics.incidents.record import AssessedIncident, Priority, Standing
-from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import Course, Criticality, Finding, ImpactLevel, IncidentCategory, Status
+from pveforensics.model.outages import Depth
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Meaning
 
 _SAME_EPISODE_US = 5 * MINUTE
@@ -29,24 +28,36 @@ _CLASSES_ABOUT_DATA = ("storage_failure", "replication_failure", "replication_di
 def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
     """Return the incidents in their given order, each with its priority and its rank.
 
-    A stop that was undone is left out as routine work, unless it is what the bundle was collected for.
+    Routine work is left out unless it comes first, or the user may be asking for it with `--at`.
     """
     situation = _Situation(index, incidents)
-    incidents = [each for each in incidents if not each.is_undone_stop or situation.is_reason_for_bundle(each)]
     by_standing = group_by_key((situation.standing_of(incident), incident) for incident in incidents)
-    priorities = {}
+    priorities: dict[AssessedIncident, Priority] = {}
     for standing, rivals in by_standing.items():
-        # Among failures that are over and caused no outage, the worst says more than the newest.
-        latest = set(rivals) if standing <= Standing.REPAIRED else _find_latest(_without_overtaken(rivals))
-        if standing in (Standing.OLD_TROUBLE, Standing.ONLY_TROUBLE):
-            latest = set(filter(_has_touched_guests, rivals))
-        for incident in rivals:
-            severity = incident.view.head.criticality.rank
-            is_latest = incident in latest
-            priorities[incident] = Priority(standing, is_latest, _weight(incident), severity, incident.start_us)
+        latest = _latest_among(standing, rivals)
+        priorities |= {incident: _priority(incident, standing, is_latest=incident in latest) for incident in rivals}
     ordered = sorted(incidents, key=priorities.__getitem__, reverse=True)
-    ranks = {incident: rank for rank, incident in enumerate(ordered, 1)}
-    return [replace(incident, priority=priorities[incident], rank=ranks[incident]) for incident in incidents]
+    others = (
+        each for each in ordered[1:] if not each.is_routine_work or (each.is_undone_stop and index.case.options.at)
+    )
+    ranks = {incident: rank for rank, incident in enumerate((*ordered[:1], *others), 1)}
+    return [replace(each, priority=priorities[each], rank=ranks[each]) for each in incidents if each in ranks]
+
+
+def _priority(incident: AssessedIncident, standing: Standing, *, is_latest: bool) -> Priority:
+    view = incident.view
+    depth = Depth.GUEST if incident.is_undone_stop else view.depth
+    reach = 0 if depth is None else len(Depth) - depth
+    weight = _weight(incident) if depth is None else 0
+    return Priority(standing, is_latest, reach, weight, view.head.criticality.rank, incident.start_us)
+
+
+def _latest_among(standing: Standing, rivals: Sequence[AssessedIncident]) -> set[AssessedIncident]:
+    """Return the incidents of one standing that no other one of them supersedes."""
+    if standing in (Standing.OLD_TROUBLE, Standing.ONLY_TROUBLE):
+        return set(filter(_has_touched_guests, rivals))
+    # Among failures that are over and caused no outage, the worst says more than the newest.
+    return set(rivals) if standing <= Standing.PAST else _find_latest(_without_overtaken(rivals))
 
 
 def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
@@ -54,37 +65,11 @@ def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | No
     return min(incidents, key=attrgetter("rank"), default=None)
 
 
-class _Collections:
-    """When bundles were collected. An outage that had a bundle after its end is not what a later bundle is about."""
-
-    def __init__(self, index: CaseIndex, outages: Sequence[AssessedIncident]) -> None:
-        self._times = SortedTimes.build(index.case.history.collections)
-        ends_us = (outage.end.us if outage.end and not outage.ongoing else FOREVER_US for outage in outages)
-        self._outages_end_us = max(ends_us, default=None)
-
-    def are_about_repair(self, failure: AssessedIncident) -> bool:
-        """Return whether somebody attended to a failure that came after every outage was over and had been collected."""
-        if self._outages_end_us is None or failure.status is not Status.RECOVERED or not _has_touched_guests(failure):
-            return False
-        actions = failure.response.actions if failure.response else ()
-        is_attended = self._is_any_since(failure.start_us, failure) or any(judged.is_by_person for judged in actions)
-        return is_attended and self._times.any_between(self._outages_end_us, failure.start_us)
-
-    def are_about_stop(self, stop: AssessedIncident) -> bool:
-        """Return whether a stop came after every outage, and a bundle was collected since those or during the stop."""
-        quiet_since_us = stop.start_us if self._outages_end_us is None else self._outages_end_us
-        return quiet_since_us <= stop.start_us and self._is_any_since(quiet_since_us, stop)
-
-    def _is_any_since(self, since_us: int, incident: AssessedIncident) -> bool:
-        return self._times.any_between(since_us, incident.end.us if incident.end else incident.start_us)
-
-
 class _Situation:
     """What the standing of one incident depends on among the others."""
 
     def __init__(self, index: CaseIndex, incidents: Sequence[AssessedIncident]) -> None:
         failures = [incident for incident in incidents if incident.has_failed and not incident.long_standing]
-        recovered = (failure for failure in failures if failure.status is Status.RECOVERED)
         shutdowns = (finding for finding in index.case.findings if finding.class_ == "planned_shutdown")
         self._newest_failure_us = max(map(attrgetter("start_us"), failures), default=0)
         self._end_us = index.end.us if index.end else self._newest_failure_us
@@ -92,37 +77,36 @@ class _Situation:
         self._last_shutdown_us = max(map(start_us, shutdowns), default=0)
         self._is_anything_ongoing = bool(index.ongoing - findings_of_trouble(incidents))
         self._has_serious_risk = any(map(_is_serious_risk, incidents))
-        self._has_outage_today = any(failure.is_outage and self._age_us(failure) <= DAY for failure in failures)
+        self._newest_outage_age_us = self._least_age_us(filter(attrgetter("is_outage"), failures))
+        self._has_anything_stopped = self._least_age_us(filter(_has_stopped_something, failures)) <= WEEK_US
         self._has_lasting_harm = any(failure.ongoing and _has_touched_guests(failure) for failure in failures)
-        self._recoveries = SpanIndex(recovered, lambda failure: span_of_times(failure.end))
-        outages = list(filter(attrgetter("is_outage"), failures))
-        self._is_any_guest_in_doubt = _is_any_guest_in_doubt(incidents, outages)
-        self._collections = _Collections(index, outages)
         troubles_us = (incident.long_standing.since.us for incident in incidents if incident.long_standing)
         self._has_news = self._is_any_newer(failures, max(troubles_us, default=0))
+
+    @property
+    def _has_outage_today(self) -> bool:
+        return self._newest_outage_age_us <= DAY
+
+    def _least_age_us(self, incidents: Iterable[AssessedIncident]) -> int:
+        return min(map(self._age_us, incidents), default=FOREVER_US)
 
     def _is_any_newer(self, failures: Sequence[AssessedIncident], trouble_us: int) -> bool:
         """Return whether a failure is news. A run that succeeds at its retry, as others did a week ago, is none."""
         familiar = {failure.view.head.rule for failure in failures if self._age_us(failure) > WEEK_US}
         for failure in failures:
             standing = self._standing_of_failure(failure)
-            is_routine = standing is Standing.REPAIRED and failure.view.head.rule in familiar
+            is_routine = standing is Standing.PAST and failure.view.head.rule in familiar
             is_newer = self._end_us - self._age_us(failure) > trouble_us
             if is_newer and standing is not Standing.BACKGROUND and not is_routine:
                 return True
         return False
 
-    def is_reason_for_bundle(self, stop: AssessedIncident) -> bool:
-        """Return whether an undone stop is the last event, and a bundle was collected during it or after all outages."""
-        if self._is_anything_ongoing or self._is_any_guest_in_doubt or stop.end is None:
-            return False
-        is_last_event = stop.start_us >= self._newest_failure_us and stop.end.us > self._last_shutdown_us
-        return is_last_event and self._collections.are_about_stop(stop)
-
     def standing_of(self, incident: AssessedIncident) -> Standing:
         """Return the most significant part of an incident's sort key."""
         if incident.is_undone_stop:
-            return Standing.REQUESTED_STOP
+            return Standing.PAST
+        if incident.is_routine_work:
+            return Standing.BACKGROUND if self._has_serious_risk else Standing.PLANNED
         if incident.is_requested_stop:
             is_last_event = not self._is_anything_ongoing and incident.start_us > self._newest_failure_us
             return Standing.REQUESTED_STOP if is_last_event else Standing.BACKGROUND
@@ -138,10 +122,10 @@ class _Situation:
             return Standing.BACKGROUND
         if self._is_critical_now(incident):
             return Standing.CRITICAL_NOW
-        if incident.is_outage or self._collections.are_about_repair(incident):
+        if incident.is_outage or (_was_repaired_by_hand(incident) and not self._has_outage_today):
             return Standing.FAILURE
-        if incident.status is Status.RECOVERED or self._is_echo(incident):
-            return Standing.REPAIRED
+        if incident.status is Status.RECOVERED or (self._has_anything_stopped and _is_past_message(incident)):
+            return Standing.PAST
         return Standing.SIDE_ISSUE if self._is_side_issue(incident) else Standing.FAILURE
 
     def _age_us(self, incident: AssessedIncident) -> int:
@@ -169,25 +153,31 @@ class _Situation:
         is_small = not incident.is_outage and incident.view.head.criticality is Criticality.LOW
         return is_small and (is_before_logs or is_week_old) and incident.end.us < self._last_shutdown_us
 
-    def _is_echo(self, incident: AssessedIncident) -> bool:
-        """Return whether harmless messages, which have no recovery of their own, stopped as another failure ended."""
-        if incident.ongoing or incident.end is None or _has_touched_guests(incident):
-            return False
-        return bool(self._recoveries.around(incident.end, _SAME_EPISODE_US))
-
     def _is_side_issue(self, incident: AssessedIncident) -> bool:
         """Return whether a failure without an outage must not displace a more harmful one, even if it is newer."""
         if not _has_touched_guests(incident):
-            return self._has_outage_today or self._has_lasting_harm
+            oldest_us = DAY if _has_stopped_something(incident) else WEEK_US
+            return self._newest_outage_age_us <= oldest_us or self._has_lasting_harm
         may_be_weeks_old = _onset_us(incident) is None and _can_go_unnoticed(incident)
         return self._has_outage_today and (may_be_weeks_old or _is_harmless_attempt(incident))
 
 
-def _is_any_guest_in_doubt(incidents: Sequence[AssessedIncident], outages: Sequence[AssessedIncident]) -> bool:
-    """Return whether a guest is still stopped, or the last outage is not known to be over."""
-    last_outage = max(outages, key=attrgetter("start_us"), default=None)
-    has_open_outage = last_outage is not None and last_outage.status is not Status.RECOVERED
-    return has_open_outage or any(incident.is_requested_stop for incident in incidents)
+def _has_stopped_something(incident: AssessedIncident) -> bool:
+    """Return whether anything was unavailable, if only a service or a job."""
+    return incident.is_outage or incident.view.depth is not None
+
+
+def _is_past_message(incident: AssessedIncident) -> bool:
+    """Return whether errors that harmed nothing have stopped. They may have no recovery of their own."""
+    is_harmless = not _has_stopped_something(incident) and not _has_touched_guests(incident)
+    return is_harmless and not incident.ongoing and incident.end is not None
+
+
+def _was_repaired_by_hand(incident: AssessedIncident) -> bool:
+    """Return whether something was out until a person attended to it. A task that was merely repeated does not count."""
+    actions = incident.response.actions if incident.response else ()
+    is_attended = any(judged.is_by_person and judged.action.actor for judged in actions)
+    return is_attended and _has_stopped_something(incident) and incident.view.head.class_ != "task_failure"
 
 
 def _start_of_system_logs_us(index: CaseIndex) -> int:

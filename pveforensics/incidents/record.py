@@ -12,13 +12,13 @@ from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.fences import FenceFacts
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.incidents.causes.triggers import Trigger
-from pveforensics.incidents.failures import is_lasting_stop, is_risk, is_undone_stop
+from pveforensics.incidents.failures import is_lasting_stop, is_orderly_shutdown, is_risk, is_undone_stop
 from pveforensics.incidents.impact.impact_level import ImpactRating
 from pveforensics.incidents.impact.lost_uplinks import LostUplink
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.milestones import Milestone
-from pveforensics.incidents.outages import OutageLength, time_of_restoration
+from pveforensics.incidents.outages import OutagePeriod, time_of_restoration
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.model import (
     Finding,
@@ -38,15 +38,16 @@ from pveforensics.timebase import Instant
 class Standing(enum.IntEnum):
     """How likely an incident is the reason why the bundle was collected."""
 
-    BACKGROUND = 0  # It is planned work, or a small failure of long ago.
+    BACKGROUND = 0  # It is earlier planned work, or a small failure of long ago.
     RISK = 1
-    OLD_TROUBLE = 2  # It is long-standing, and something else is newer.
-    REPAIRED = 3  # It caused no outage and is over.
-    SIDE_ISSUE = 4  # It may persist, but it touched no guest, whereas another incident has just done so.
-    FAILURE = 5  # It is an outage, or a failure that is not known to be repaired.
-    ONLY_TROUBLE = 6  # It is long-standing, and nothing is newer.
-    REQUESTED_STOP = 7  # A user stopped a guest, and no failure is newer or ongoing.
-    CRITICAL_NOW = 8
+    PLANNED = 2  # It is the planned work of the last day, and there is no serious risk.
+    OLD_TROUBLE = 3  # It is long-standing, and something else is newer.
+    PAST = 4  # It caused no outage and is over, or it is a message that has stopped.
+    SIDE_ISSUE = 5  # It may persist, but it stopped nothing, whereas another incident has recently done so.
+    FAILURE = 6  # It is an outage, or a failure that is not known to be repaired.
+    ONLY_TROUBLE = 7  # It is long-standing, and nothing is newer.
+    REQUESTED_STOP = 8  # A user stopped a guest, and no failure is newer or ongoing.
+    CRITICAL_NOW = 9
 
 
 class LongStandingTrouble(NamedTuple):
@@ -64,7 +65,10 @@ class Priority(NamedTuple):
     standing: Standing = Standing.BACKGROUND
     is_latest: bool = False
     """No incident of the same standing began clearly later. Those that overlap may be two views of one fault."""
+    reach: int = 0
+    """How much depended on what it stopped. This is 0 if it stopped nothing."""
     weight: int = 0
+    """The weight of its findings. It only orders the incidents that stopped nothing, such as those of an excerpt."""
     severity: int = 0
     start_us: int = 0
 
@@ -84,12 +88,12 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The time of the main failure. Its cause may have begun much earlier."""
     end: Instant | None
     """The time of its last finding or of the last restart of a guest. An ongoing incident outlasts it."""
-    length: OutageLength | None
-    """How long the main failure lasted."""
+    period: OutagePeriod | None
+    """When the main failure began and ended, if it is over."""
     is_main_failure_over: bool
     ongoing: Sequence[Finding]
-    node_loss: Sequence[Finding]
-    """The loss of nodes that took the guests down, if the main failure is that HA could not start them again."""
+    failed_recoveries: Sequence[Finding]
+    """HA's failures to start the guests of the nodes that went down."""
     interrupted_fault: Finding | None
     """A failure that came first, and lasted until its node went down for no known reason."""
     later_fault: Finding | None
@@ -162,7 +166,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         independent = (
             problem for problem in view.problems if not is_risk(problem) and not view.causes_of.get(problem.id)
         )
-        faults = (self.cause.finding, *find_ancestors(view), *view.group, *independent)
+        faults = (self.cause.finding, *find_ancestors(view), *view.group, *self.failed_recoveries, *independent)
         return list({fault.id: fault for fault in faults}.values())
 
     @property
@@ -190,6 +194,17 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def is_undone_stop(self) -> bool:
         """Whether it is about such a guest that somebody has started again."""
         return is_undone_stop(self.view.head)
+
+    @property
+    def is_routine_work(self) -> bool:
+        """Whether it is an orderly round of shutdowns or an undone stop, which matters only if nothing failed."""
+        return self.is_undone_stop or is_orderly_shutdown(self.view.head)
+
+    @property
+    def is_led_by_later_fault(self) -> bool:
+        """Whether a node came back with a fault that persists and has a known reason, which the reader must fix."""
+        later = self.later_fault
+        return later is not None and later in self.ongoing and bool(later.headline.because)
 
     @property
     def has_happened(self) -> bool:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure
+from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_orderly_shutdown
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import Ending, GuestState, ImpactRow, NodeState, Outcome, Status
 from pveforensics.timebase import FOREVER_US
@@ -14,7 +14,8 @@ def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[Im
     if any(finding.id in index.ongoing for finding in view.findings):
         return Status.ONGOING
     # A logged misconfiguration or an irregular shutdown did go wrong, although its class is not a failure.
-    is_mishap = view.head.class_ in ("misconfiguration", "planned_shutdown") and index.is_from_logs(view.head)
+    is_irregular = view.head.class_ in ("misconfiguration", "planned_shutdown") and not is_orderly_shutdown(view.head)
+    is_mishap = is_irregular and index.is_from_logs(view.head)
     if not is_mishap and not any(map(is_failure, view.findings)):
         return Status.NO_FAILURE
     is_guest_missing = any(row.effect == "down" and row.end is None for row in impact)

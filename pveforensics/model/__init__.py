@@ -104,6 +104,7 @@ from pveforensics.model.incidents import (
     LastBackup,
     Link,
     NodeAtEnd,
+    OutageRow,
     RequirementRow,
     Status,
 )
@@ -219,6 +220,7 @@ __all__ = [
     "NotRead",
     "Options",
     "OtherProblem",
+    "OutageRow",
     "Outcome",
     "Overview",
     "OverviewRow",

@@ -9,7 +9,7 @@ from pveforensics.model.advice import DoneMeasure, Repair
 from pveforensics.model.evidence import BundleInfo, Event, NotRead, SourceInfo
 from pveforensics.model.findings import Finding, Verdicts
 from pveforensics.model.history import History, NodeInfo
-from pveforensics.model.incidents import AtEnd, GuestOutage, ImpactRow, Incident, RequirementRow
+from pveforensics.model.incidents import AtEnd, GuestOutage, ImpactRow, Incident, OutageRow, RequirementRow
 from pveforensics.model.summary import DowntimeRow, GuestStory, LeadUp, LogExcerpt, StoryRow, Summary
 from pveforensics.timebase import Instant
 
@@ -113,6 +113,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     at_end: AtEnd = AtEnd()
     impact: tuple[ImpactRow, ...] = ()
     downtimes: tuple[DowntimeRow, ...] = ()
+    outages: tuple[OutageRow, ...] = ()
     story: tuple[StoryRow, ...] = ()
     log_excerpts: tuple[LogExcerpt, ...] = ()
     metrics: tuple[LeadUp, ...] = ()

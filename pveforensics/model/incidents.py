@@ -278,6 +278,30 @@ class ImpactRow(Struct, frozen=True):
         return self.effect != "unknown" or self.restart == "doubled"
 
 
+class OutageRow(Struct, frozen=True):
+    """One period in which something was unavailable. The bounds are those of `ImpactRow`.
+
+    `subject` is written like `vm:100`, `quorum:pve1` or `storage:nas@pve1`. `effect` is `down`, `paused`, `unreachable`,
+    `hung` or `failing`, and `basis` is `logged` or `inferred`.
+    """
+
+    subject: str
+    effect: str
+    start: Instant | None = None
+    end: Instant | None = None
+    start_bound: str = "exact"
+    end_bound: str = "exact"
+    planned: bool = False
+    basis: str = "logged"
+    incident: str | None = None
+    evidence: tuple[Evidence, ...] = ()
+    name: str = ""
+    """The name of the guest, if it is about one."""
+    ongoing: bool = False
+    duration_s: float | None = None
+    bound: str = "exact"
+
+
 class RequirementRow(Struct, frozen=True):
     """Something that a guest, storage, job or service needs and lacks. Its first line of evidence configures the need."""
 

@@ -3,20 +3,28 @@
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
-from enum import StrEnum
+from enum import IntEnum, StrEnum
+from functools import cached_property
 from typing import Protocol, Self
 
 from msgspec import Struct
 
 from pveforensics.model.dependencies import Defect, Resource, ResourceKind
 from pveforensics.model.evidence import Evidence
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 RELAPSE_US = 90 * SECOND
 """A resource that fails again within this time had not recovered. A watchdog can still fire until then."""
 
 _RESTART_US = 3 * MINUTE
 """systemd allows a unit 90 seconds to stop, and as many to start."""
+
+_LONGEST_RETRY_US = 30 * MINUTE
+"""A failed replication, which is the slowest to do so, is retried within this time."""
+
+_LEAD_UP_US = MINUTE
+"""The first message about an outage can precede what its observer sees by this long."""
+_LAST_MESSAGE_US = 5 * SECOND
 
 _GUEST = re.compile(r"\b(?:vm|ct):\d+")
 
@@ -26,6 +34,8 @@ class Aspect(StrEnum):
 
     RUNNING = "running"
     UNPAUSED = "unpaused"
+    REACHABLE = "reachable"
+    """A guest or a node has its connection to the network."""
     UNLOCKED = "unlocked"
     OPERABLE = "operable"
     """A task gets the lock file of the guest, and changes its power state or its node."""
@@ -47,6 +57,7 @@ class Aspect(StrEnum):
     LOGIN = "login"
     PMXCFS = "pmxcfs"
     QUORUM = "quorum"
+    QDEVICE = "qdevice"
     MEMBER = "member"
     ONLINE = "online"
     PRESENT = "present"
@@ -85,6 +96,11 @@ class Capability(Struct, frozen=True, gc=False):
         return f"{head}@{self.node}" if self.node else head
 
     @property
+    def is_polled(self) -> bool:
+        """Whether a daemon tries it every few seconds and logs each failure."""
+        return self.aspect in (Aspect.STORAGE, Aspect.QDEVICE) and bool(self.node)
+
+    @property
     def resource(self) -> Resource:
         """The guest, storage, service or job that has this function, or else its node."""
         if self.aspect in _KINDS_OF_NAMED:
@@ -103,9 +119,34 @@ class Effect(StrEnum):
 
     DOWN = "down"
     PAUSED = "paused"
+    HUNG = "hung"
     UNREACHABLE = "unreachable"
     CANNOT_START = "cannot_start"
     FAILING = "failing"
+
+
+class Health(StrEnum):
+    """What the newest decisive observation of a capability shows."""
+
+    WORKING = "working"
+    FAILING = "failing"
+    UNKNOWN = "unknown"
+
+
+class Depth(IntEnum):
+    """How much depends on what was out. Of two outages in one incident, the lower value leads."""
+
+    DATA = 0
+    """A guest or a cluster ran twice. However brief that was, it can have damaged data."""
+    NODE = 1
+    UPLINK = 2
+    QUORUM = 3
+    PMXCFS = 4
+    STORAGE = 5
+    LOCK = 6
+    GUEST = 7
+    SERVICE = 8
+    JOB = 9
 
 
 class SeenIn(StrEnum):
@@ -144,6 +185,12 @@ class Observation(Struct, frozen=True, gc=False):
     node: str = ""
     actor: str = ""
     defect: Defect | None = None
+    guests: tuple[str, ...] = ()
+    """The guests that needed what failed."""
+    is_inferred: bool = False
+    """Whether no line states the failure, which only follows from other ones."""
+    is_message: bool = False
+    """Whether a finding merely lasts until the capability works again. That does not show that it was out."""
 
     @property
     def resource(self) -> Resource:
@@ -168,13 +215,17 @@ class Observation(Struct, frozen=True, gc=False):
         return self.at.us if self.until_us is None else self.until_us
 
 
-class Outage(Struct, frozen=True):
+class Outage(Struct, frozen=True, dict=True):
     """The failures of one capability in order of time, between the two signs of its working that bound them."""
 
     capability: Capability
     last_worked: Observation | None
     failures: tuple[Observation, ...]
     worked_again: Observation | None
+
+    def __hash__(self) -> int:
+        # Outages are keys of mappings, and one can have thousands of failures.
+        return hash((self.capability, self.start_us))
 
     @property
     def resource(self) -> Resource:
@@ -204,6 +255,57 @@ class Outage(Struct, frozen=True):
         return self.failures[0].node or self.capability.node
 
     @property
+    def effect(self) -> Effect:
+        """How it first showed."""
+        return self.failures[0].effect or Effect.FAILING
+
+    @cached_property
+    def last_sign_us(self) -> int:
+        """Until when it is known to have lasted."""
+        return max(failure.last_us for failure in self.failures)
+
+    @cached_property
+    def is_open(self) -> bool:
+        """Whether it lasts to the end of the logs."""
+        return self.worked_again is None and any(failure.is_open for failure in self.failures)
+
+    @cached_property
+    def end(self) -> Instant | None:
+        """Its end with the meaning of that time, or None while it lasts.
+
+        A success that comes much later says little about the end. The last failure is then the better bound.
+        """
+        if self.is_open:
+            return None
+        proof = self.worked_again
+        silence_us = proof.at.us - self.last_sign_us if proof else FOREVER_US
+        if proof and (proof.dates_recovery or silence_us <= SECOND):
+            return proof.at
+        is_polled_since = proof is not None and proof.source is SeenIn.OUTPUT and self.capability.is_polled
+        if proof is None or is_polled_since or silence_us > _LONGEST_RETRY_US:
+            return Instant(self.last_sign_us, meaning=Meaning.LAST_LINE)
+        is_logged_gain = self.capability.aspect is Aspect.QUORUM and proof.source is not SeenIn.OUTPUT
+        return proof.at if is_logged_gain else proof.at.meant_as(Meaning.DETECTED)
+
+    @property
+    def has_fallen_silent(self) -> bool:
+        """Whether it is polled and its errors stopped, so that it has not lasted much beyond the last one."""
+        return self.capability.is_polled and self.end is not None and self.end.meaning.is_earliest
+
+    @property
+    def until_us(self) -> int:
+        """Until when it can have affected something else. A stopped guest stays down without any further sign."""
+        if self.is_open or (self.worked_again is None and self.effect is Effect.DOWN):
+            return FOREVER_US
+        return self.end.us if self.end else FOREVER_US
+
+    @property
+    def evidence(self) -> tuple[Evidence, ...]:
+        """The lines of its first and last failure, and that of its end."""
+        signs = filter(None, (self.failures[0], self.failures[-1], self.worked_again))
+        return tuple(dict.fromkeys(line for sign in signs for line in sign.evidence))
+
+    @property
     def is_dropout(self) -> bool:
         """Whether contact was lost only briefly. Such losses come in series, so their ends are no repair."""
         is_brief = self.end_us - self.start_us < MINUTE
@@ -221,6 +323,8 @@ class Outages(Struct, frozen=True):
     observations: tuple[Observation, ...] = ()
     successes: Mapping[tuple[Capability, SeenIn], Sequence[Observation]] = {}
     by_capability: Mapping[Capability, Sequence[Outage]] = {}
+    observed: Mapping[Capability, Sequence[Outage]] = {}
+    """The outages that were seen to be such, without those that only follow from the message of a finding."""
     losses: Mapping[Capability, Sequence[Outage]] = {}
     """The outages of nodes, guests and storages that the trackers alone show. No rule can extend them."""
 
@@ -255,11 +359,36 @@ class Outages(Struct, frozen=True):
             return restart
         return proof
 
+    def health(self, capability: Capability, after_us: int) -> Health:
+        """Return what the newest decisive observation shows of a capability that had failed at a time."""
+        last = self.latest(capability, FOREVER_US)
+        if last is not None and last.worked_again is None:
+            return Health.FAILING if last.is_open else Health.UNKNOWN
+        return Health.WORKING if self.first_success(capability, after_us, PROOFS) else Health.UNKNOWN
+
     def latest(self, capability: Capability, at_us: int) -> Outage | None:
         """Return the last outage of a capability that had begun at a time. It may have been over by then."""
         outages = self.by_capability.get(capability, ())
         begun = bisect_right(outages, at_us, key=lambda outage: outage.start_us)
         return outages[begun - 1] if begun else None
+
+    def during(self, capability: Capability, at_us: int) -> Outage | None:
+        """Return the observed outage that a capability was in at a time, or else one that was about to begin."""
+        outages = self.observed.get(capability, ())
+        begun = bisect_right(outages, at_us, key=lambda outage: outage.start_us)
+        near = outages[max(0, begun - 1) : begun + 1]
+        fitting = (each for each in near if each.start_us - _LEAD_UP_US <= at_us <= each.until_us + _LAST_MESSAGE_US)
+        return next(fitting, None)
+
+    def jobs_of(self, guest: str) -> list[str]:
+        """Return the replication jobs of a guest that were seen to fail or to work."""
+        seen = (*self.by_capability, *(capability for capability, _ in self.successes))
+        jobs = {capability.name for capability in seen if capability.aspect is Aspect.JOB}
+        return sorted(job for job in jobs if job.partition("-")[0] == guest.partition(":")[2])
+
+    def unrecovered(self, capability: Capability) -> Outage | None:
+        """Return the last observed outage of a capability, unless that was seen to work afterward."""
+        return next((last for last in self.observed.get(capability, ())[-1:] if last.worked_again is None), None)
 
     def of_findings(self, findings: Iterable[_Observing]) -> list[Outage]:
         """Return the outages that these findings report, each once and in order of time."""

@@ -7,11 +7,15 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Finding, History
 from pveforensics.model.outages import ANY_SIGN, RELAPSE_US, Aspect, Capability, Observation, Outage, Outages, SeenIn
+from pveforensics.outages.observers.nodes import observe_nodes
 from pveforensics.outages.observers.states import observe_states
 from pveforensics.timebase import MINUTE, SECOND
 
 _CAN_RELAPSE = (Aspect.ONLINE, Aspect.RUNNING, Aspect.STORAGE, Aspect.SERVICE, Aspect.PMXCFS, Aspect.WEB)
 """These must keep working. For the others, such as a task, a single success is enough."""
+
+_LONGEST_SILENCE_US = 30 * MINUTE
+"""After a longer silence, the next failure of something that is polled begins a new outage."""
 
 _SAME_COLLECTION_US = MINUTE
 _SAME_MEMBERSHIP_US = 5 * SECOND
@@ -28,12 +32,24 @@ def fold_outages(observations: Iterable[Observation]) -> Outages:
     known = Outages(ordered, group_by_key(((seen.capability, seen.source), seen) for seen in successes))
     failures = [seen for seen in ordered if seen.effect and (seen.source is not SeenIn.OUTPUT or seen.defect)]
     tracked = (failure for failure in failures if failure.source is SeenIn.STATE)
-    return replace(known, by_capability=_fold_each(failures, known), losses=_fold_each(tracked, known))
+    observed = (failure for failure in failures if not failure.is_message)
+    return replace(
+        known,
+        by_capability=_fold_each(failures, known),
+        observed=_fold_each(observed, known),
+        losses=_fold_each(tracked, known),
+    )
+
+
+def observe_history(history: History) -> Iterator[Observation]:
+    """Yield what the tracked states show. Unlike the other observers, these also work on a stored report."""
+    yield from observe_states(history)
+    yield from observe_nodes(history)
 
 
 def outages_of(history: History) -> Outages:
     """Return the outages of a history. One from a stored report has no observations, but its states still show some."""
-    return history.outages if history.outages.observations else fold_outages(observe_states(history))
+    return history.outages if history.outages.observations else fold_outages(observe_history(history))
 
 
 def with_findings(history: History, findings: Iterable[Finding]) -> History:
@@ -67,8 +83,9 @@ def _fold(capability: Capability, failures: Sequence[Observation], known: Outage
     latest = failures[0]
     for failure in failures[1:]:
         proof = known.worked_after(latest, ANY_SIGN)
-        if proof and proof.at.us + settled_us < (failure.noticed or failure.at).us:
-            yield _outage_of(current, proof, known)
+        has_recovered = proof is not None and proof.at.us + settled_us < (failure.noticed or failure.at).us
+        if has_recovered or _has_fallen_silent(latest, failure):
+            yield _outage_of(current, proof if has_recovered else None, known)
             current = []
             latest = failure
         # A line and the finding about it are one failure.
@@ -78,6 +95,11 @@ def _fold(capability: Capability, failures: Sequence[Observation], known: Outage
             latest, until_us=max(latest.last_us, failure.last_us), is_open=latest.is_open or failure.is_open
         )
     yield _outage_of(current, known.worked_after(latest, ANY_SIGN), known)
+
+
+def _has_fallen_silent(latest: Observation, failure: Observation) -> bool:
+    is_after_pause = failure.at.us - latest.last_us > _LONGEST_SILENCE_US
+    return is_after_pause and latest.capability.is_polled and not latest.is_open
 
 
 def _outage_of(failures: Sequence[Observation], worked_again: Observation | None, known: Outages) -> Outage:

@@ -6,15 +6,16 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import History
 from pveforensics.model.outages import Observation
-from pveforensics.outages.fold import fold_outages
+from pveforensics.outages.fold import fold_outages, observe_history
 from pveforensics.outages.observers.jobs import observe_jobs
 from pveforensics.outages.observers.logins import observe_logins
 from pveforensics.outages.observers.logs import observe_backups, observe_ha, observe_tasks, observe_units
 from pveforensics.outages.observers.output import observe_output
 from pveforensics.outages.observers.pauses import observe_pauses
+from pveforensics.outages.observers.samples import observe_samples
 from pveforensics.outages.observers.start_page import observe_start_page
-from pveforensics.outages.observers.states import observe_states
 from pveforensics.outages.observers.storages import observe_storages
+from pveforensics.outages.observers.uplinks import observe_uplinks
 from pveforensics.outages.views import close_failed_jobs, states_of_outages
 
 OBSERVERS = (
@@ -24,6 +25,8 @@ OBSERVERS = (
     observe_backups,
     observe_storages,
     observe_jobs,
+    observe_samples,
+    observe_uplinks,
     observe_pauses,
     observe_logins,
     observe_start_page,
@@ -43,4 +46,4 @@ def add_observations(view: TimelineIndex, history: History, notes: list[str]) ->
 
 def add_tracked_outages(history: History) -> History:
     """Return the history with the outages of its states. These come last, because those of nodes rest on the output."""
-    return replace(history, outages=fold_outages((*history.outages.observations, *observe_states(history))))
+    return replace(history, outages=fold_outages((*history.outages.observations, *observe_history(history))))

@@ -29,6 +29,7 @@ from pveforensics.report.repairs import (
 )
 from pveforensics.report.response import describe_note, quote_note, with_notes
 from pveforensics.report.stated_cause import close_questions, find_stated_causes
+from pveforensics.report.unavailable import UnavailableCells, is_relevant_to_guest, list_unavailable
 from pveforensics.report.what_to_do import (
     ActionGroup,
     AdvisedAction,
@@ -36,7 +37,7 @@ from pveforensics.report.what_to_do import (
     describe_relevant_scenario,
     group_actions,
 )
-from pveforensics.summary.migration import complete_document
+from pveforensics.summary.migration import complete_document, complete_outages
 from pveforensics.timebase import SECOND, Instant
 
 AnyDocument = Mapping[str, Any] | schema.Document
@@ -107,7 +108,7 @@ class ReportContent:
     """A JSON report with its incident summary, and lookups into it. Raises UsageError if the report is damaged."""
 
     def __init__(self, document: AnyDocument) -> None:
-        stored = describe_unnamed_nodes(complete_document(parse_document(document)))
+        stored = describe_unnamed_nodes(complete_outages(complete_document(parse_document(document))))
         self.stated_causes = find_stated_causes(stored)
         self.doc = doc = close_questions(stored, self.stated_causes)
         news = [problem for problem in doc.summary.other_problems if not problem.long_standing]
@@ -125,6 +126,7 @@ class ReportContent:
         self.lead = self.summaries.get(doc.summary.incident) if doc.summary.incident else None
         self.timelines = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
+        self.outages = group_by_key((row.incident or "", row) for row in doc.outages or ())
         self.repairs, self.actions = self._read_advice()
         self.first_repairs = select_repairs(self.repairs)
 
@@ -502,6 +504,12 @@ class ReportContent:
     def lead_impact(self) -> Sequence[schema.ImpactRow]:
         """Return the impact rows of the first screen: those of the leading incident, or all of the one guest."""
         return self.impacts[self.lead_id] if self.doc.guest_story is None else self.doc.impact
+
+    def unavailable(self, incident: str) -> list[UnavailableCells]:
+        """Return the table of what was unavailable in an incident. A report about one guest omits the other guests."""
+        rows = self.outages.get(incident, ()) if incident else ()
+        focus = self.doc.guest_story
+        return list_unavailable(row for row in rows if focus is None or is_relevant_to_guest(row, focus.guest))
 
     @property
     def is_impact_in_story(self) -> bool:

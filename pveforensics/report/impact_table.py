@@ -1,6 +1,6 @@
 """The rows of the impact table, as cells for the page and as sentences for the ticket and the terminal."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
@@ -52,13 +52,9 @@ _COLUMNS = {
 }
 
 
-def filled_columns(rows: Sequence[ImpactCells]) -> dict[str, str]:
-    """Return the headings of the columns after "Guest" in which something is known, by the name of their cell."""
-    return {
-        cell: heading
-        for cell, heading in _COLUMNS.items()
-        if any(getattr(row, cell) not in ("", UNKNOWN) for row in rows)
-    }
+def filled_columns(rows: Sequence[object], cells: Iterable[str] = _COLUMNS) -> dict[str, str]:
+    """Return the headings of the columns in which something is known, by the name of their cell."""
+    return {cell: _COLUMNS[cell] for cell in cells if any(getattr(row, cell) not in ("", UNKNOWN) for row in rows)}
 
 
 def model_row(row: schema.ImpactRow) -> ImpactRow:
@@ -89,8 +85,8 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
         labels=", ".join(dict.fromkeys(filter(None, (row.pool, *row.tags)))),
         seconds=round(row.duration_s or 0),
         effect=_effect_cell(row),
-        start=_time_cell(row.start, row.start_bound),
-        until=ONGOING if row.ongoing else _time_cell(row.end, row.end_bound),
+        start=time_cell(row.start, row.start_bound),
+        until=ONGOING if row.ongoing else time_cell(row.end, row.end_bound),
         duration=_duration_cell(row),
         data_loss=_data_loss(row),
         last_backup=timestamp(row.last_backup, "No backup job" if row.lacks_backup_job else UNKNOWN),
@@ -114,7 +110,7 @@ def _effect_cell(row: schema.ImpactRow) -> str:
     return _OBSERVATIONS.get(row.observed, UNKNOWN) if row.text in ("", UNKNOWN) else row.text
 
 
-def _time_cell(time: str | None, bound: str) -> str:
+def time_cell(time: str | None, bound: str) -> str:
     """Return a time, after words such as `Not before` if `bound` says that it is not exact."""
     if time is None or bound not in _BOUND_WORDS:
         return timestamp(time)
@@ -126,7 +122,7 @@ def start_of_finding(finding: schema.Finding) -> str:
     meanings = {meaning.value: meaning for meaning in Meaning}
     meaning = meanings.get(finding.start_meaning, Meaning.ITSELF)
     bound = bound_of(meaning)
-    cell = _time_cell(finding.start, bound)
+    cell = time_cell(finding.start, bound)
     return cell if bound == "exact" else _lower_first(cell)
 
 

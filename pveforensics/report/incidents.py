@@ -110,6 +110,16 @@ def _causal_links(report: ReportContent, incident: schema.Incident) -> list[Caus
     return list({(each.cause.title, each.effect.title, each.why): each for each in links}.values())
 
 
+def at_option(incident: schema.IncidentSummary) -> str:
+    """Return the value of `--at` that makes an incident lead, or nothing unless it is a failure with a time."""
+    us = time_us(incident.start or incident.end)
+    if us is None or incident.category in (IncidentCategory.RISK, IncidentCategory.PLANNED):
+        return ""
+    # A full minute would stand for all of that minute, in which other incidents may have begun.
+    is_full_minute = us % MINUTE < SECOND
+    return rfc3339(us - us % SECOND + SECOND // 1000) if is_full_minute else option_time(us)
+
+
 class OtherIncident(NamedTuple):
     """An incident that does not lead the report. Without a `part` it has only its line."""
 
@@ -119,13 +129,8 @@ class OtherIncident(NamedTuple):
 
     @property
     def at_value(self) -> str:
-        """The value of `--at` that makes this incident lead, or nothing unless it is a failure with a time."""
-        us = time_us(self.summary.start or self.summary.end)
-        if us is None or self.summary.category in (IncidentCategory.RISK, IncidentCategory.PLANNED):
-            return ""
-        # A full minute would stand for all of that minute, in which other incidents may have begun.
-        is_full_minute = us % MINUTE < SECOND
-        return rfc3339(us - us % SECOND + SECOND // 1000) if is_full_minute else option_time(us)
+        """The value of `--at` that makes this incident lead, if there is one."""
+        return at_option(self.summary)
 
     @property
     def cause(self) -> str:

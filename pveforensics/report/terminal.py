@@ -9,8 +9,9 @@ from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.impact_table import impact_sentence, worst_first
+from pveforensics.report.incidents import at_option
 from pveforensics.report.labels import LEADS, LONG_STANDING, OTHER_PROBLEMS, STATED_CAUSE, TOPICS, label_of
-from pveforensics.report.overview import describe_later_warning, overview_lines
+from pveforensics.report.overview import describe_later_warning, other_outages, overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection
@@ -79,6 +80,7 @@ def terminal_summary(
         screen.response(FIRST_SCREEN_STEPS),
         _section("OTHER INCIDENTS", screen.other_incidents()),
         _section("WHAT TO DO", screen.actions()),
+        _section("WHAT WAS UNAVAILABLE", screen.unavailable()),
         _section("IMPACT", screen.impact()),
         _section("TIMELINE", screen.timeline()),
         _section("EVIDENCE", screen.evidence()),
@@ -240,7 +242,17 @@ class _Screen(TextScreen):
         yield "\n".join((self._paint(self.wrap(status, near=report.end_of_logs), style), *old, context))
 
     def other_incidents(self) -> list[str]:
-        return [self.wrap(line, BULLET) for line in overview_lines(self.report, _MOST_OUTAGES)]
+        lines = [self.wrap(line, BULLET) for line in overview_lines(self.report, _MOST_OUTAGES)]
+        shown, _ = other_outages(self.report, _MOST_OUTAGES)
+        if shown and (value := at_option(shown[0].incidents[0])):
+            subject = "that outage" if len(shown) == 1 else "the first of these"
+            lines.append(self.wrap(f"For a report on {subject}, add --at={value}"))
+        return lines
+
+    def unavailable(self) -> list[str]:
+        """Return a line for each outage of a node or of what it provides. The section on the impact has the guests."""
+        rows = self.report.unavailable(self.report.lead_id)
+        return [self.wrap(row.sentence, BULLET) for row in rows if not row.is_of_guests]
 
     def actions(self) -> Iterator[str]:
         report = self.report

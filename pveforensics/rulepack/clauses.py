@@ -439,6 +439,7 @@ class Rule(Struct, frozen=True, omit_defaults=True):
     reading: bool = False
     severity_reason: str = ""
     impact: GuestEffect = GuestEffect()
+    breaks: tuple[str, ...] = ()
     proof: tuple[str, ...] = ()
     traits: RuleTraits = RuleTraits()
     check: str = ""

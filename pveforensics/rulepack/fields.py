@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import RulePackError
+from pveforensics.model.outages import Aspect
 from pveforensics.rulepack.clauses import RENAMED_KEYS, WORDS, placeholders, stray_braces
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping
 
@@ -239,3 +240,12 @@ def parse_named_texts(value: Any, origin: YamlPlace) -> dict[str, str]:
     return {
         key: parse_text_or_empty(each, here) for key, each, here in parse_entries(value, origin, "names to strings")
     }
+
+
+def parse_capability(value: Any, origin: YamlPlace) -> str:
+    """Parse the template of a capability, such as `service:{unit}@{node}`. Raises RulePackError."""
+    text: str = parse_text(value, origin)
+    aspect = re.split("[:@]", text, maxsplit=1)[0]
+    if aspect not in tuple(Aspect) and not aspect.startswith("{"):
+        raise origin.error(f"'{aspect}' is not a capability. Use one of: {', '.join(sorted(Aspect))}")
+    return text

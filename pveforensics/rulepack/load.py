@@ -524,6 +524,7 @@ _RULE: Table = {
     "reading": fields.parse_flag,
     "severity_reason": fields.parse_sentence,
     "impact": _impact,
+    "breaks": fields.parse_one_or_more(fields.parse_capability),
     "weighed_as": fields.parse_one_or_more(fields.parse_one_of(vocabulary().causes)),
     "split_from": fields.parse_one_or_more(fields.parse_identifier),
     "predicts": fields.parse_one_of(PREDICTIONS),

@@ -109,6 +109,7 @@ _PROCEDURE: Table = {
     **CONDITIONS,
     "rules": fields.parse_one_or_more(fields.parse_identifier),
     "subject": fields.parse_text,
+    "restores": fields.parse_capability,
     "answers": fields.parse_one_or_more(fields.parse_identifier),
     "starts": fields.parse_member(GuestStarts),
     "stage": fields.parse_member(RepairStage),

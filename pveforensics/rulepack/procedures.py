@@ -112,6 +112,8 @@ class Procedure(Conditional, frozen=True, kw_only=True):
     answers: tuple[str, ...] = ()
     """Further rules whose findings in the same incident are only symptoms, and need no steps of their own."""
     subject: str = ""
+    restores: str = ""
+    """The capability that it restores, such as `job:{job}`. It is left out once that is shown to work."""
     starts: GuestStarts = GuestStarts.GUESTS_WAIT
     stage: RepairStage = RepairStage.GUESTS
     goal: str = ""

@@ -43,7 +43,7 @@ _LAST_MESSAGE = LazyPattern(_WORDS["last_message"])
 _LIFE_CYCLE = LazyPattern(_WORDS["life_cycle"])
 _SSH_CLIENT = LazyPattern(_WORDS["ssh_client"])
 _PEER = LazyPattern(r"(?:API connection with host '|migration of \w+ \d+ to node '|HostKeyAlias=)([\w.:-]+)")
-_SSH_TARGET = LazyPattern(r"HostKeyAlias=([\w.-]+)")
+_SSH_TARGET = LazyPattern(r"(?:HostKeyAlias=|hostname lookup ')([\w.-]+)")
 _PROGRAM = LazyPattern(r"command '(?:/\S*/)?([\w.-]+) .*' failed: exit code")
 _LONG_COMMAND = LazyPattern(r"(command '.{40}).{40,}(?=' failed: )", re.DOTALL)
 _SHORTENED_COMMAND = LazyPattern(r"command '.*(?:…|\[withheld\])' failed: exit code \d+", re.DOTALL)
@@ -272,7 +272,7 @@ def _reporting_node(line: str, lines: Sequence[str]) -> str:
 
 
 def ssh_target(text: str) -> str:
-    """Return the node that an ssh command of Proxmox VE connects to, or an empty string."""
+    """Return the node that an ssh command of Proxmox VE connects to or looks up, or an empty string."""
     found = _SSH_TARGET.search(text)
     return found[1] if found else ""
 

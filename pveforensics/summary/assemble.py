@@ -52,7 +52,8 @@ from pveforensics.summary.accepted_findings import (
 )
 from pveforensics.summary.cause import describe_root_cause
 from pveforensics.summary.gaps import add_gaps
-from pveforensics.summary.headline import StatedFacts, add_guest_names, find_stated_facts, plain_text, write_headline
+from pveforensics.summary.headline import add_guest_names, write_headline
+from pveforensics.summary.headline_parts import StatedFacts, plain_text
 from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.key_facts import describe_needed_collection, describe_scope
@@ -141,7 +142,7 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     old = findings_of_trouble(incident for incident in incidents if incident is not lead)
     news = index.without_ongoing(old)
     news_status = _status_of_lead(index, lead, status) or _status_of_news(news, opening, incidents)
-    stated = _stated_above_status(index, opening, summary, incidents)
+    stated = _stated_above_status(opening, summary, incidents)
     brief = write_brief_status(news, news_status or status, leading, stated, case.impact)
     brief = f"{brief} {describe_ongoing_accepted(case)}".strip()
     lead_status = lead.status if lead else opening.status
@@ -173,34 +174,27 @@ def _status_of_news(news: CaseIndex, opening: Opening, incidents: Sequence[Asses
     return overall_status(news, opening.status, others)
 
 
-def _stated_above_status(
-    index: CaseIndex, opening: Opening, summary: Summary, incidents: Sequence[AssessedIncident]
-) -> StatedFacts:
+def _stated_above_status(opening: Opening, summary: Summary, incidents: Sequence[AssessedIncident]) -> StatedFacts:
     """Return what the headline and the list of other problems say about the end of the logs."""
     listed = {problem.incident for problem in summary.other_problems}
     groups = [incident.view.group for incident in incidents if incident.id in listed or incident.long_standing]
     groups += [find_listed_aftermath(incident) for incident in incidents if incident.id in listed]
-    stated = StatedFacts(frozenset(failure.id for group in groups for failure in group))
-    if opening.incident is None:
-        return stated
-    times = TimePhrases(index.clock, index.start, index.end)
-    return stated | find_stated_facts(index, opening.incident, times, opening.headline)
+    return opening.stated | StatedFacts(frozenset(failure.id for group in groups for failure in group))
 
 
 def choose_opening(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
     """Return the headline of the requested or highest-ranked incident, or one that says that nothing failed."""
     if requested := find_requested(index, incidents):
-        return Opening(write_own_headline(index, requested, times), requested.status, requested)
+        return Opening.about(requested, write_own_headline(index, requested, times))
     lead = first_ranked(incidents)
-    if lead is None or lead.priority.standing <= Standing.RISK:
+    if lead is None or lead.priority.standing <= Standing.PLANNED:
         return open_without_failure(index, times, incidents)
     if lead.long_standing:
-        opening = () if has_new_error(index) else NOTHING_NEW
-        return Opening((*opening, *write_own_headline(index, lead, times)), lead.status, lead)
-    if headline := count_outages_in_headline(index, times, lead, incidents):
-        return Opening(headline, lead.status, lead, counted=[incident for incident in incidents if incident.is_outage])
-    headline = write_headline(index, lead, times, count_times(_repeats_of(lead, incidents)))
-    return Opening(headline, lead.status, lead)
+        trouble = write_own_headline(index, lead, times)
+        return Opening.about(lead, trouble if has_new_error(index) else NOTHING_NEW + trouble)
+    if counting := count_outages_in_headline(index, times, lead, incidents):
+        return replace(Opening.about(lead, counting), counted=[each for each in incidents if each.is_outage])
+    return Opening.about(lead, write_headline(index, lead, times, count_times(_repeats_of(lead, incidents))))
 
 
 def _repeats_of(lead: AssessedIncident, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
@@ -265,7 +259,8 @@ def _summarize(
         selection=describe_selection(index.case.options.at, lead),
     )
     if lead is None:
-        return summary
+        work = opening.planned_work
+        return replace(summary, incident=work.id, narrative=by_id[work.id].narrative) if work else summary
     has_failed = lead.status is not Status.NO_FAILURE
     return replace(
         summary,

@@ -13,7 +13,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact
 from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, title_of
-from pveforensics.summary.headline import quote_error
+from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.recent_changes import name_candidate_cause, name_cause_briefly, name_revealed_cause
 
 _UNDETERMINED_REASON = "The underlying reason was not determined."

@@ -204,8 +204,8 @@ def describe_web_outage(incident: AssessedIncident) -> Iterator[str]:
     """Yield for how long the web interface was unavailable, if that is the main failure and it is over."""
     view = incident.view
     nodes = nodes_of(view.group)
-    if incident.is_outage and incident.length and len(nodes) == 1 and interrupts_web_interface(view.head):
-        yield f"The web interface on {nodes[0]} was unavailable for {incident.length.text}."
+    if incident.is_outage and incident.period and len(nodes) == 1 and interrupts_web_interface(view.head):
+        yield f"The web interface on {nodes[0]} was unavailable for {incident.period.text}."
 
 
 def describe_without_guests(incident: AssessedIncident) -> str:

@@ -2,19 +2,21 @@
 
 from collections.abc import Sequence
 
-from pveforensics.incidents.failures import nodes_of
+from pveforensics.incidents.failures import is_orderly_shutdown, nodes_of
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Finding, ImpactLevel, IncidentSummary, NarrativeSentence, Status
+from pveforensics.model import Finding, ImpactLevel, IncidentCause, IncidentSummary, NarrativeSentence, Status
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
-from pveforensics.summary.headline import add_guest_names, plain_text
+from pveforensics.summary.headline import add_guest_names
+from pveforensics.summary.headline_parts import plain_text
 from pveforensics.summary.impact import (
     describe_backup_coverage,
     describe_impact,
     describe_other_stops,
+    describe_planned_downtime,
     describe_unproven_effects,
     describe_web_outage,
     describe_without_guests,
@@ -53,15 +55,15 @@ def summarize_incident(
         status=incident.status,
         start=incident.at if view.start else None,
         end=max(filter(None, (last_sign, incident.restored_at)), default=None),
-        nodes=tuple(sort_names(nodes_of(incident.node_loss or view.group))),
+        nodes=tuple(sort_names(nodes_of(view.group))),
         roles=incident.roles,
         impact=_summarize_impact(incident),
         impact_level=incident.rating.level,
         impact_reason=incident.rating.reason,
         chart_label=_chart_label(incident),
         narrative=narrative,
-        headline=plain_text(add_guest_names(logs, incident, write_own_headline(logs, incident, times))),
-        cause=summarize_cause(logs, incident),
+        headline=plain_text(add_guest_names(logs, incident, write_own_headline(logs, incident, times).sentence)),
+        cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,
         long_standing=incident.long_standing is not None,
@@ -76,10 +78,10 @@ def _chart_label(incident: AssessedIncident) -> str:
         return "Ongoing failure" if is_ongoing and not incident.long_standing else ""
     label = _LABELS.get(incident.view.head.class_, "Guest outage" if incident.impact else "Service outage")
     if is_ongoing:
-        are_nodes_back = incident.view.head.is_node_end and incident.length is not None
+        are_nodes_back = incident.view.head.is_node_end and incident.period is not None
         return f"{label}, partly recovered" if are_nodes_back else f"{label}, ongoing"
-    length = incident.length
-    return f"{label}, {length.text}" if length and length.seconds >= LONG_OUTAGE_S else label
+    period = incident.period
+    return f"{label}, {period.text}" if period and period.seconds >= LONG_OUTAGE_S else label
 
 
 def _with_ongoing_failure(logs: LogContext, incident: AssessedIncident, title: str) -> str:
@@ -98,6 +100,8 @@ def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:
 def _summarize_impact(incident: AssessedIncident) -> str:
     """Return the impact in a few sentences. Silence does not prove that there was none, so that takes a rating."""
     rows, rating = incident.impact, incident.rating
+    if is_orderly_shutdown(incident.view.head) and incident.planned_downtimes:
+        return describe_planned_downtime(incident.planned_downtimes)
     if not rows and rating.level is ImpactLevel.NONE:
         return " ".join((*describe_web_outage(incident), rating.reason))
     sentences = describe_impact(rows)

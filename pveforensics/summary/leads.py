@@ -23,7 +23,7 @@ from pveforensics.model import Case, KeyFact, Status
 from pveforensics.model.action_wording import describe_actions, describe_login, name_command, name_resource
 from pveforensics.model.actions import Action
 from pveforensics.model.summary import Lead
-from pveforensics.summary.headline import quote_within
+from pveforensics.summary.quotes import quote_within
 
 _QUOTED_WORDS = 24
 _QUOTED_CHARACTERS = 240

@@ -11,17 +11,18 @@ from pveforensics.model import AdvisedStep, Phrase
 from pveforensics.model.wording import date_words
 from pveforensics.summary.clauses import as_sentence, describe, write_clause
 from pveforensics.summary.headline import write_headline
-from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.summary.headline_parts import HeadlinePart
+from pveforensics.summary.times import TimePhrases
 
-NOTHING_NEW = (Phrase("Nothing new has failed.", strong=True), Phrase(" "))
+NOTHING_NEW = HeadlinePart((Phrase("Nothing new has failed.", strong=True), Phrase(" ")))
 
 
-def write_own_headline(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> Sentence:
+def write_own_headline(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart:
     """Return the headline of an incident. The newest one of long-standing trouble stands for all of it."""
     trouble = incident.long_standing
     if trouble is None or trouble.newest != incident.id:
         return write_headline(logs, incident, times)
-    return (Phrase(_describe_trouble(logs, incident, trouble)),)
+    return HeadlinePart((Phrase(_describe_trouble(logs, incident, trouble)),))
 
 
 def _describe_trouble(logs: LogContext, incident: AssessedIncident, trouble: LongStandingTrouble) -> str:

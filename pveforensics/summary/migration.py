@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.purposes import assign_purposes
 from pveforensics.case import schema
-from pveforensics.case.document import replace_downtimes, replace_periods, replace_summary
+from pveforensics.case.document import replace_downtimes, replace_outages, replace_periods, replace_summary
 from pveforensics.case.restore import restore_case, restore_summary
 from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import UsageError
@@ -24,6 +24,7 @@ from pveforensics.incidents.impact.guest_outages import restore_outages
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import view_alone, view_incidents
 from pveforensics.incidents.long_standing import mark_long_standing
+from pveforensics.incidents.outage_rows import list_outages
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import mark_stored_starts
@@ -133,6 +134,16 @@ def complete_downtimes(document: schema.Document) -> schema.Document:
     focus = document.guest_story
     rows = tuple(row for row in case.downtimes if focus is None or row.guest == focus.guest)
     return replace_downtimes(document, replace(case, downtimes=rows))
+
+
+def complete_outages(document: schema.Document) -> schema.Document:
+    """Return a report that has its summary with its outages too, as far as its stored states show them."""
+    if document.outages is not None:
+        return document
+    case = restore_summary(restore_case(complete_downtimes(document)), document)
+    index = CaseIndex(case)
+    owners = {key: incident.id for incident in case.incidents for key in incident.findings}
+    return replace_outages(document, replace(case, outages=list_outages(index, case.downtimes, owners)))
 
 
 def _derive_summary(document: schema.Document, case: Case, intervals: Sequence[Interval]) -> Case:

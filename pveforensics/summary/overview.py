@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Sequence
 from operator import attrgetter
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -13,15 +14,15 @@ from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.impact.impact_level import outage_rows
-from pveforensics.incidents.outages import OutageLength
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, ImpactLevel, IncidentCategory, Overview, OverviewRow, Phrase, Status, Summary
 from pveforensics.model.wording import WEEKDAYS, count_words, date_words, local_time, time_words
 from pveforensics.summary.cause import word_cause
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
-from pveforensics.summary.headline import MOST_WORDS, count_headline_words, write_headline
+from pveforensics.summary.headline import write_headline
+from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, count_headline_words
 from pveforensics.summary.impact import describe_impact
-from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.summary.times import TimePhrases
 from pveforensics.timebase import DAY, HOUR, MINUTE, Instant
 
 _LEAST_REPEATS = 3
@@ -30,6 +31,11 @@ _LEAST_REPEATS = 3
 _SAME_TIME_MINUTES = 30
 _MINUTES_PER_DAY = 24 * 60
 _AFTER_BACKUP_US = 30 * MINUTE
+
+
+class _Length(NamedTuple):
+    seconds: float
+    text: str
 
 
 def add_overview(
@@ -147,13 +153,12 @@ def _row(index: CaseIndex, group: Sequence[AssessedIncident]) -> OverviewRow:
 
 
 def _title(index: CaseIndex, incident: AssessedIncident) -> str:
-    """Return the name of a row. It begins with the loss of a node if that is what took the guests down."""
+    """Return the name of a row. It adds what kept the guests down, or what persists after the main failure."""
     view = incident.view
     is_web_down = view.head in incident.ongoing and interrupts_web_interface(view.head)
     failure = describe(view.group, index, is_state=is_web_down or not incident.is_outage)
-    if losses := incident.node_loss:
-        failure = f"{describe(losses, index)}, and {in_mid_sentence(failure, index.nodes)}"
-    elif remaining := _remaining_failure(index, incident):
+    recoveries = incident.failed_recoveries
+    if remaining := describe(recoveries, index) if recoveries else _remaining_failure(index, incident):
         failure = f"{failure}, and {in_mid_sentence(remaining, index.nodes)}"
     return doubt_about(view.head) + failure
 
@@ -164,10 +169,12 @@ def _remaining_failure(index: CaseIndex, incident: AssessedIncident) -> str:
     return next(filter(None, clauses), "")
 
 
-def _length(incident: AssessedIncident) -> OutageLength | None:
+def _length(incident: AssessedIncident) -> _Length | None:
     """Return how long the main failure or the downtime of a guest lasted, whichever is longer; None if unknown."""
-    downtimes = [OutageLength(row.affected_s, duration_of(row)) for row in incident.impact if row.duration_s]
-    return max(filter(None, (incident.length, *downtimes)), default=None)
+    lengths = [_Length(row.affected_s, duration_of(row)) for row in incident.impact if row.duration_s]
+    if period := incident.period:
+        lengths.append(_Length(period.seconds, period.text))
+    return max(lengths, default=None)
 
 
 def _describe_duration(group: Sequence[AssessedIncident]) -> str:
@@ -207,25 +214,26 @@ def _common_cause(index: CaseIndex, group: Sequence[AssessedIncident]) -> str:
 
 def count_outages_in_headline(
     index: CaseIndex, times: TimePhrases, lead: AssessedIncident, incidents: Sequence[AssessedIncident]
-) -> Sentence:
-    """Return a headline that counts the outages and names the newest, or nothing if the lead needs all the words."""
+) -> HeadlinePart | None:
+    """Return a headline that counts the outages and names the newest, or None if the lead needs all the words."""
     outages = _dated_outages(incidents)
     is_countable = _count_periods(outages) == sum(incident.is_outage for incident in incidents) > 1
     is_grave = lead.rating.level is ImpactLevel.CRITICAL or any(row.data_age_s for row in lead.impact)
     if not is_countable or not _is_most_recent(lead, outages) or index.ongoing or is_grave:
-        return ()
+        return None
     span_us = lead.start_us - outages[0].start_us
     if span_us < DAY or doubt_about(lead.view.head):
-        return ()
+        return None
     count = Phrase(f"{len(outages)} outages in {_period_words(span_us)}.", strong=True)
     if omitted := _count_omitted(outages):  # The period of those is unknown.
         count = Phrase(f"The logs show {len(outages) + omitted} outages.", strong=True)
     introduction = " Most recently, "
     spare = MOST_WORDS - count_headline_words((count, Phrase(introduction)))
-    first, *rest = write_headline(index, lead, times, most_words=spare)
+    newest = write_headline(index, lead, times, most_words=spare)
+    first, *rest = newest.sentence
     opening = Phrase(introduction + in_mid_sentence(first.text, index.nodes))
     headline = (count, opening, *(Phrase(part.text, quiet=part.quiet) for part in rest))
-    return headline if count_headline_words(headline) <= MOST_WORDS else ()
+    return HeadlinePart(headline, newest.stated) if count_headline_words(headline) <= MOST_WORDS else None
 
 
 def _is_most_recent(lead: AssessedIncident, outages: Sequence[AssessedIncident]) -> bool:

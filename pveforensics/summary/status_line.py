@@ -31,7 +31,7 @@ from pveforensics.model import (
 from pveforensics.model.backups import UNSAVED_STATES
 from pveforensics.model.wording import count_words, list_guests, list_nodes, sort_names, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
-from pveforensics.summary.headline import StatedFacts
+from pveforensics.summary.headline_parts import StatedFacts
 from pveforensics.summary.impact import describe_unproven_effects
 from pveforensics.summary.last_messages import describe_repetition, recurs_until_end, seconds_of_silence
 from pveforensics.timebase import duration_words

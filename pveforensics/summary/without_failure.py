@@ -10,9 +10,9 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.incident_view import is_same_failure
+from pveforensics.incidents.durations import joint_duration
 from pveforensics.incidents.network_work import find_network_edits, find_network_restart, has_just_restarted_network
-from pveforensics.incidents.notable import is_same_round
+from pveforensics.incidents.notable import last_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import is_new_at_requested_time
@@ -31,10 +31,27 @@ from pveforensics.model import (
 )
 from pveforensics.model.advice import AdvisedStep, Purpose, Remedy
 from pveforensics.model.scope import CheckedArea
-from pveforensics.model.wording import count_words, date_words, guest_label, list_nodes, start_with_nodes, time_words
+from pveforensics.model.wording import (
+    count_words,
+    date_words,
+    guest_label,
+    list_guests,
+    list_nodes,
+    start_with_nodes,
+    time_words,
+)
 from pveforensics.setup.versions.settings import HOSTS
 from pveforensics.summary.clauses import as_sentence, describe
-from pveforensics.summary.headline import MOST_WORDS, count_headline_words, quote_within, state_failure, write_headline
+from pveforensics.summary.failure_clause import state_failure
+from pveforensics.summary.headline import write_headline
+from pveforensics.summary.headline_parts import (
+    MOST_WORDS,
+    HeadlinePart,
+    StatedFacts,
+    count_headline_words,
+    first_that_fits,
+)
+from pveforensics.summary.quotes import quote_within
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import DAY, FOREVER_US, Instant, duration_words, parse_moment
 
@@ -68,6 +85,14 @@ class Opening(Struct, frozen=True):
     """The outages that the headline counts."""
     steps: Sequence[AdvisedStep] = ()
     """The checks for a headline that rests on no finding."""
+    stated: StatedFacts = StatedFacts()
+    planned_work: AssessedIncident | None = None
+    """The work that the headline gives. Unlike an `incident`, it has no cause or steps."""
+
+    @classmethod
+    def about(cls, incident: AssessedIncident, headline: HeadlinePart) -> "Opening":
+        """Return the opening of a report that an incident leads."""
+        return cls(headline.sentence, incident.status, incident, stated=headline.stated)
 
 
 def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
@@ -215,22 +240,22 @@ def _with_meaning(begin: Sentence, error: Event) -> Sentence:
 
 def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:
     """Return a headline that says that nothing failed, and names the planned work of the last day and the worst risk."""
-    risk = first_ranked([incident for incident in incidents if incident.category is IncidentCategory.RISK])
-    if risk is None:
+    risk = first_ranked(incidents)
+    if risk is None or risk.category is not IncidentCategory.RISK:
         return None
-    statement = write_headline(index, risk, times)
+    alone = Opening.about(risk, write_headline(index, risk, times))
     is_in_doubt = bool(index.case.unresolved_errors) or any(map(_is_unexplained_restart, index.case.findings))
     if index.end is None or is_in_doubt or any(incident.has_failed for incident in incidents):
-        return Opening(statement, risk.status, risk)
+        return alone
     stops = [stop for stop in _last_planned_round(index) if index.end.us - start_us(stop) <= DAY]
     work = f" {_name_planned_work(index, stops)}" if stops else ""
     for preface, named in ((f".{work} ", stops), (". ", [])):
         begin = (_NOTHING_FAILED, Phrase(preface))
-        rest = write_headline(index, risk, times, most_words=MOST_WORDS - count_headline_words(begin))
+        rest = write_headline(index, risk, times, most_words=MOST_WORDS - count_headline_words(begin)).sentence
         # The reason for a risk matters more than the preface.
-        if statement[: len(rest)] == rest and count_headline_words((*begin, *rest)) <= MOST_WORDS:
-            return Opening((*begin, *rest), risk.status, risk, named)
-    return Opening(statement, risk.status, risk)
+        if alone.headline[: len(rest)] == rest and count_headline_words((*begin, *rest)) <= MOST_WORDS:
+            return replace(alone, headline=(*begin, *rest), findings=named)
+    return alone
 
 
 def _name_planned_work(index: CaseIndex, stops: Sequence[Finding]) -> str:
@@ -242,10 +267,10 @@ def _state_planned_work(index: CaseIndex, times: TimePhrases, stops: Sequence[Fi
     """Return a sentence on planned stops. After a power-off, it also says that the nodes are running again."""
     powered_on = _powered_on_at(index, stops)
     if powered_on is None:
-        return (*state_failure(index, stops, times), Phrase("."))
+        return (*state_failure(index, stops, times).sentence, Phrase("."))
     # The span of several power-offs of one node would read as the time for which it was off.
     last_stops = list({stop.nodes: stop for stop in stops}.values())
-    statement = state_failure(index, last_stops, times)
+    statement = state_failure(index, last_stops, times).sentence
     verb = "has" if len(last_stops) == 1 else "have"
     since, *_ = times.since(powered_on)
     return (*statement, Phrase(f" and {verb} been up again"), since, Phrase("."))
@@ -266,11 +291,7 @@ def _is_power_off(stop: Finding) -> bool:
 
 
 def _last_planned_round(index: CaseIndex) -> list[Finding]:
-    return _last_round([stop for stop in index.case.findings if stop.class_ == "planned_shutdown" and stop.start])
-
-
-def _last_round(stops: Sequence[Finding]) -> list[Finding]:
-    return [stop for stop in stops if is_same_failure(stops[-1], stop) and is_same_round(stop, stops[-1])]
+    return last_round([stop for stop in index.case.findings if stop.class_ == "planned_shutdown" and stop.start])
 
 
 def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:
@@ -278,23 +299,39 @@ def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
     stops = _last_planned_round(index)
     if not stops:
         return None
+    work = next((incident for incident in incidents if incident.is_routine_work), None)
+    others = [each for each in incidents if each is not work and each.category is not IncidentCategory.RISK]
     statement = _state_planned_work(index, times, stops)
-    if outdated := sum(incident.has_failed for incident in incidents):
+    if outdated := sum(incident.has_failed for incident in others):
         remark = Phrase(f" The report also lists {count_words(outdated, 'earlier, unrelated failure')}.")
         # The status is that of the planned work, so a node that is back leaves nothing unknown.
         status = Status.RECOVERED if all(stop.end for stop in stops) else Status.NO_FAILURE
-        return Opening((*statement, remark), status, findings=stops)
-    if incidents:
-        remark = Phrase(" The errors around that time were side effects.")
-        return Opening((*statement, remark), Status.NO_FAILURE, findings=stops)
-    if edited := _network_edit(index, times, stops):
+        return Opening((*statement, remark), status, findings=stops, planned_work=work)
+    if others:
+        headline = _with_downtime(statement, work, (Phrase(" The errors around that time were side effects."),))
+    elif edited := _network_edit(index, times, stops):
         return edited
-    # Only `No failure was found` is emphasized in this headline.
-    plain = tuple(Phrase(part.text, quiet=part.quiet) for part in statement)
-    headline = (_NO_FAILURE, Phrase(". "), *plain)
-    with_units = (*headline, *_failed_units(index.case))
-    fits = count_headline_words(with_units) <= MOST_WORDS
-    return Opening(with_units if fits else headline, Status.NO_FAILURE, findings=stops)
+    else:
+        # Only `No failure was found` is emphasized in this headline.
+        plain = (Phrase(part.text, quiet=part.quiet) for part in statement)
+        headline = _with_downtime((_NO_FAILURE, Phrase(". "), *plain), work, _failed_units(index.case))
+    return Opening(headline, Status.NO_FAILURE, findings=stops, planned_work=work)
+
+
+def _with_downtime(statement: Sentence, work: AssessedIncident | None, warning: Sentence) -> Sentence:
+    """Return a statement followed by the downtime of the guests and a warning, as far as these fit."""
+    endings = [*((downtime, *warning) for downtime in _planned_downtime(work)), warning, ()]
+    return first_that_fits([HeadlinePart((*statement, *ending)) for ending in endings], MOST_WORDS).sentence
+
+
+def _planned_downtime(work: AssessedIncident | None) -> Iterator[Phrase]:
+    """Yield a sentence on how long the guests were down for some planned work, if they all are back, and a shorter one."""
+    rows = work.planned_downtimes if work else ()
+    duration = joint_duration(rows) if rows and all(row.end for row in rows) else ""
+    if duration:
+        verb = "was" if len(rows) == 1 else "were"
+        yield Phrase(f" {list_guests((row.guest for row in rows), 1)} {verb} down for {duration}.")
+        yield Phrase(f" Guest downtime was {duration}.")
 
 
 def _network_edit(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]) -> Opening | None:
@@ -314,7 +351,7 @@ def _network_edit(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]
 
 def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
     """Return a headline about the last restarts whose reason is not in the logs."""
-    restarts = _last_round(list(filter(_is_unexplained_restart, index.case.findings)))
+    restarts = last_round(list(filter(_is_unexplained_restart, index.case.findings)))
     if not restarts:
         return None
     # Each restart lies between the last line before it and the first line after it.

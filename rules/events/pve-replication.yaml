@@ -48,7 +48,7 @@
   kind: replication.divergence
   says: The replica can no longer be updated because it has no snapshot in common with its source.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-ha-lrm, pve-ha-crm, pvesr, vzdump, qm, pct, pvesh, pve-guests, pve-firewall, pvecm, pvenode]
-  match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?No common base snapshot on volume\(s\) (?P<volids>\S+)'
+  match: '(?:\b(?P<jobid>\d{3,9}-\d{1,9}): .*?)?No common base snapshot on volume\(s\) (?P<volids>(?:[^\s:]+:(?:vm-(?P<vmid>\d{3,9})|subvol-(?P<ctid>\d{3,9}))-)?\S+)'
   versions: 'libpve-guest-common-perl >= 5.1.0 (PVE 8.2) - 9.x'
   source: 'proxmox/pve-guest-common:src/PVE/Replication.pm'
   severity: err
@@ -56,6 +56,7 @@
     - line: 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - No common base snapshot on volume(s) local-zfs:vm-101-disk-0'
       fields:
         jobid: '101-0'
+        vmid: '101'
         volids: 'local-zfs:vm-101-disk-0'
   not:
     - 'Mar  4 02:14:31 alpha pvescheduler[1501]: 101-0: got unexpected replication job error - missing replicate feature on volume ''local-lvm:vm-101-disk-2'''

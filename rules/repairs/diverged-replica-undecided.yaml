@@ -1,6 +1,7 @@
 # The bundle does not show the names of the disks, or that the source has usable ones.
 id: diverged-replica-undecided
 stage: redundancy
+restores: "job:{job}"
 goal: Identify the volumes that block replication[[ job {job}]].
 goal_many: Identify the volumes that block the replication jobs.
 table: {Job: job}
@@ -12,6 +13,7 @@ tested:
   limits: The comparison ran on both nodes only for a replica that was in sync.
   stopped_when: both sides had a common snapshot again
 steps:
+  - {include: check-job-still-fails, when: [is_unconfirmed, source, vmid]}
   - role: check
     risks: data_loss
     text: Compare the snapshot GUIDs of the disks on the source and the target.

@@ -1,5 +1,6 @@
 id: diverged-replica
 stage: redundancy
+restores: "job:{job}"
 goal: Replace the replica of {guest} on {target} with a full sync from {source}.
 goal_many: Replace the diverged replicas with a full sync.
 table: {Guest: guest, Job: job, Source: source, Target: target, Disks: datasets}
@@ -10,6 +11,7 @@ tested:
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
   stopped_when: the guest was running on its replica
 steps:
+  - {include: check-job-still-fails, when: [is_unconfirmed, source, vmid]}
   - role: check
     each: disks
     text: Check that the replica has not been set aside already.

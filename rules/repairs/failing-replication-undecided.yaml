@@ -2,6 +2,7 @@
 # overwrites the replica too, and the check comes first.
 id: failing-replication-undecided
 stage: redundancy
+restores: "job:{job}"
 goal: Restore replication[[ job {job}]][[ to {target}]] without overwriting data on the replica.
 goal_many: Restore the replication jobs without overwriting data on their replicas.
 table: {Job: job}
@@ -11,6 +12,7 @@ tested:
   limits: It covered a mount point that cannot be replicated.
   stopped_when: the replica had writes of its own
 steps:
+  - {include: check-job-still-fails, when: [is_unconfirmed, source, vmid]}
   - role: check
     when: target
     text: Check that the replica holds no data of its own, because the next run overwrites it.

@@ -1,5 +1,6 @@
 id: failing-replication
 stage: redundancy
+restores: "job:{job}"
 goal: Bring the replica of {guest} on {target} up to date.
 goal_many: Bring the outdated replicas up to date.
 table: {Guest: guest, Job: job, Source: source, Target: target}
@@ -9,6 +10,7 @@ tested:
   limits: It covered a full target, and a storage that was not enabled on the target.
   stopped_when: the replica had writes of its own
 steps:
+  - {include: check-job-still-fails, when: [is_unconfirmed, source, vmid]}
   # A job retries by itself, so removing the cause of its failure already overwrites the replica.
   - {include: check-replica}
   - {include: replication-cause}

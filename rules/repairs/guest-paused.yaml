@@ -1,6 +1,7 @@
 id: guest-paused
 rules: [guest-paused, guest-paused-on-io-error]
 stage: guests
+restores: "unpaused:{guest}"
 starts: included
 goal: Bring the paused {label} back into service.
 goal_many: Bring the paused {subjects} back into service.

@@ -1,5 +1,6 @@
 id: guest-start-error
 stage: guests
+restores: "running:{guest}"
 goal: Fix the error that keeps {label} from starting.
 goal_many: Fix the errors that keep {subjects} from starting.
 steps:

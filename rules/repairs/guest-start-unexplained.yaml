@@ -1,5 +1,6 @@
 id: guest-start-unexplained
 stage: guests
+restores: "running:{guest}"
 goal: Find out why {label} does not start.
 goal_many: Find out why {subjects} do not start.
 steps:

@@ -1,5 +1,6 @@
 id: pmxcfs-down
 stage: quorum
+restores: "pmxcfs@{node}"
 goal: Start pve-cluster (/etc/pve)[[ on {node}]]. Use the console if SSH refuses your key.
 cautions:
   - text: Do not delete or replace config.db unless it is proven to be damaged.

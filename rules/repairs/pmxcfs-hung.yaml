@@ -1,5 +1,6 @@
 id: pmxcfs-hung
 stage: quorum
+restores: "pmxcfs@{node}"
 goal: Restore pmxcfs (/etc/pve)[[ on {node}]]. Use the console if SSH hangs.
 cautions:
   - {text: Do not restart pve-cluster on several nodes at once., when: is_clustered, unless: is_suspended}

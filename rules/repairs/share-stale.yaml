@@ -1,5 +1,6 @@
 id: share-stale
 stage: storage
+restores: "storage:{storage}@{node}"
 goal: Mount the share {storage}[[ on {node}]] again.
 goal_many: Mount the {subjects:share|shares} {subjects} again.
 table: {Storage: storage, Node: node, Mount point: mount}

@@ -1,5 +1,6 @@
 id: share-unavailable
 stage: storage
+restores: "storage:{storage}@{node}"
 goal: Restore access to the storage[[ {storage}]][[ on {node}]].
 goal_many: Restore access to the {subjects:storage|storages} {subjects}.
 table: {Storage: storage, Node: node, Server: server}

@@ -1,5 +1,6 @@
 id: stale-lock
 stage: guests
+restores: "unlocked:{guest}"
 goal: "Remove the[[ {lock}]] lock from {guest} if no task holds it."
 goal_many: "Remove the locks from {subjects} if no task holds them."
 table: {Guest: guest, Node: node, Lock: lock}

@@ -38,7 +38,7 @@ def test_the_backup_and_the_usage_of_its_storage_are_one_incident():
 
 
 @pytest.mark.parametrize("was_collected", [False, True])
-def test_a_repaired_backup_leads_only_after_the_outage_was_collected(was_collected):
+def test_a_repaired_backup_displaces_no_outage_whether_or_not_that_was_collected(was_collected):
     log = failed_start()
     task_logs = with_failed_backup(log)
     log.task(2400, "vzdump", 100)
@@ -46,6 +46,6 @@ def test_a_repaired_backup_leads_only_after_the_outage_was_collected(was_collect
         log.login(1200, 1260)
         log.say(1202, "systemd[1]: Started systemd-timedated.service - Time & Date Service.")
     summary = case(task_logs | log.files()).summary
-    assert ("backup of VM 100" in summary.headline) == was_collected
+    assert [incident.kind for incident in summary.incidents if incident.rank == 1] == ["guest-start-failed"]
     steps = [step.text for incident in summary.incidents for step in incident.response]
     assert "By this time, space had likely been freed on storage small." in steps

@@ -97,11 +97,11 @@ def test_a_node_that_only_vanished_may_still_run_its_guests(told):
     assert "VM 311" not in text.partition("WHAT TO DO")[0]
 
 
-def test_a_takeover_that_never_ended_comes_first(told):
+def test_a_takeover_that_never_ended_is_in_the_headline(told):
     files = {"birch/etc/pve/nodes/maple/qemu-server/310.conf": GUEST.format("ledger", 1)}
     rows = [*lost(3, (1, 2), 2), *TAKEN_OVER[:3]]
     text = told({"birch": rows, "cedar": lost(3, (1, 2), 2)}, files)
-    assert text.startswith("VM 310 (ledger) has been stuck in the HA fence state")
+    assert text.startswith("maple has been unreachable since 02:10. VM 310 (ledger) is stuck in the HA fence state")
 
 
 @pytest.mark.parametrize("is_quorum_lost", [True, False])

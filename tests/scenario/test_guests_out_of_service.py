@@ -87,28 +87,20 @@ STOP_AND_START = [*task(300, "qmstop", user="ci@pve"), *task(600, "qmstart", use
 OUTAGE = [*task(-500, "qmshutdown"), *task(-495, "qmstart", "bridge 'vmbr7' does not exist"), *task(-300, "qmstart")]
 
 
-@pytest.mark.parametrize("before", [collection(400), [*OUTAGE, *collection(400)], [*OUTAGE, *collection(0)]])
-def test_an_undone_stop_leads_if_the_bundle_can_only_be_about_it(tmp_path, before):
+@pytest.mark.parametrize("before", [[], collection(0), collection(400)])
+def test_an_undone_stop_leads_if_nothing_failed(tmp_path, before):
     case = analyzed(tmp_path, sorted([*before, *STOP_AND_START], key=lambda line: line[0]))
     assert "for 5 min because ci@pve stopped it" in case.summary.headline
     assert "ops@pve started VM 100 on oak" in screen_of(case)
     assert "Still stopped" not in screen_of(case)
-    assert case.repairs == ()
-    assert case.downtimes[-1].planned is True
+    assert (case.repairs, case.summary.status) == ((), "no_failure")
+    assert (case.downtimes[-1].planned, case.downtimes[-1].incident) == (True, case.summary.incident)
 
 
-@pytest.mark.parametrize(
-    ("before", "headline"),
-    [
-        ([], "No failure was found"),
-        (collection(0), "No failure was found"),
-        (OUTAGE, "could not be started"),
-        ([*OUTAGE, *collection(-400)], "could not be started"),
-    ],
-)
-def test_a_routine_stop_displaces_nothing(tmp_path, before, headline):
-    case = analyzed(tmp_path, sorted([*before, *STOP_AND_START], key=lambda line: line[0]))
-    assert headline in case.summary.headline
+@pytest.mark.parametrize("collected", [[], collection(-400), collection(0), collection(400)])
+def test_an_undone_stop_displaces_no_outage_whenever_bundles_were_collected(tmp_path, collected):
+    case = analyzed(tmp_path, sorted([*OUTAGE, *collected, *STOP_AND_START], key=lambda line: line[0]))
+    assert [incident.kind for incident in case.summary.incidents] == ["guest-start-failed"]
     assert "ci@pve" not in screen_of(case)
 
 

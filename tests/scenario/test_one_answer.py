@@ -183,7 +183,8 @@ def test_a_recorded_outage_is_one_incident_that_ends_with_its_repair(name, end, 
 
 
 def test_a_service_is_out_until_it_starts_and_not_until_its_last_error():
-    assert "between 00:54 and 01:02" in recorded_case("config-db-duplicate").summary.headline
+    (row,) = (row for row in recorded_case("config-db-duplicate").outages if row.subject == "service:pve-cluster@pve1")
+    assert (row.effect, row.start.iso()[11:19], row.end.iso()[11:19]) == ("down", "23:54:20", "00:02:07")
 
 
 def test_each_outage_of_a_recorded_cluster_lies_between_two_signs_of_working():
@@ -191,6 +192,6 @@ def test_each_outage_of_a_recorded_cluster_lies_between_two_signs_of_working():
     [*_, restart] = outages[Capability.parse("running:ct:300")]
     signs = (restart.last_worked, *restart.failures, restart.worked_again)
     assert [sign.at.iso()[11:19] for sign in signs] == ["01:18:38", "01:44:57", "01:46:13", "01:46:56"]
-    for capability, end in (("quorum@pmx-b", "01:25:19"), ("web@pmx-b", "01:41:07")):
+    for capability, end in (("quorum@pmx-b", "01:24:50"), ("web@pmx-b", "01:41:07")):
         [outage] = outages[Capability.parse(capability)]
         assert outage.worked_again.at.iso()[11:19] == end

@@ -7,15 +7,12 @@ import heapq
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from msgspec.structs import replace
-
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex, open_span
-from pveforensics.findings.checks import overlapping_classes, qualify_checks
-from pveforensics.findings.detect import apply_rules, sort_findings
+from pveforensics.findings.checks import overlapping_classes
+from pveforensics.findings.detect import add_later_findings
 from pveforensics.findings.errors.error_parts import ErrorParts
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.model import ClosedBy, Course, Criticality, Event, Facts, Finding, Interval, Verdicts
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.clauses import Rule, StateClause
@@ -177,20 +174,8 @@ def report_series(failing: Sequence[ErrorSeries], verdicts: Verdicts, facts: Fac
     """Return the verdicts with the findings of the rules that read these series of errors."""
     if not failing:
         return verdicts
-    states = (_describe_series(series, facts) for series in failing)
-    facts = replace(facts, history=replace(facts.history, intervals=(*facts.history.intervals, *states)))
-    rules = [rule for rule in pack.rules if reads_unrecognized_errors(rule)]
-    added = apply_rules(rules, pack.questions, facts)
-    findings = sort_findings((*verdicts.findings, *SharedIds(pack).mark_findings(added.findings)))
-    repeated = {rule.id for rule in rules}
-    checks = (*(check for check in verdicts.checks if check.rule not in repeated), *added.checks)
-    return replace(
-        verdicts,
-        findings=tuple(findings),
-        checks=qualify_checks(checks, pack.rules, findings, facts),
-        notes=(*verdicts.notes, *added.notes),
-        limits=(*verdicts.limits, *added.limits),
-    )
+    states = [_describe_series(series, facts) for series in failing]
+    return add_later_findings(list(filter(reads_unrecognized_errors, pack.rules)), states, verdicts, facts, pack)
 
 
 def _describe_series(series: ErrorSeries, facts: Facts) -> Interval:

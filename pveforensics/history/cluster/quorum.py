@@ -50,6 +50,7 @@ _SORTS_LAST = sys.maxsize
 _CLOCK_TOLERANCE_S = 5.0
 _SILENT_US = MINUTE
 """The last state in a log is assumed to hold for this long after its last line."""
+_QDEVICE_RETRY_S = 30  # corosync-qdevice would have logged another failed attempt within this time.
 _NO_NODE = ("0", "0x00000000")  # These are the IDs in the row of the QDevice.
 
 
@@ -273,7 +274,7 @@ def windows_without_quorum(view: TimelineIndex, node: str) -> tuple[Interval, ..
         # pmxcfs lags behind corosync, and may log a loss just after quorum has returned.
         if not (change.what == "pmxcfs_quorum_lost" and reader.quorate and change.at.us - gained_us <= _LAG_US):
             reader.read(change)
-    windows = [*reader.done, reader.window] if reader.window is not None else reader.done
+    windows = _join_across_restarts([*reader.done, *filter(None, [reader.window])])
     found = []
     for window in _add_dumps(view, node, windows, changes):
         # A window that is still open lacks the votes that are configured now.
@@ -284,6 +285,23 @@ def windows_without_quorum(view: TimelineIndex, node: str) -> tuple[Interval, ..
         numbers = {"votes": votes, "expected": str(cluster.expected_votes or ""), "needed": str(cluster.quorum or "")}
         found.append(with_added_node(view, replace(window, fields={**numbers, **window.fields})))
     return tuple(found)
+
+
+def _join_across_restarts(windows: Sequence[Interval]) -> list[Interval]:
+    """Return the windows with those as one that only a restart of corosync separates, because it restored nothing."""
+    joined = list(windows[:1])
+    for window in windows[1:]:
+        before = joined[-1]
+        was_restarted = before.fields["closed_by"] == ClosedBy.STOPPED and window.fields["opened_by"] == "start"
+        stopped, started = before.end, window.start
+        is_at_once = stopped is not None and started is not None and started.us - stopped.us <= _STOP_US
+        if was_restarted and is_at_once and before.fields["opened_by"] != "start":
+            fields = {**before.fields, "closed_by": window.fields["closed_by"]}
+            lines = tuple(dict.fromkeys((*before.evidence, *window.evidence[-2:])))
+            joined[-1] = replace(before, end=window.end, fields=fields, evidence=lines)
+        else:
+            joined.append(window)
+    return joined
 
 
 def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
@@ -666,4 +684,14 @@ def _qdevice_outage(view: TimelineIndex, node: str, group: list[tuple[Instant, E
         "closed_by": ClosedBy.QUIET if is_quiet and not is_stopped else ClosedBy.LAST_MESSAGE,
     }
     fields["repeated"] = str(outages) if outages > 1 else ""
+    if _has_connected_at_start(view, node, [event.kind for _, event in group], end):
+        fields |= {"at_start": "yes", "closed_by": ClosedBy.QUIET}
     return Interval(f"qdevice:{node}", "lost", group[0][0], end, fields, lines)
+
+
+def _has_connected_at_start(view: TimelineIndex, node: str, errors: Sequence[str], last_error: Instant) -> bool:
+    """Return whether only the first attempts to connect failed. The network or the server may still have been starting."""
+    starts = (run.start for run in corosync_runs(view, node) if run.start)
+    is_start = any(0 <= last_error.us - start.us <= MINUTE for start in starts)
+    have_stopped = view.covered(node, last_error, last_error.plus(_QDEVICE_RETRY_S))
+    return is_start and have_stopped and set(errors) == {"qdevice_connect_failed"}

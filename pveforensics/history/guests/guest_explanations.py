@@ -6,7 +6,6 @@ from itertools import pairwise, takewhile
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.actions.logins import find_collections
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.episodes import end_of_logs_us, is_stopping
 from pveforensics.history.guests.backup_processes import backup_at
@@ -268,15 +267,12 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
 
 
 def _why_started_again(view: TimelineIndex, down: Interval, setup: GuestSetup) -> str:
-    """Return why a guest was off until a start that worked at once, or an empty string.
-
-    Most such stops are routine. One can be the reason for a bundle only if an earlier bundle was collected before its end.
-    """
+    """Return why a guest was off until a start that worked at once, or an empty string."""
     since, until = down.start, down.end
     if since is None or until is None or not down.is_planned or until.us - since.us < MINUTE:
         return ""
     start = _only_start(view, setup.guest, since, until)
-    if start is None or not any(collected < until for collected in find_collections(view)):
+    if start is None:
         return ""
     if down.fields.get("request") == "stop" and "@" in down.fields.get("actor", "") and setup.should_run:
         return "request"

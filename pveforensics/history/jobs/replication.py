@@ -76,6 +76,7 @@ _RUN_ENDS_US = 30 * SECOND
 _BOOT_GRACE_S = 120
 """A node may still refuse connections for this long after its boot."""
 _CLEANUP = LazyPattern(r"(?i)\b(?:delete|removing|stale|warning)\b")
+_JOB_ERROR = LazyPattern(r"\b(?P<jobid>\d{3,9}-\d{1,9}): got unexpected replication job error - (?P<error>.+)")
 _JOB_LOG_LINE = LazyPattern(r"\b(?P<jobid>\d{3,9}-\d{1,9}): (?P<reason>.+)")
 
 
@@ -94,7 +95,7 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the times when each replication job kept failing, with the most specific error that was logged."""
     episodes = NodeEpisodes(view, node, QUIET_US, outlives_boot=True)
     successes_of = cache(partial(_successes, view, node))
-    for at, event in events_of_kinds(view, node, FAILED, *REFUSED):
+    for at, event in _reports_of_failures(view, node):
         jobid = event.fields.get("jobid", "")
         key = (f"job:{jobid}@{node}", "failed")
         earlier = episodes.going_on.get(key)
@@ -116,6 +117,16 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
             episode.fields.update(reason)
     reasons = _reasons_of_last_runs(view, node)
     return [_with_error_from_job_log(each, reasons) for each in episodes.close()]
+
+
+def _reports_of_failures(view: TimelineIndex, node: str) -> Iterator[tuple[Instant | None, Event]]:
+    """Yield the lines about failed runs, including those that the signature of their error has claimed."""
+    events = view.events_of_program(node, "pvescheduler", kinds=(FAILED, *REFUSED))
+    for event in events:
+        if event.kind in (FAILED, *REFUSED):
+            yield event.at, event
+        elif failure := _JOB_ERROR.search(event.text):
+            yield event.at, replace(event, kind=FAILED, fields=failure.groupdict())
 
 
 def _is_failed_run(event: Event, at: Instant | None, earlier: Episode | None) -> bool:

@@ -53,6 +53,13 @@ def find_exhaustion(
     return Exhaustion(next(iter(free), None), full[-1], full[0], persists=full[0] is measured[-1])
 
 
+def first_free_sample(store: MetricStore, storage: MetricSubject, full_at: Instant) -> MetricSample | None:
+    """Return the first sample with free space after a time at which a storage was full."""
+    samples = store.samples(storage, full_at, full_at.plus(_LONGEST_EXHAUSTION_S))
+    measured = (sample for sample in samples if sample.percent(Quantity.DISK_USED) is not None)
+    return next((sample for sample in measured if not _is_exhausted(sample)), None)
+
+
 def _is_exhausted(sample: MetricSample) -> bool:
     return (sample.percent(Quantity.DISK_USED) or 0) >= _EXHAUSTED_PERCENT
 

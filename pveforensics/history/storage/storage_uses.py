@@ -11,6 +11,7 @@ from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.finished_tasks import finished_tasks
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import LAPSED_AT, Interval, join_names
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.dated import setup_of
@@ -20,6 +21,8 @@ from pveforensics.timebase import HOUR, MINUTE, Instant
 _IO_OF_FILE_SYSTEM = {"readonly": "unwritable", "stopped": "blocked"}
 _BLOCKING_KINDS = frozenset({"nfs", "cifs", "iscsi", "multipath", "fc", "raid"})
 _MANY_FAILED_WRITES = 5
+_SAMPLED_BEFORE_S = 120
+_LAST_WRITE_S = 20  # The first samples of an outage can still count writes from before it.
 _MAINTENANCE_US = 12 * HOUR  # An outage this soon after the last guest was shut down counts as maintenance.
 
 
@@ -87,6 +90,7 @@ def _impact_of_outage(
         guests = _users(view, ids, outage)
         off = {sid: since for sid in guests if (since := _off_since(shutdowns.get(sid, ()), outage))}
         yield _guests_on_storages(view, guests, records, outage, off) | {"guest_io": _io_on_storage(outage)}
+        yield {"stalled": " ".join(guest.sid for guest in guests.values() if _has_stalled(view, guest, outage))}
     backup_targets = {job.id: job.scope.storage for job in setup.backup_jobs(outage.start).or_else(()) if job.id}
     if serves := _other_uses(enabled, backup_targets):
         yield {"serves": serves}
@@ -199,6 +203,22 @@ def _io_on_storage(outage: Interval) -> str:
     if fields["kind"] == "lvmthin":
         return "unwritable" if fields["how"] in ("full", "metadata", "readonly") else ""
     return "blocked" if fields["kind"] in _BLOCKING_KINDS or fields["how"] == "suspended" else ""
+
+
+def _has_stalled(view: TimelineIndex, guest: Guest, outage: Interval) -> bool:
+    """Return whether the samples of a guest show no write while pvestatd could not reach its share.
+
+    That check also fails if only `showmount` is blocked, in which case the guests keep working.
+    """
+    fields = outage.fields
+    is_unreachable = outage.state == "offline" and fields.get("kind") in _BLOCKING_KINDS and not fields.get("refused")
+    if outage.start is None or not is_unreachable or _io_on_storage(outage):
+        return False
+    last = outage.end or (Instant(int(fields[LAPSED_AT])) if LAPSED_AT in fields else None)
+    store = view.timeline.metric_store
+    samples = store.samples(MetricSubject("guest", guest.vmid), outage.start.plus(-_SAMPLED_BEFORE_S), last)
+    during = (sample for sample in samples if sample.start.seconds_since(outage.start) > _LAST_WRITE_S)
+    return bool(samples) and not any(sample.values.get(Quantity.DISK_WRITE) for sample in during)
 
 
 def _guests_of_node(users: Mapping[str, Guest], records: Mapping[str, GuestRecord], outage: Interval) -> dict[str, str]:

@@ -199,16 +199,19 @@ def find_ancestors(view: IncidentView) -> list[Finding]:
     return [each for each in linked if not _restates(each, view.head) and not _is_outweighed(each, view.head)]
 
 
-def find_node_loss(view: IncidentView) -> list[Finding]:
-    """Return the loss of nodes that took the guests down, if the main failure is that HA could not start them again."""
-    head = view.head
-    if head.class_ not in HA_CLASSES or head.impact.effect != "down" or not head.guests:
+def find_failed_recoveries(view: IncidentView) -> list[Finding]:
+    """Return the worst way in which HA failed to start the guests that went down with the node of the main failure."""
+    if not view.head.is_node_end:
         return []
-    losses = [cause for cause in find_ancestors(view) if cause.is_node_end and cause.start]
-    worst = max(losses, key=weigh_finding, default=None)
-    if worst is None or doubt_about(worst):
-        return []
-    return [loss for loss in losses if is_same_failure(worst, loss)]
+    effects = view.look_up(reach_all((end.id for end in view.group), view.effects_of))
+    of_ha = (effect for effect in effects if effect.class_ in HA_CLASSES and effect.guests)
+    failures = [each for each in of_ha if each.impact.effect == "down" or _is_lasting_fault_of_ha(each)]
+    worst = max(failures, key=weigh_finding, default=None)
+    return [failure for failure in view.problems if is_same_failure(worst, failure)] if worst else []
+
+
+def _is_lasting_fault_of_ha(failure: Finding) -> bool:
+    return failure.class_ == "ha_failure" and failure.course is Course.FAULT and failure.ending is Ending.OPEN
 
 
 def find_interrupted_fault(view: IncidentView) -> Finding | None:

@@ -1,11 +1,14 @@
 """The periods in which a running guest could not use a disk, because the storage or device below it had failed."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.records import GuestRecord
+from pveforensics.incidents.durations import bound_of
 from pveforensics.model import LAPSED_AT, ClosedBy, Course, Finding, Interval
+from pveforensics.model.outages import Aspect, Capability, Outages
+from pveforensics.outages.depths import has_stopped_something
 from pveforensics.timebase import SECOND, Instant
 
 _TOLERATED_US = 30 * SECOND
@@ -19,50 +22,65 @@ class DiskLoss(NamedTuple):
     access: str
     start: Instant
     end: Instant | None
-    is_end_logged: bool
+    end_bound: str
 
 
 def find_disk_losses(
-    findings: Iterable[Finding], intervals: Iterable[Interval], records: Mapping[str, GuestRecord]
+    findings: Iterable[Finding], intervals: Iterable[Interval], records: Mapping[str, GuestRecord], outages: Outages
 ) -> Mapping[tuple[str, str], Sequence[DiskLoss]]:
-    """Return the losses by finding ID and guest. They come from the intervals with `guest_io` that a finding cites."""
-    faults = [interval for interval in intervals if interval.fields.get("guest_io")]
+    """Return the losses by finding ID and guest. They come from the faults with `guest_io` or `stalled` guests."""
+    faults = [interval for interval in intervals if interval.fields.get("guest_io") or interval.fields.get("stalled")]
     by_line = group_by_key(
         ((line.path, line.line), position) for position, fault in enumerate(faults) for line in fault.evidence
     )
-    losses = []
+    losses: list[Finding] = []
     for finding in findings:
         if finding.class_ in ("storage_failure", "hardware_error"):
             cited = {position for line in finding.evidence for position in by_line.get((line.path, line.line), ())}
-            losses += _losses_of_finding(finding, [faults[position] for position in sorted(cited)], records)
+            losses += _losses_of_finding(finding, [faults[position] for position in sorted(cited)], records, outages)
     return group_by_key(((loss.finding.id, guest), loss) for guest, loss in losses)
 
 
 def _losses_of_finding(
-    finding: Finding, faults: Iterable[Interval], records: Mapping[str, GuestRecord]
-) -> list[tuple[str, DiskLoss]]:
+    finding: Finding, faults: Iterable[Interval], records: Mapping[str, GuestRecord], outages: Outages
+) -> Iterator[tuple[str, DiskLoss]]:
     named = {guest for guest in finding.guests if guest in records}
-    return [
-        (guest, loss)
-        for fault in faults
-        for guest in fault.fields.get("guests", "").split()
-        if guest in named and (loss := _loss_of_guest(finding, fault, records[guest]))
-    ]
+    for fault in faults:
+        is_logged = bool(fault.fields.get("guest_io"))
+        whole = _logged_loss(finding, fault) if is_logged else _inferred_loss(finding, fault, outages)
+        guests = fault.fields.get("guests" if is_logged else "stalled", "").split()
+        for guest in named.intersection(guests):
+            if whole and (loss := _part_of_guest(whole, fault, records[guest])):
+                yield guest, loss
 
 
-def _loss_of_guest(finding: Finding, fault: Interval, record: GuestRecord) -> DiskLoss | None:
-    """Return the part of a fault during which the guest ran on the storage, unless that was too short to matter."""
-    start = fault.start
-    if start is None or not _was_running_on(record, fault, start):
+def _logged_loss(finding: Finding, fault: Interval) -> DiskLoss | None:
+    if fault.start is None:
         return None
-    end = _last_sign(finding, fault, start)
     is_end_logged = fault.fields.get("closed_by") == ClosedBy.BACK
-    left_at = _left_at(record, fault, start)
-    if left_at is not None and (end is None or left_at < end):
-        end, is_end_logged = left_at, True
-    if end is not None and end.us - start.us <= _TOLERATED_US:
+    end = _last_sign(finding, fault, fault.start)
+    return DiskLoss(finding, fault.fields["guest_io"], fault.start, end, "exact" if is_end_logged else "earliest")
+
+
+def _inferred_loss(finding: Finding, fault: Interval, outages: Outages) -> DiskLoss | None:
+    """Return the outage of the storage as a loss, unless it was only a passing error."""
+    storage = Capability(Aspect.STORAGE, fault.subject_name, fault.node)
+    outage = outages.during(storage, fault.start.us) if fault.start else None
+    if outage is None or not has_stopped_something(outage):
         return None
-    return DiskLoss(finding, fault.fields["guest_io"], start, end, is_end_logged)
+    end = outage.end
+    return DiskLoss(finding, "blocked", outage.failures[0].at, end, bound_of(end.meaning) if end else "exact")
+
+
+def _part_of_guest(loss: DiskLoss, fault: Interval, record: GuestRecord) -> DiskLoss | None:
+    """Return the part of a loss during which the guest ran on the storage, unless that was too short to matter."""
+    if not _was_running_on(record, fault, loss.start):
+        return None
+    left_at = _left_at(record, fault, loss.start)
+    if left_at is not None and (loss.end is None or left_at < loss.end):
+        loss = loss._replace(end=left_at, end_bound="exact")
+    is_tolerated = loss.end is not None and loss.end.us - loss.start.us <= _TOLERATED_US
+    return None if is_tolerated else loss
 
 
 def _last_sign(finding: Finding, fault: Interval, start: Instant) -> Instant | None:

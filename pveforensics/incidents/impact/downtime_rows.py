@@ -12,10 +12,10 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime import row_of_outages
 from pveforensics.incidents.impact.exposed_guests import NodeOutage, find_node_outages
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
-from pveforensics.incidents.impact.impact_rows import complete_row
+from pveforensics.incidents.impact.impact_rows import complete_row, row_of_findings
 from pveforensics.model import Case, DowntimeRow, Evidence, Finding, GuestOutage, GuestState, ImpactRow
 from pveforensics.model.wording import sort_names
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _UNAVAILABLE = ("down", "hung", "unreachable")
 """The effects that count as downtime. Where two overlap, the time belongs to the first."""
@@ -39,7 +39,7 @@ class _Span(NamedTuple):
 def add_downtimes(case: Case) -> Case:
     """Return a case that has its impact with the downtimes of all guests, sorted by guest and time."""
     index = CaseIndex(case)
-    impact = group_by_key((row.guest, row) for row in case.impact)
+    impact = group_by_key((row.guest, part) for row in case.impact for part in _with_hidden_outage(index, row))
     pauses = group_by_key((pause.guest, pause) for pause in _requested_pauses(index))
     guests = sort_names({*impact, *pauses, *(guest for guest, record in index.guests.items() if record.downtimes)})
     # The state at the end of the logs is otherwise known only for the guests of an incident.
@@ -49,6 +49,14 @@ def add_downtimes(case: Case) -> Case:
     for guest in guests:
         rows += _rows_of_guest(index, index.outages_of(guest), impact[guest], pauses[guest], node_outages)
     return replace(case, downtimes=tuple(rows))
+
+
+def _with_hidden_outage(index: CaseIndex, row: ImpactRow) -> Iterator[ImpactRow]:
+    """Yield a row of the impact table, and the hang or loss of network that its lost data has displaced there."""
+    yield row
+    failures = index.failures_in(row.incident, row.guest) if row.effect == "data_lost" else ()
+    if others := [failure for failure in failures if failure.impact.effect in _UNAVAILABLE]:
+        yield complete_row(index, row_of_findings(index, row.incident, row.guest, others))
 
 
 def row_of_outage(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
@@ -69,6 +77,12 @@ def rows_of_planned_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[Do
     planned = (outage for outage in index.case.guest_outages if outage.planned)
     last = {outage.guest: outage for outage in planned if not ids.isdisjoint(outage.ended_by)}
     return [row_of_outage(index, outage) for outage in last.values()]
+
+
+def rows_of_undone_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[DowntimeRow]:
+    """Return the downtime of each guest that somebody stopped and started again."""
+    downtimes = ((stop, outage) for stop in stops for guest in stop.guests for outage in index.outages_of(guest))
+    return [row_of_outage(index, outage) for stop, outage in downtimes if outage.interval.end == stop.end]
 
 
 def rows_of_other_stops(index: CaseIndex, incident: str, impact: Sequence[ImpactRow]) -> list[DowntimeRow]:
@@ -232,7 +246,8 @@ def _without(row: DowntimeRow, span: _Span) -> Iterator[DowntimeRow]:
     if row.start.us < span.start.us:
         before = replace(row, end=span.start, end_bound=span.start_bound, ongoing=False)
         yield _shortened(before, span.start.seconds_since(row.start), span.start_bound)
-    if span.end is not None and span.end.us < last.us:
+    # One start can be logged by two programs, and the moment between those lines is no downtime.
+    if span.end is not None and span.end.us + SECOND < last.us:
         after = replace(row, start=span.end, start_bound=span.end_bound)
         yield _shortened(after, last.seconds_since(span.end), span.end_bound)
 

@@ -173,7 +173,7 @@ def _row_of_second_instance(
     the interval only if there is just one and it has ended. Otherwise, it keeps the times of the first finding.
     """
     finding, span = twice[0]
-    row = replace(_row_of_findings(index, view, guest, [finding]), restart="doubled")
+    row = replace(row_of_findings(index, view.incident.id, guest, [finding]), restart="doubled")
     if len(twice) > 1 or span.end is None:
         return row
     return replace(row, start=span.start, end=span.end, end_bound="about")
@@ -187,7 +187,7 @@ def _row_of_named_guest(
     The effect comes from the findings. If they state none, it comes from the log of a failed task, from the loss
     of a disk, or else from a planned `stop` during the incident after which the guest was not started again.
     """
-    row = _row_of_findings(index, view, guest, findings)
+    row = row_of_findings(index, view.incident.id, guest, findings)
     if row.effect == "unknown":
         row = _with_downtime_in_task(index, row, findings)
     if row.effect == "unknown" and (losses := index.disk_losses(guest, findings)):
@@ -209,8 +209,8 @@ def _with_disk_losses(index: CaseIndex, row: ImpactRow, losses: Sequence[DiskLos
         start=losses[0].start,
         start_bound="latest",
         end=last.end,
-        end_bound="exact" if last.is_end_logged or last.end is None else "earliest",
-        bound="at_least",
+        end_bound=last.end_bound if last.end else "exact",
+        bound="about" if last.end_bound == "latest" else "at_least",
         ongoing=is_lasting and find_state_of_guest(index, row.guest).state is GuestState.HUNG,
         outage_count=len(pauses) + 1,
         uptime_s=sum(pauses, 0.0),
@@ -269,7 +269,7 @@ def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
     return row
 
 
-def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings: Sequence[Finding]) -> ImpactRow:
+def row_of_findings(index: CaseIndex, incident: str, guest: str, findings: Sequence[Finding]) -> ImpactRow:
     """Return the row for the worst effect that these findings have on a guest.
 
     The row has times only if they apply to this guest: those of its own timeouts, or those of a logged finding.
@@ -278,7 +278,7 @@ def _row_of_findings(index: CaseIndex, view: IncidentView, guest: str, findings:
     effect = finding.impact.effect
     row = ImpactRow(
         guest=guest,
-        incident=view.incident.id,
+        incident=incident,
         effect=effect,
         text=name_guests(finding.impact.text) or _DEFAULT_TEXTS[effect],
         ongoing=_is_still_affected(index, guest, finding),

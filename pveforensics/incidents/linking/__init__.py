@@ -10,6 +10,7 @@ from pveforensics.incidents.linking.in_effect import CausePeriods, ResumedProble
 from pveforensics.incidents.linking.links import drop_implied_links, find_links, related_pairs
 from pveforensics.incidents.linking.order import count_recurrences, make_incident
 from pveforensics.incidents.linking.requirements import RequirementLinks
+from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.model import Criticality, Finding, History, Incident, Link
 from pveforensics.outages.fold import outages_of
 from pveforensics.rulepack.clauses import CausalPath
@@ -47,6 +48,7 @@ def _make_incidents(
     requirements = RequirementLinks(findings, history.intervals)
     links = requirements.extend(links)
     related += requirements.find_related()
+    related += ReportedOutages(periods.outages, history, findings).pair_findings()
     resumed = ResumedProblems(findings, history.node_periods)
     links = resumed.without_later_causes(links)
     settled = {frozenset((link.cause, link.effect)) for link in known.links}

@@ -11,7 +11,6 @@ from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.resources import are_unrelated
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.failures import is_risk
-from pveforensics.incidents.linking.attempts import pair_attempts
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, is_active_between, time_of_findings
 from pveforensics.incidents.linking.separation import join_findings
@@ -55,7 +54,6 @@ def group_findings(
         *_on_same_disk(failures),
         *_of_sibling_daemons(failures),
         *_of_daemons_of_one_node(failures),
-        *pair_attempts(failures, periods),
     )
     return join_findings(findings, related, periods.outages, continuations)
 

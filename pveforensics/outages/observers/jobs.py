@@ -24,7 +24,9 @@ def observe_jobs(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator
     newest = {}
     for last, failed in sorted(dated, key=lambda pair: pair[0].us):
         job = Capability(Aspect.JOB, failed.fields["jobid"])
-        yield Observation(job, failed.start or last, Effect.FAILING, failed.evidence[:1], until_us=last.us)
+        yield Observation(
+            job, failed.start or last, Effect.FAILING, failed.evidence[:1], until_us=last.us, node=failed.node
+        )
         newest[job, failed.node] = (failed, last)
     for (job, _), (failed, last) in newest.items():
         runs = _runs_on_any_node(view, configuration, job.name)

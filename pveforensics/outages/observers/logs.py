@@ -65,11 +65,13 @@ def _of_failed_task(task: Interval) -> Iterator[Observation]:
     if task.end is None or not guest or task.fields.get("ordinary"):
         return
     if task.fields["how"] == "start":
-        yield Observation(Capability(Aspect.RUNNING, guest), task.end, Effect.CANNOT_START, task.evidence[:1])
+        running = Capability(Aspect.RUNNING, guest)
+        yield Observation(running, task.end, Effect.CANNOT_START, task.evidence[:1], node=task.node)
     if task.fields["how"] == "migration":
         yield Observation(Capability(Aspect.MIGRATION, guest), task.end, Effect.FAILING, task.evidence[:1])
     if any(map(lock_in_error, (task.fields["error"], task.fields["reason"]))):
-        yield Observation(Capability(Aspect.UNLOCKED, guest), task.end, Effect.FAILING, task.evidence[:1])
+        unlocked = Capability(Aspect.UNLOCKED, guest)
+        yield Observation(unlocked, task.end, Effect.FAILING, task.evidence[:1], node=task.node)
 
 
 def observe_ha(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observation]:
@@ -78,7 +80,7 @@ def observe_ha(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observati
         aspect, effect = _SHOWN_BY_HA[event.kind]
         if event.fields.get("state") != "stopped":
             capability = Capability(aspect, event.fields.get("sid", ""))
-            yield Observation(capability, event.last or at, effect, event.evidence[:1])
+            yield Observation(capability, event.last or at, effect, event.evidence[:1], node=event.node)
     for at, event in view.events_of_all("crm_service_state_changed"):
         effect = Effect.FAILING if event.fields.get("to") == "error" else None
         yield Observation(Capability(Aspect.HA_SERVICE, event.fields.get("sid", "")), at, effect, event.evidence[:1])
@@ -106,7 +108,10 @@ def observe_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
         failed = [Capability(Aspect.BACKUP, name) for name in names] or [Capability(Aspect.BACKUPS, node=failure.node)]
         storages.update(dict.fromkeys(failed, storage))
         if at := failure.end or failure.start:
-            yield from (Observation(capability, at, Effect.FAILING, failure.evidence[:1]) for capability in failed)
+            yield from (
+                Observation(capability, at, Effect.FAILING, failure.evidence[:1], node=failure.node)
+                for capability in failed
+            )
     for capability, storage in storages.items():
         yield from _good_backups(view, capability, storage) if capability.name else _good_jobs(view, capability)
 

@@ -66,7 +66,9 @@ def observe_output(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterat
         *_units(view),
         *_web_pages(view),
         *_writing_pmxcfs(view),
+        *_written_lrm_states(intervals),
         *_members(view),
+        *_qdevices(view),
         *_replication_jobs(configuration),
         *_started_guests(view, intervals),
         *_ha_services(view, intervals),
@@ -185,6 +187,14 @@ def _writing_pmxcfs(view: TimelineIndex) -> Iterator[_OutputReading]:
             yield _OutputReading(pmxcfs, is_working, dump.at, lines_of_rows(dump, row), age_s)
 
 
+def _written_lrm_states(intervals: Sequence[Interval]) -> Iterator[_OutputReading]:
+    """Yield `pmxcfs` for the last status that each LRM wrote to /etc/pve, which it also does without any HA guest."""
+    for status in intervals:
+        if status.state == "last_word" and status.fields["source"] == "lrm_status":
+            pmxcfs = Capability(Aspect.PMXCFS, node=status.node)
+            yield _OutputReading(pmxcfs, is_working=True, at=status.start, lines=status.evidence)
+
+
 def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
     """Yield `quorum` for each node of a partition, and `member` if it shares a quorate partition with another node."""
     for dump in view.dumps("quorum_status"):
@@ -197,6 +207,18 @@ def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
             lines = lines_of_rows(dump, row)
             yield _OutputReading(Capability(Aspect.QUORUM, node=node), is_quorate, dump.at, lines)
             yield _OutputReading(Capability(Aspect.MEMBER, node=node), is_quorate and len(rows) > 1, dump.at, lines)
+
+
+def _qdevices(view: TimelineIndex) -> Iterator[_OutputReading]:
+    """Yield `qdevice` for each node that has its vote, or is connected to it."""
+    for dump in view.dumps("quorum_status"):
+        for row in member_rows(dump):
+            if flags := row.get("qdevice"):
+                qdevice = Capability(Aspect.QDEVICE, node=view.resolve(row["nodeid"]))
+                yield _OutputReading(qdevice, flags.startswith("A,V"), dump.at, lines_of_rows(dump, row))
+    for dump in view.dumps("qdevice_status"):
+        is_connected = dump.fields.get("state") == "Connected"
+        yield _OutputReading(Capability(Aspect.QDEVICE, node=dump.node), is_connected, dump.at, dump.evidence)
 
 
 def _replication_jobs(configuration: Configuration) -> Iterator[_OutputReading]:

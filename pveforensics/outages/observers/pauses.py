@@ -18,6 +18,7 @@ from pveforensics.metrics.samples import Quantity
 from pveforensics.model import Interval, cite_sample
 from pveforensics.model.dependencies import Defect, DefectKind
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
+from pveforensics.outages.observers.samples import of_full_storage
 from pveforensics.timebase import Meaning
 
 
@@ -32,7 +33,8 @@ def observe_pauses(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Obser
             if task.type != "qmresume":
                 continue
             if previous and previous.type == "qmpause":
-                yield from (_of_task(previous, Effect.PAUSED), _of_task(task, None))
+                yield replace(_of_task(previous, Effect.PAUSED), is_message=True)  # Somebody asked for it.
+                yield _of_task(task, None)
             else:
                 yield from _on_full_storage(view, previous, task, following)
 
@@ -52,6 +54,7 @@ def _on_full_storage(
     for storage, full in exhausted_storages(view, resume, previous.at if previous else None, resume.at):
         defect = Defect(DefectKind.FULL, actual=storage, evidence=(cite_sample(full.first, Quantity.DISK_USED),))
         pause = replace(_of_task(resume, Effect.PAUSED), at=resume.at.meant_as(Meaning.DETECTED), defect=defect)
+        yield from of_full_storage(view, full.last.subject, full.last.at, ())
         if full.last_free:
             lines = (cite_sample(full.last_free, Quantity.DISK_USED),)
             yield replace(pause, at=full.last_free.at.meant_as(Meaning.LAST_LINE), evidence=lines)

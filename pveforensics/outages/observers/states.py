@@ -1,103 +1,133 @@
-"""What the tracked states show: the losses of nodes, guests and storages, and their returns."""
+"""What the tracked states show of guests, locks, storages, services and the QDevice."""
 
-from collections.abc import Iterator, Sequence
-from itertools import takewhile
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.model import ClosedBy, Evidence, History, Interval, NodePeriod, NodeState
+from pveforensics.findings.course import ending_of_state
+from pveforensics.model import LAPSED_AT, ClosedBy, Ending, Evidence, History, Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
 from pveforensics.timebase import Instant, Meaning
 
 
+class _Loss(NamedTuple):
+    """What a state means. `names` is the field that lists what failed, unless that always has the same `name`.
+
+    `where` has the values that a field must have for the state to be a failure.
+    """
+
+    aspect: Aspect
+    effect: Effect
+    names: str = ""
+    where: Mapping[str, tuple[str, ...]] = {}
+    name: str = ""
+
+
+_NO = ("", "no")
+_LOGGED_ENDS = ("crash", "failed", "hang", "start_limit")
+_LOSSES = {
+    "backup.not_run": _Loss(Aspect.BACKUP, Effect.FAILING, "guest"),
+    "bridge.lost_guest": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest"),
+    "bridge.cuts_off_guests": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests"),
+    "bridge.without_port": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests"),
+    "card.hung": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests", {"intermittent": _NO}),
+    "guest.frozen_by_backup": _Loss(Aspect.UNPAUSED, Effect.PAUSED, "guest"),
+    "guest.unresponsive": _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest", {"sporadic": _NO}),
+    "lock.held": _Loss(Aspect.UNLOCKED, Effect.FAILING, "guest"),
+    "qdevice.lost": _Loss(Aspect.QDEVICE, Effect.UNREACHABLE, where={"at_start": _NO}),
+    "service.down": _Loss(Aspect.SERVICE, Effect.DOWN, "unit", {"ended": (*_LOGGED_ENDS, "silent", "unknown")}),
+    "service.blocked": _Loss(Aspect.PMXCFS, Effect.FAILING),
+    "service.stopped": _Loss(Aspect.SERVICE, Effect.DOWN, name="pve-cluster"),
+    "storage.offline": _Loss(Aspect.STORAGE, Effect.UNREACHABLE, "ids", {"phase": ("",)}),
+    "storage.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
+}
+_LOSS_OF_COROSYNC = _Loss(Aspect.SERVICE, Effect.DOWN, "unit", {"ended": ("crash", "hang", "start_limit")})
+"""Corosync also exits when its node is removed. Whether quorum was lost is observed by itself."""
+_OF_GUESTS = (Aspect.BACKUP, Aspect.REACHABLE, Aspect.UNLOCKED, Aspect.UNPAUSED)
+"""A guest keeps these capabilities when it moves, so they name no node."""
+
+
 def observe_states(history: History) -> Iterator[Observation]:
-    """Yield the observations of all intervals, boots and periods of nodes."""
-    removals = {}
+    """Yield the start and the end of each state in which something did not work."""
     for state in history.intervals:
         name = state.subject_name
         match state.subject_kind, state.state:
             case "guest", "down":
                 yield from _of_downtime(Capability(Aspect.RUNNING, name), state)
             case "guest", "running" if state.start:
-                yield _worked(Capability(Aspect.RUNNING, name), state.start)
+                yield worked(Capability(Aspect.RUNNING, name), state.start)
             case "storage", "offline":
-                yield from _of_lost_contact(Capability(Aspect.STORAGE, name), state)
-            case "node", "unreachable":
-                yield from _of_absence(state)
-            case "node", "inquorate" if state.end and state.fields.get("closed_by") == ClosedBy.GAINED:
-                yield _worked(Capability(Aspect.QUORUM, node=name), state.end)
-            case "node", "removed":
-                removals[name] = state.start
-    yield from (_worked(Capability(Aspect.PRESENT, node=boot.node), boot.start) for boot in history.boots if boot.start)
-    for node, periods in history.node_periods.items():
-        yield from _of_periods(Capability(Aspect.ONLINE, node=node), periods, removals.get(node))
+                yield from of_lost_contact(Capability(Aspect.STORAGE, name), state)
+        is_of_corosync = state.qualified_state == "service.down" and name == "corosync"
+        if loss := _LOSS_OF_COROSYNC if is_of_corosync else _LOSSES.get(state.qualified_state):
+            yield from _of_loss(loss, state)
 
 
-def _worked(capability: Capability, at: Instant, lines: tuple[Evidence, ...] = ()) -> Observation:
+def worked(capability: Capability, at: Instant, lines: tuple[Evidence, ...] = ()) -> Observation:
+    """Return the end of a tracked state. Without a line, it is an inference."""
     return Observation(capability, at, None, lines, SeenIn.STATE if lines else SeenIn.INFERENCE)
 
 
-def _failed(capability: Capability, effect: Effect, start: Instant, end: Instant | None) -> Observation:
+def failed(capability: Capability, effect: Effect, start: Instant, end: Instant | None) -> Observation:
+    """Return a tracked state as one failure that lasts until just before its end."""
     return Observation(capability, start, effect, source=SeenIn.STATE, until_us=end.us - 1 if end else None)
+
+
+def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterator[Observation]:
+    """Yield the failure that a dated state is, and its recovery if the tracker saw one."""
+    if state.start is None:
+        return
+    closed_by = state.fields.get("closed_by", "")
+    lapsed_us = int(state.fields[LAPSED_AT]) if LAPSED_AT in state.fields else None
+    ending = ending_of_state(state.subject, state.state, closed_by, has_length=state.start != state.end)
+    recovery = state.end if ending is Ending.RECOVERY else None
+    is_noticed_late = capability.aspect in (Aspect.STORAGE, Aspect.SPACE)
+    failure = failed(
+        capability, effect, state.start.meant_as(Meaning.DETECTED) if is_noticed_late else state.start, recovery
+    )
+    yield replace(
+        failure,
+        evidence=state.evidence[:1],
+        node=state.node,
+        until_us=failure.until_us or (state.end.us if state.end else lapsed_us),
+        is_open=state.end is None and lapsed_us is None,
+        guests=tuple(state.fields.get("guests", "").split()),
+    )
+    if recovery:
+        is_listed = closed_by == ClosedBy.DUMP and not recovery.meaning.is_latest
+        yield worked(capability, recovery.meant_as(Meaning.OUTPUT) if is_listed else recovery, state.evidence[-1:])
+
+
+def _of_loss(loss: _Loss, state: Interval) -> Iterator[Observation]:
+    if not all(state.fields.get(field, "") in values for field, values in loss.where.items()):
+        return
+    node = "" if loss.aspect in _OF_GUESTS else state.node
+    names = state.fields.get(loss.names, "").split() if loss.names else [loss.name]
+    for name in names:
+        yield from of_state(Capability(loss.aspect, name, node), loss.effect, state)
 
 
 def _of_downtime(running: Capability, down: Interval) -> Iterator[Observation]:
     """Yield an unplanned stop, and the start that ended any downtime. HA's order to start is no proof of it."""
     if down.start and not down.is_planned:
-        stop = _failed(running, Effect.DOWN, down.start, down.end)
-        yield replace(stop, evidence=down.evidence[:1], node=down.fields.get("node_before", ""))
+        stop = failed(running, Effect.DOWN, down.start, down.end)
+        # A guest that ended without a request may have been shut down from inside. After a request, only a start fails.
+        is_in_doubt = not down.is_unplanned or bool(down.fields.get("request"))
+        node = down.fields.get("node_before", "")
+        yield replace(stop, evidence=down.evidence[:1], node=node, is_message=is_in_doubt)
     if down.end:
         basis = down.fields.get("end_basis")
         end = down.end.meant_as(Meaning.DETECTED) if basis == "seen_running" else down.end
-        yield _worked(running, end, () if basis == "handed_to_lrm" else down.evidence[-1:])
+        yield worked(running, end, () if basis == "handed_to_lrm" else down.evidence[-1:])
 
 
-def _of_lost_contact(capability: Capability, loss: Interval) -> Iterator[Observation]:
+def of_lost_contact(capability: Capability, loss: Interval) -> Iterator[Observation]:
     """Yield the edges of a loss. The capability of a storage has no node, so its outage lasts until all have it back."""
     if loss.start is None:
         return
     end = None if loss.fields.get("closed_by") == ClosedBy.LAST_MESSAGE else loss.end
-    failure = _failed(capability, Effect.UNREACHABLE, loss.start, end)
+    failure = failed(capability, Effect.UNREACHABLE, loss.start, end)
     yield replace(failure, evidence=loss.evidence[:1], node=loss.node, is_open=end is None)
     if end:
-        yield _worked(capability, max(loss.start, end))
-
-
-def _of_absence(absence: Interval) -> Iterator[Observation]:
-    """Yield what the peers of a node saw. A loss that ended because its observer stopped is no return."""
-    if absence.end is None:
-        return
-    # A node with forced quorum considers itself online, although the cluster misses it.
-    if absence.fields.get("side") == "quorate":
-        yield from _of_lost_contact(Capability(Aspect.ONLINE, node=absence.node), absence)
-    if absence.fields.get("closed_by", ClosedBy.JOINED) == ClosedBy.JOINED:
-        yield _worked(Capability(Aspect.PRESENT, node=absence.node), absence.end)
-        yield _worked(Capability(Aspect.MEMBER, node=absence.node), absence.end)
-
-
-def _of_periods(online: Capability, periods: Sequence[NodePeriod], removed: Instant | None) -> Iterator[Observation]:
-    """Yield the edges of each time from a bad state of a node until it was online again or was removed."""
-    bad: list[NodePeriod] = []
-    for period in periods:
-        if period.start is None:
-            continue
-        if period.absent or period.state not in (NodeState.ONLINE, NodeState.UNKNOWN):
-            bad.append(period)
-        elif period.state is NodeState.ONLINE:
-            if bad:
-                yield _loss_of_node(online, bad, period.start)
-            yield _worked(online, period.start, period.evidence[:1])
-            bad = []
-    if bad:
-        yield _loss_of_node(online, bad, removed)
-    if bad and removed:
-        yield _worked(online, removed)
-
-
-def _loss_of_node(online: Capability, bad: Sequence[NodePeriod], end: Instant | None) -> Observation:
-    start = min(period.start for period in bad if period.start)
-    down = takewhile(lambda period: period.state is NodeState.DOWN, bad)
-    noticed = next((period.start for period in down if period.absent), None)
-    effect = Effect.DOWN if any(period.state is NodeState.DOWN for period in bad) else Effect.UNREACHABLE
-    loss = _failed(online, effect, start, end)
-    return replace(loss, evidence=bad[0].evidence[:1], noticed=noticed, is_open=end is None)
+        yield worked(capability, max(loss.start, end))

@@ -1,5 +1,6 @@
 """What shows that a storage worked again. Nothing logs that, and its status may be collected much later."""
 
+from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import islice
 
@@ -12,9 +13,9 @@ from pveforensics.history.storage.named_storages import storages_mounted_by
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import LAPSED_AT, ClosedBy, Interval, cite_sample
-from pveforensics.model.outages import Aspect, Capability, Observation, SeenIn
+from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
 from pveforensics.setup.service_table import unit_of
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _POLL_S = 30
 _STARTUP_S = 600
@@ -35,6 +36,7 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
             elif last_error := _last_failed_poll(outage):
                 # A sample has the time at which its poll began, and that poll may still have waited for the storage.
                 yield from islice(_samples(view, storage, last_error), 1, 2)
+                yield from _while_samples_stopped(view, storage, last_error)
                 yield from _next_mount(view, storage, last_error)
 
 
@@ -46,6 +48,25 @@ def _last_failed_poll(outage: Interval) -> Instant | None:
     if LAPSED_AT in outage.fields:
         return replace(outage.start, us=int(outage.fields[LAPSED_AT]))
     return outage.end if outage.fields["closed_by"] == ClosedBy.QUIET else None
+
+
+def _while_samples_stopped(view: TimelineIndex, storage: Capability, last_error: Instant) -> Iterator[Observation]:
+    """Yield the rest of a gap in the samples of a storage. A pvestatd that hangs on it logs no further errors."""
+    runs = view.timeline.metric_store.runs(MetricSubject("storage", storage.name, storage.node))
+    resumed = bisect_right(runs, last_error.us, key=lambda run: run.first.at.us)
+    if not 0 < resumed < len(runs) or runs[resumed - 1].last.at.us > last_error.us:
+        return
+    first = runs[resumed].first
+    is_long = first.at.seconds_since(last_error) > _POLL_S
+    if is_long and not view.starts_of_boots(storage.node).any_between(last_error.us, first.at.us):
+        yield Observation(
+            storage,
+            last_error.meant_as(Meaning.DETECTED),
+            Effect.HUNG,
+            until_us=first.at.plus(-_POLL_S).us,
+            node=storage.node,
+        )
+        yield Observation(storage, first.at, None, (cite_sample(first, Quantity.DISK_USED),))
 
 
 def _next_mount(view: TimelineIndex, storage: Capability, last_error: Instant) -> Iterator[Observation]:

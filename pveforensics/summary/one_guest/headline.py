@@ -15,7 +15,7 @@ from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.model import Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.clauses import Tense, as_sentence, title_of, write_clause
-from pveforensics.summary.headline import state_failure
+from pveforensics.summary.failure_clause import state_failure
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN
 from pveforensics.summary.one_guest.mentions import number_of
 from pveforensics.summary.times import Sentence, TimePhrases
@@ -203,7 +203,7 @@ class GuestHeadline:
 
     def about_effect(self, row: ImpactRow, group: Sequence[Finding]) -> Sentence:
         """Return the headline for a guest that a failure affected, although the logs do not show it going down."""
-        statement, *when = state_failure(self._index, group, self._times)
+        statement, *when = state_failure(self._index, group, self._times).sentence
         subject = f"{guest_label(self._guest)} "
         # A failure that is about this guest alone already states the effect.
         if {guest for each in group for guest in each.guests} == {self._guest} and statement.text.startswith(subject):
@@ -303,7 +303,7 @@ class GuestHeadline:
 
     def _failure(self, group: Sequence[Finding]) -> Sentence:
         """Return a second sentence that states a failure."""
-        statement, *when = state_failure(self._index, group, self._times)
+        statement, *when = state_failure(self._index, group, self._times).sentence
         opening = Phrase(f" {as_sentence(statement.text).removesuffix('.')}")
         return (opening, *(replace(each, strong=False) for each in when), Phrase("."))
 

@@ -19,7 +19,7 @@ from pveforensics.incidents.start_times import first_seen_in
 from pveforensics.model import CONFIRMED, LIKELY, STEADY_FROM, Course, Ending, Finding, NarrativeRole
 from pveforensics.model.wording import list_nodes, name_guests, repeats_error, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
-from pveforensics.summary.headline import quote_error
+from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning

@@ -25,22 +25,18 @@ find:
   - {as: stop, state: guest.started_again, on: same}
 guests: "{stop.fields.guest}"
 why: |
-  A stop that was not meant to last looks like planned work in the logs. It leads the report only if it is the last
-  event, and an earlier bundle was collected during it or after all outages.
+  A stop that was not meant to last looks like planned work in the logs. It leads the report only if nothing failed.
 not_to_confuse:
   - "A guest whose start failed after the stop."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-qm.html#qm_startup_and_shutdown
 examples:
-  - name: a bundle is collected while the VM is stopped
+  - name: a VM is stopped for five minutes
     lines:
       alpha: |
         Mar 14 02:00:01 alpha CRON[2302]: (root) CMD (true)
         Mar 14 02:09:58 alpha pvedaemon[731]: <helpdesk@pve> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve:
         Mar 14 02:10:02 alpha pvedaemon[731]: <helpdesk@pve> end task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve: OK
-        Mar 14 02:12:00 alpha sshd[3000]: Accepted publickey for root from 192.0.2.9 port 40022 ssh2
-        Mar 14 02:12:02 alpha systemd[1]: Started systemd-timedated.service - Time & Date Service.
-        Mar 14 02:12:30 alpha sshd[3000]: pam_unix(sshd:session): session closed for user root
         Mar 14 02:14:58 alpha pvedaemon[731]: <ops@pve> starting task UPID:alpha:0000138F:000C5B48:69B4C4A2:qmstart:103:ops@pve:
         Mar 14 02:15:02 alpha pvedaemon[731]: <ops@pve> end task UPID:alpha:0000138F:000C5B48:69B4C4A2:qmstart:103:ops@pve: OK
         Mar 14 02:17:01 alpha CRON[2302]: (root) CMD (true)
@@ -50,14 +46,14 @@ examples:
         memory: 2048
         onboot: 1
     expect: {fires: {nodes: [alpha]}}
-  - name: a routine stop and start
+  - name: a VM is stopped for seconds
     lines:
       alpha: |
         Mar 14 02:00:01 alpha CRON[2302]: (root) CMD (true)
         Mar 14 02:09:58 alpha pvedaemon[731]: <helpdesk@pve> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve:
         Mar 14 02:10:02 alpha pvedaemon[731]: <helpdesk@pve> end task UPID:alpha:0000128F:000BE618:69B4C376:qmstop:103:helpdesk@pve: OK
-        Mar 14 02:14:58 alpha pvedaemon[731]: <ops@pve> starting task UPID:alpha:0000138F:000C5B48:69B4C4A2:qmstart:103:ops@pve:
-        Mar 14 02:15:02 alpha pvedaemon[731]: <ops@pve> end task UPID:alpha:0000138F:000C5B48:69B4C4A2:qmstart:103:ops@pve: OK
+        Mar 14 02:10:18 alpha pvedaemon[731]: <ops@pve> starting task UPID:alpha:0000138F:000BEDE8:69B4C38A:qmstart:103:ops@pve:
+        Mar 14 02:10:22 alpha pvedaemon[731]: <ops@pve> end task UPID:alpha:0000138F:000BEDE8:69B4C38A:qmstart:103:ops@pve: OK
         Mar 14 02:17:01 alpha CRON[2302]: (root) CMD (true)
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |

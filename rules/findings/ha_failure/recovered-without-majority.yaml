@@ -20,7 +20,7 @@ headline:
 check: "Guests started twice after forced quorum"
 component: ha
 course: outage
-impact: {effect: unknown, text: "Ran on {twice.fields.other} and {node} at once"}
+impact: {effect: unknown, text: "Ran on {twice.fields.other} and {node} at once", harm: runs_twice}
 criticality: catastrophic
 severity_reason: "two instances of one guest can corrupt its disks"
 confidence: 0.9

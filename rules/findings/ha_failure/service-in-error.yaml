@@ -18,6 +18,7 @@ severity_reason: "HA does not start or recover a guest in the error state"
 confidence: 0.95
 per: node
 merge: {within: 1h, on: any}
+breaks: "ha-service:{sid}"
 find:
   - as: error
     any:

@@ -7,7 +7,7 @@ headline:
   says: "ran on {twice.node} and {twice.fields.other} at the same time"
   since: "has been running on both {twice.node} and {twice.fields.other}"
   now: "is running on both {twice.node} and {twice.fields.other}"
-  consequence: "Its disks may be corrupted."
+  consequence: "Its disks may be corrupted or may have diverged."
 check: "Guests running on two nodes"
 component: cluster
 course: outage

@@ -18,7 +18,7 @@ severity_reason: "running guests could not reach the network"
 confidence: 0.9
 course: outage
 per: node
-merge: {within: 5s, edges: both}
+merge: {within: 2s, edges: both}
 guests: "{port.fields.guest}"
 impact: {effect: unreachable, text: "Detached from bridge {port.fields.bridge}"}
 find:

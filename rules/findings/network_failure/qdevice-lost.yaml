@@ -14,6 +14,8 @@ headline:
   reason: "the connection to the QDevice failed"
 criticality: medium
 severity_reason: "without the QDevice vote, the loss of one node can cost the cluster its quorum"
+criticality_when:
+  - {to: info, because: "only the first attempts after the start of corosync failed", when: {state: qdevice.lost, where: {at_start: "yes"}, on: same, between: [lost.start, lost.start]}}
 confidence: 0.95
 course: outage
 intermittent: {repeated: {above: 1}}

@@ -17,6 +17,7 @@ severity_reason: "a process that is blocked in the kernel makes no progress and 
 confidence: 0.85
 per: node
 merge: 30m
+breaks: "pmxcfs@{node}"
 find:
   - {as: stuck, event: hung_task, where: {comm: [pveproxy, pveproxy worker, pvedaemon, pvedaemon worke, pvestatd, pvescheduler, pve-firewall, pve-ha-lrm, pve-ha-crm, pvesr, pvecm, pvesh, qm, pct, spiceproxy]}, on: same}
   - {as: trace, event: fuse_wait, on: same, between: [stuck.start, stuck.start + 1s]}

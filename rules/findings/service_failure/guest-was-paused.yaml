@@ -22,6 +22,7 @@ confidence: 0.9
 per: node
 merge: {within: 10m, by: [storage], subjects: any}
 guests: "{pause.fields.guest}"
+storages: "{pause.fields.storage}"
 find:
   - {as: pause, state: guest.resumed, where: {why: full}, on: same}
 prevent:

@@ -18,6 +18,7 @@ severity_reason: "the web interface and API need the access log"
 confidence: 0.95
 per: node
 merge: 10m
+breaks: "web@{node}"
 find:
   - {as: error, event: service.proxy_error, where: {file: {not: ""}}, on: same}
 diagnose:

@@ -19,6 +19,7 @@ severity_reason: "the web interface and API need the certificate"
 confidence: 0.92
 per: node
 merge: 10m
+breaks: "web@{node}"
 find:
   - {as: error, event: service.proxy_certificate, on: same}
   - {as: setup, absence: {event: task.end, where: {type: [clustercreate, clusterjoin], status: OK}, on: same, between: [error.end - 30s, error.start + 5m]}, coverage: best_effort}

@@ -14,6 +14,7 @@ criticality: medium
 severity_reason: "the backup stopped a running guest and did not start it again"
 confidence: 0.95
 per: node
+breaks: "running:{left_stopped}"
 find:
   - {as: task, state: task.failed, where: {left_stopped: {not: ""}}, on: same}
 guests: "{task.fields.left_stopped}"

@@ -137,7 +137,8 @@ def case_on_disk(folder, files):
     """
     write_tree({path: text.encode() for path, text in files.items()}, folder / "bundle")
     result = analyze([str(folder / "bundle")], pack(), Options(year=2026))
-    assert find_contradictions(result) == []
+    contradictions = find_contradictions(result)
+    assert not contradictions, contradictions
     return result
 
 

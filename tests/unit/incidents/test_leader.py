@@ -48,7 +48,7 @@ HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("
         pytest.param(failed_task(NOW - HOUR_S), LAST_WEEK, False, id="that failure after an older outage"),
         pytest.param(LAST_NIGHT, failed_task(NOW - 2 * DAY_S), False, id="a newer outage"),
         pytest.param(LAST_NIGHT, WRONG_CLOCK, True, id="a newer failure that touched no guest"),
-        pytest.param(WRONG_CLOCK, LAST_WEEK, False, id="the same after an older outage"),
+        pytest.param(LAST_WEEK, WRONG_CLOCK, True, id="nor does it displace an outage of the last week"),
         pytest.param(failed_task(NOW - 6 * DAY_S), RISK, False, id="a risk displaces no recent failure"),
         pytest.param(stop(NOW - HOUR_S), LAST_NIGHT, False, id="a stop after the last failure"),
         pytest.param(LAST_NIGHT, stop(NOW - 9 * HOUR_S), True, id="a stop before it"),

@@ -9,7 +9,7 @@ from small_cases import NIC_HANG, NO_QUORUM, NODES, account, chain, downtime, fa
 
 from pveforensics.incidents.impact.downtime_rows import add_downtimes
 from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline, Reason
-from pveforensics.summary.headline import quote_error
+from pveforensics.summary.quotes import quote_error
 from pveforensics.timebase import Meaning
 
 SUPPORT = (Reason("a line supports it", 3.0, (line("alpha", 590),)),)

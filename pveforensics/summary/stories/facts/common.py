@@ -7,7 +7,7 @@ from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.clauses import describe, in_mid_sentence
-from pveforensics.summary.headline import quote_error
+from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.general import describe_end, describe_reason, time_of_last
 from pveforensics.summary.triggers import told_trigger

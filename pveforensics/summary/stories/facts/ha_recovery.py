@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.model import Finding, Interval, join_names
-from pveforensics.summary.headline import quote_error
+from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 

@@ -1,0 +1,178 @@
+"""The table of what was unavailable: one row for each outage, including planned ones. It decides no time itself."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import groupby
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import Case, DowntimeRow, NodePeriod, NodeState, OutageRow
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.outages import Aspect, Capability, Effect, Outage
+from pveforensics.outages.depths import has_stopped_something
+from pveforensics.outages.groups import OutageGroup
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
+
+_SUBJECTS = {
+    Aspect.PRESENT: "node:{node}",
+    Aspect.REACHABLE: "node:{node}",
+    Aspect.QUORUM: "quorum:{node}",
+    Aspect.QDEVICE: "qdevice:{node}",
+    Aspect.WEB: "web:{node}",
+    Aspect.PMXCFS: "service:pve-cluster@{node}",
+    Aspect.SERVICE: "service:{name}@{node}",
+    Aspect.WORK: "service:{name}@{node}",
+    Aspect.STORAGE: "storage:{name}@{node}",
+    Aspect.SPACE: "storage:{name}@{node}",
+    Aspect.JOB: "replication:{name}",
+    Aspect.BACKUP: "backup:{name}",
+    Aspect.BACKUPS: "backup:node:{node}",
+    Aspect.UNLOCKED: "lock:{name}",
+}
+_OF_GUESTS = (Aspect.RUNNING, Aspect.UNPAUSED, Aspect.REACHABLE)
+"""The downtime table has these outages of guests, so that both tables agree."""
+_RESTART_S = 5  # Corosync restarts within this time, which nothing notices.
+_PLANNED_SUBJECTS = {NodeState.SHUT_DOWN: "node", NodeState.CLUSTER_STOPPED: "quorum"}
+
+
+def add_outages(case: Case, incidents: Sequence[AssessedIncident], index: CaseIndex) -> Case:
+    """Return a case that has its downtimes with the rows of all outages."""
+    owners = {key: incident.id for incident in case.incidents for key in incident.findings}
+    for incident in incidents:
+        # Planned work that leads a report is an incident of its own.
+        owners |= {finding.id: incident.id for finding in incident.view.findings if finding.id not in owners}
+    work = [incident for incident in incidents if incident.is_routine_work]
+    claimed = {(row.guest, row.start): incident.id for incident in work for row in incident.planned_downtimes}
+    downtimes = tuple(
+        replace(row, incident=claimed.get((row.guest, row.start), row.incident)) for row in case.downtimes
+    )
+    return replace(case, downtimes=downtimes, outages=list_outages(index, downtimes, owners))
+
+
+def list_outages(
+    index: CaseIndex, downtimes: Iterable[DowntimeRow], owners: Mapping[str, str]
+) -> tuple[OutageRow, ...]:
+    """Return the rows in order of time. `owners` has the incident of each finding."""
+    observed = (row for group in index.reported.groups for row in _rows_of_group(index, group, owners))
+    rows = [*_join_overlaps(observed), *_planned_rows(index, owners)]
+    rows += (_row_of_guest(index, row, owners) for row in downtimes if row.effect != "unknown")
+    return tuple(sorted(rows, key=lambda row: row.start.us if row.start else FOREVER_US))
+
+
+def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, str]) -> Iterator[OutageRow]:
+    """Yield the outages of a group that stopped something or that a finding reports, other than those of guests."""
+    reported = index.reported
+    of_group = reported.findings_of(group)
+    for outage in group.outages:
+        reporters = reported.reporters_of(outage)
+        subject = _subject_of(outage.capability)
+        if subject and (reporters or has_stopped_something(outage)):
+            incident = next(filter(None, (owners.get(finding.id) for finding in (*reporters, *of_group))), None)
+            is_ongoing = outage.worked_again is None and any(finding.id in index.ongoing for finding in reporters)
+            row = _row_of_outage(index, outage, subject, is_ongoing=is_ongoing)
+            yield replace(row, incident=incident, planned=reported.is_expected(outage))
+
+
+def _subject_of(capability: Capability) -> str:
+    resource = capability.resource
+    is_guest = resource.kind is ResourceKind.GUEST
+    if is_guest and capability.aspect in _OF_GUESTS:
+        return ""
+    return _SUBJECTS[capability.aspect].format(name=resource.name, node=capability.node)
+
+
+def _row_of_outage(index: CaseIndex, outage: Outage, subject: str, *, is_ongoing: bool) -> OutageRow:
+    first = outage.failures[0]
+    resource = outage.resource
+    row = OutageRow(
+        subject,
+        outage.effect.value,
+        basis="inferred" if first.is_inferred else "logged",
+        evidence=outage.evidence,
+        name=index.name_of_guest(resource.name) if resource.kind is ResourceKind.GUEST else "",
+    )
+    end = None if is_ongoing else outage.end or Instant(outage.last_sign_us, meaning=Meaning.LAST_LINE)
+    return _with_times(index, row, first.at, end)
+
+
+def _with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant | None) -> OutageRow:
+    """Return a row with its edges and its duration. That of an ongoing one counts up to the end of the logs."""
+    row = replace(row, start=start, start_bound=bound_of(start.meaning), end=end, ongoing=end is None)
+    if end is None:
+        so_far_s = index.end.seconds_since(start) if index.end else 0
+        return replace(row, duration_s=so_far_s, bound="at_least") if so_far_s > 0 else row
+    row = replace(row, end_bound=bound_of(end.meaning))
+    seconds = end.seconds_since(start)
+    return replace(row, duration_s=seconds, bound=bound_of_span(start, end)) if seconds > 0 else row
+
+
+def _join_overlaps(rows: Iterable[OutageRow]) -> Iterator[OutageRow]:
+    """Yield one row where several capabilities of a subject were out at once. The longest says the most."""
+    for alike in group_by_key((row.subject, row) for row in rows).values():
+        current, *later = sorted(alike, key=lambda row: (row.start.us if row.start else 0, row.effect != Effect.DOWN))
+        for row in later:
+            is_within = current.end is None or (row.end is not None and row.end.us <= current.end.us)
+            if not is_within:
+                yield current
+                current = row
+        yield current
+
+
+def _planned_rows(index: CaseIndex, owners: Mapping[str, str]) -> Iterator[OutageRow]:
+    """Yield the times for which a node was shut down, or its corosync was stopped while it kept running."""
+    for node in index.case.nodes:
+        runs = [list(run) for _, run in groupby(node.periods, key=lambda period: period.state)]
+        for run, following in zip(runs, (*runs[1:], ()), strict=False):
+            has_gone_down = any(period.state.is_off for period in following[:1])
+            is_own_work = run[0].state is NodeState.SHUT_DOWN or not has_gone_down
+            if run[0].planned and run[0].state in _PLANNED_SUBJECTS and is_own_work:
+                rows = _planned_row(index, node.name, run, owners)
+                yield from (row for row in rows if row.ongoing or (row.duration_s or 0) >= _RESTART_S)
+
+
+def _planned_row(
+    index: CaseIndex, node: str, periods: Sequence[NodePeriod], owners: Mapping[str, str]
+) -> Iterator[OutageRow]:
+    first = periods[0]
+    start = first.since or first.start
+    if start is None:
+        return
+    stops = (stop for stop in index.dated_findings.around(start) if stop.class_ == "planned_shutdown")
+    incident = next((owners.get(stop.id) for stop in stops if node in stop.nodes), None)
+    subject = f"{_PLANNED_SUBJECTS[first.state]}:{node}"
+    row = OutageRow(subject, Effect.DOWN.value, planned=True, incident=incident, evidence=first.evidence)
+    yield _with_times(index, row, start, periods[-1].end)
+
+
+def _row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, str]) -> OutageRow:
+    """Return a row of the downtime table. Only its own log would prove that a guest hung or could not be reached."""
+    is_inferred = downtime.presumed or bool(downtime.disk_access) or downtime.effect == "unreachable"
+    return OutageRow(
+        downtime.guest,
+        Effect.PAUSED.value if _is_pause(index, downtime) else downtime.effect,
+        downtime.start,
+        downtime.end,
+        downtime.start_bound,
+        downtime.end_bound,
+        planned=bool(downtime.planned),
+        basis="inferred" if is_inferred else "logged",
+        incident=downtime.incident or owners.get(downtime.finding),
+        evidence=downtime.evidence,
+        name=downtime.name,
+        ongoing=downtime.ongoing,
+        duration_s=downtime.duration_s,
+        bound=bound_of_duration(downtime),
+    )
+
+
+def _is_pause(index: CaseIndex, downtime: DowntimeRow) -> bool:
+    if downtime.effect != "hung" or downtime.disk_access:
+        return False
+    if downtime.planned or (downtime.ongoing and index.record_of(downtime.guest).pause):
+        return True
+    unpaused = Capability(Aspect.UNPAUSED, downtime.guest)
+    outage = index.outages.during(unpaused, downtime.start.us) if downtime.start else None
+    return outage is not None and outage.effect is Effect.PAUSED

@@ -1,0 +1,224 @@
+"""Relates findings to the outages that they report. Outages form incidents, and their findings explain them."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex
+from pveforensics.findings.failed_capabilities import has_logged_recovery
+from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.incidents.failures import (
+    HARMLESS_CLASSES,
+    failure_time,
+    interrupts_web_interface,
+    is_brief,
+    is_failed_start,
+    is_failure,
+    is_loss_for_guests,
+    is_risk,
+)
+from pveforensics.model import Course, Criticality, FailureHarm, Finding, History
+from pveforensics.model.outages import Aspect, Capability, Depth, Effect, Outage, Outages
+from pveforensics.outages.depths import depth_of, has_stopped_something
+from pveforensics.outages.groups import OutageGroup, find_main_outage, group_outages
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Meaning
+
+_TOGETHER_US = 30 * SECOND
+_LONGEST_PAUSE_US = 12 * HOUR
+"""A repair can wait overnight. After a longer pause, another fault may have been added."""
+_LONGEST_RELAPSE_US = 5 * MINUTE
+"""A failure that begins later than this after a recovery is a new one, although no success may be logged between."""
+
+_ASPECTS_OF_EFFECTS = {"down": Aspect.RUNNING, "hung": Aspect.UNPAUSED, "unreachable": Aspect.REACHABLE}
+_TWICE = (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN)
+
+
+class ReportedOutages:
+    """The groups of outages, and for each outage the findings that report it."""
+
+    def __init__(self, outages: Outages, history: History, findings: Iterable[Finding]) -> None:
+        self._outages = outages
+        self.groups = group_outages(outages, history)
+        self._groups_by_outage = {outage: group for group in self.groups for outage in group.outages}
+        self._by_start = SpanIndex(self._groups_by_outage, lambda outage: (outage.start_us, outage.start_us))
+        relevant = [finding for finding in findings if finding.class_ not in HARMLESS_CLASSES and not is_risk(finding)]
+        self._reported = {finding.id: self._find_outages(finding) for finding in relevant}
+        pairs = [(outage, finding) for finding in relevant for outage in self._reported[finding.id]]
+        self._stated = {finding.id: _stated_among(self._reported[finding.id], finding) for finding in relevant}
+        self._depths = {each.id: _depth(each, self._stated[each.id]) for each in relevant if is_failure(each)}
+        self._reporters = group_by_key((outage, finding) for outage, finding in pairs if is_failure(finding))
+        self._remarked = {outage for outage, finding in pairs if not is_failure(finding)}
+
+    def of_finding(self, finding: Finding) -> Sequence[Outage]:
+        """Return the outages that a finding reports."""
+        return self._reported.get(finding.id, ())
+
+    def reporters_of(self, outage: Outage) -> Sequence[Finding]:
+        """Return the findings that report an outage."""
+        return self._reporters.get(outage, ())
+
+    def is_expected(self, outage: Outage) -> bool:
+        """Return whether the rules know an outage only as harmless, such as a job whose target was shut down."""
+        return outage in self._remarked and outage not in self._reporters
+
+    def findings_of(self, group: OutageGroup) -> list[Finding]:
+        """Return the findings that report any outage of a group."""
+        reporters = (finding for outage in group.outages for finding in self.reporters_of(outage))
+        return list({finding.id: finding for finding in reporters}.values())
+
+    def depth_of(self, finding: Finding) -> Depth | None:
+        """Return the depth of the deepest thing that a finding shows to have stopped, or None if it is only a message."""
+        return self._depths.get(finding.id)
+
+    def main_outages_of(self, failures: Sequence[Finding]) -> list[Outage]:
+        """Return the deepest outages that each of some failures states, or nothing unless each states one."""
+        found = []
+        for failure in failures:
+            stated = self._stated.get(failure.id, ())
+            deepest = find_main_outage(stated)
+            if deepest is None:
+                return []
+            found += (outage for outage in stated if depth_of(outage.capability) is depth_of(deepest.capability))
+        return list(dict.fromkeys(found))
+
+    def find_unexplained(self) -> Iterator[Outage]:
+        """Yield the main outages that no finding states, with those of the same kind in their group."""
+        for group in self.groups:
+            if group.main is None or self.is_expected(group.main):
+                continue
+            depth = depth_of(group.main.capability)
+            if not any(self._accounts_for(finding, group.main) for finding in self.findings_of(group)):
+                alike = (outage for outage in group.outages if depth_of(outage.capability) is depth)
+                yield from filter(has_stopped_something, alike)
+
+    def _accounts_for(self, finding: Finding, main: Outage) -> bool:
+        """Return whether a finding states something as deep as an outage, or has a full storage as its reason."""
+        if main.capability.aspect is Aspect.SPACE and main.capability.name in finding.storages:
+            return True
+        if main in self._stated[finding.id] and self.depth_of(finding) is not Depth.DATA:
+            return True
+        own, depth = self.depth_of(finding), depth_of(main.capability)
+        return own is not None and own is not Depth.DATA and depth is not None and own <= depth
+
+    def pair_findings(self) -> Iterator[tuple[str, str]]:
+        """Yield pairs of IDs that chain the findings of each group of outages."""
+        for group in self.groups:
+            in_order = sorted(
+                self.findings_of(group), key=lambda finding: finding.start.us if finding.start else FOREVER_US
+            )
+            latest = next(iter(in_order), None)
+            for finding in in_order[1:]:
+                if latest and _continues(latest, finding):
+                    yield latest.id, finding.id
+                if latest is None or end_us(finding) >= end_us(latest):
+                    latest = finding
+
+    def _find_outages(self, failure: Finding) -> list[Outage]:
+        """Return the outages that a failure observed itself, or that what it names was in at its time."""
+        at = failure_time(failure)
+        named = (*map(Capability.parse, failure.needs_working), *_named_capabilities(failure))
+        sought = [(seen.capability, seen.at.us) for seen in failure.observations if seen.effect]
+        sought += ((capability, at.us) for capability in named if at)
+        found = [self._outages.during(capability, at_us) for capability, at_us in sought]
+        if failure.end is None and (at is None or at.meaning is Meaning.OUTPUT):
+            # Collected state shows that the last outage is not over.
+            found += map(self._outages.unrecovered, named)
+        own = [outage for outage in dict.fromkeys(filter(None, found)) if outage in self._groups_by_outage]
+        return [*(own or self._simultaneous_outages(failure)), *self._guests_lost_with_node(failure)]
+
+    def _guests_lost_with_node(self, failure: Finding) -> Iterator[Outage]:
+        """Yield the downtimes that began when a node ended. Only output may show that end, which no observer reads."""
+        near = self._by_start.around(failure.start, _TOGETHER_US) if failure.is_node_end and failure.start else ()
+        downtimes = (outage for outage in near if outage.capability.aspect is Aspect.RUNNING)
+        yield from (down for down in downtimes if down.effect is Effect.DOWN and down.node in failure.nodes[:1])
+
+    def _simultaneous_outages(self, failure: Finding) -> list[Outage]:
+        """Return the outages that began and ended together with the messages of a failure, on one of its nodes."""
+        start, end = failure.start, failure.end
+        if start is None or end is None or end.us - start.us < MINUTE or not is_failure(failure):
+            return []
+        near = (outage for outage in self._by_start.around(start, _TOGETHER_US) if outage.node in failure.nodes)
+        return [outage for outage in near if abs(outage.until_us - end.us) <= _TOGETHER_US]
+
+
+def _named_capabilities(failure: Finding) -> Iterator[Capability]:
+    """Yield what a failure can have stopped according to its class and effect. This also works for a stored report."""
+    for node in failure.nodes:
+        yield from _capabilities_on_node(failure, node)
+    # A daemon that cannot do its work may also fail to start.
+    unable = (needed for needed in map(Capability.parse, failure.needs_working) if needed.aspect is Aspect.WORK)
+    yield from (Capability(Aspect.SERVICE, work.name, work.node) for work in unable)
+    yield from (Capability(aspect, guest) for aspect in _aspects_of_guests(failure) for guest in failure.guests)
+
+
+def _capabilities_on_node(failure: Finding, node: str) -> Iterator[Capability]:
+    unnamed = {
+        Aspect.PRESENT: failure.is_node_end,
+        Aspect.QUORUM: failure.class_ == "quorum_loss",
+        Aspect.WEB: interrupts_web_interface(failure),
+        Aspect.REACHABLE: _cuts_off(failure),
+    }
+    yield from (Capability(aspect, node=node) for aspect, fits in unnamed.items() if fits)
+    for name in failure.storages if failure.class_ == "storage_failure" else ():
+        yield from (Capability(aspect, name, node) for aspect in (Aspect.STORAGE, Aspect.SPACE))
+    if failure.is_about("service"):
+        yield from (Capability(aspect, failure.subject_name, node) for aspect in (Aspect.SERVICE, Aspect.WORK))
+
+
+def _cuts_off(failure: Finding) -> bool:
+    return failure.class_ == "network_failure" and failure.impact.effect == "unreachable"
+
+
+def _aspects_of_guests(failure: Finding) -> Iterator[Aspect]:
+    if aspect := _ASPECTS_OF_EFFECTS.get(failure.impact.effect):
+        yield aspect
+    if failure.class_ == "stuck_lock":
+        yield Aspect.UNLOCKED
+    is_request = failure.class_ in ("task_failure", "stuck_lock") and failure.traits.interrupts != "backups"
+    is_kill = failure.class_ == "resource_exhaustion"
+    if is_request or is_kill or is_failed_start(failure):
+        yield from (Aspect.RUNNING, Aspect.UNPAUSED)
+    if failure.traits.harm in _TWICE:
+        yield from (Aspect.RUNNING, Aspect.REACHABLE)  # The first instance seemed to be down.
+
+
+def _stated_among(reported: Sequence[Outage], finding: Finding) -> list[Outage]:
+    """Return the outages that stopped something and that a finding is about, as opposed to merely logged during."""
+    named = {*map(Capability.parse, finding.needs_working), *_named_capabilities(finding)}
+    stated = [outage for outage in reported if outage.capability in named and has_stopped_something(outage)]
+    if finding.course is Course.EVENT:
+        # A daemon that hangs logs nothing until it is killed.
+        return [outage for outage in stated if outage.capability.aspect is not Aspect.WORK]
+    return stated
+
+
+def _depth(failure: Finding, stated: Iterable[Outage]) -> Depth | None:
+    depths = (_declared_depth(failure), *(depth_of(outage.capability) for outage in stated))
+    deepest = min((depth for depth in depths if depth is not None), default=None)
+    # No guest depends on a storage that holds only backups or ISO images, so its loss weighs like that of a service.
+    has_no_disks = deepest is Depth.STORAGE and not failure.guests and failure.criticality.rank < Criticality.HIGH.rank
+    return Depth.SERVICE if has_no_disks else deepest
+
+
+def _declared_depth(failure: Finding) -> Depth | None:
+    """Return the depth of what a rule says has stopped. An undated excerpt and a rule of a user have no observer."""
+    if failure.traits.harm in _TWICE:
+        return Depth.DATA
+    if failure.is_node_end:
+        return Depth.NODE if is_loss_for_guests(failure) else None
+    if is_loss_for_guests(failure):
+        return Depth.QUORUM if failure.class_ == "quorum_loss" else Depth.STORAGE
+    if is_brief(failure):
+        return None
+    if _cuts_off(failure):
+        return Depth.UPLINK
+    return Depth.GUEST if failure.impact.effect in _ASPECTS_OF_EFFECTS else None
+
+
+def _continues(earlier: Finding, later: Finding) -> bool:
+    """Return whether a failure followed another soon. A guest that started in between has a new fault."""
+    if later.start is None:
+        return True
+    if is_failed_start(earlier) and earlier.recovered_by and earlier.recovered_by.us < later.start.us:
+        return False
+    longest_pause_us = _LONGEST_RELAPSE_US if has_logged_recovery(earlier) else _LONGEST_PAUSE_US
+    return start_us(later) - end_us(earlier) <= longest_pause_us

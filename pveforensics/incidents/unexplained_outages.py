@@ -1,0 +1,62 @@
+"""Gives each outage that no rule accounts for a finding, so that it becomes an incident whatever its cause.
+
+The rules that read the `outage` states know no fault. They only supply the words and the first checks.
+"""
+
+from collections.abc import Iterator
+
+from pveforensics.findings.detect import add_later_findings
+from pveforensics.incidents.reported_outages import ReportedOutages
+from pveforensics.model import ClosedBy, Facts, History, Interval, Verdicts
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.outages import Outage
+from pveforensics.outages.depths import depth_of
+from pveforensics.outages.fold import outages_of
+from pveforensics.rulepack import RulePack
+from pveforensics.rulepack.clauses import Rule, StateClause
+
+_SUBJECT = "outage"
+
+
+def reads_outages(rule: Rule) -> bool:
+    """Return whether the first step of a rule is one of the states that this module derives."""
+    clause = rule.find[0].clause
+    return isinstance(clause, StateClause) and any(state.startswith(f"{_SUBJECT}.") for state in clause.states)
+
+
+def report_unexplained_outages(verdicts: Verdicts, history: History, facts: Facts, pack: RulePack) -> Verdicts:
+    """Return the verdicts with a finding for each main outage that none of them states."""
+    reported = ReportedOutages(outages_of(history), history, verdicts.findings)
+    states = [state for outage in reported.find_unexplained() for state in _describe(outage)]
+    if not states:
+        return verdicts
+    return add_later_findings(list(filter(reads_outages, pack.rules)), states, verdicts, facts, pack)
+
+
+def _describe(outage: Outage) -> Iterator[Interval]:
+    """Yield an outage as a state that is named after its depth, such as `outage.storage`."""
+    depth = depth_of(outage.capability)
+    if depth is None:
+        return
+    resource = outage.resource
+    is_guest = resource.kind is ResourceKind.GUEST
+    guests = dict.fromkeys(guest for failure in outage.failures for guest in failure.guests)
+    fields = {
+        "capability": str(outage.capability),
+        "aspect": outage.capability.aspect.value,
+        "effect": outage.effect.value,
+        "basis": "inferred" if outage.failures[0].is_inferred else "logged",
+        "name": resource.name,
+        "unit": resource.name if resource.kind is ResourceKind.SERVICE else "",
+        "guests": resource.name if is_guest else " ".join(guests),
+        "closed_by": _closed_by(outage),
+    }
+    subject = f"{_SUBJECT}:{resource.name}@{outage.node}"
+    yield Interval(subject, depth.name.lower(), outage.failures[0].at, outage.end, fields, outage.evidence)
+
+
+def _closed_by(outage: Outage) -> ClosedBy:
+    end = outage.end
+    if end is None:
+        return ClosedBy.NOTHING
+    return ClosedBy.LAST_MESSAGE if end.meaning.is_earliest else ClosedBy.BACK

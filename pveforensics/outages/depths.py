@@ -1,0 +1,49 @@
+"""Decides which outages stopped something, and how much depends on each."""
+
+from pveforensics.model.outages import Aspect, Capability, Depth, Outage
+from pveforensics.timebase import MINUTE
+
+_OF_ASPECTS = {
+    Aspect.PRESENT: Depth.NODE,
+    Aspect.QUORUM: Depth.QUORUM,
+    Aspect.PMXCFS: Depth.PMXCFS,
+    Aspect.STORAGE: Depth.STORAGE,
+    Aspect.SPACE: Depth.STORAGE,
+    Aspect.UNLOCKED: Depth.LOCK,
+    Aspect.RUNNING: Depth.GUEST,
+    Aspect.UNPAUSED: Depth.GUEST,
+    Aspect.REACHABLE: Depth.GUEST,
+    Aspect.SERVICE: Depth.SERVICE,
+    Aspect.WORK: Depth.SERVICE,
+    Aspect.WEB: Depth.SERVICE,
+    Aspect.QDEVICE: Depth.SERVICE,
+    Aspect.BACKUP: Depth.JOB,
+    Aspect.BACKUPS: Depth.JOB,
+    Aspect.JOB: Depth.JOB,
+}
+_OF_UNITS = {"corosync": Depth.QUORUM, "pve-cluster": Depth.PMXCFS}
+
+_ALWAYS_COUNT = (Aspect.PRESENT, Aspect.RUNNING, Aspect.SPACE, Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB)
+"""One failure of these has done its harm. The others bridge a short interruption."""
+_SHORTEST_US = MINUTE
+
+
+def depth_of(capability: Capability) -> Depth | None:
+    """Return the depth of a capability, or None for one that only helps to tell when another failure ended."""
+    match capability.aspect:
+        case Aspect.REACHABLE if not capability.name:
+            return Depth.UPLINK
+        case Aspect.STORAGE if not capability.node:
+            return None  # Each node has an outage of its own.
+        case Aspect.SERVICE if capability.name in _OF_UNITS:
+            return _OF_UNITS[capability.name]
+    return _OF_ASPECTS.get(capability.aspect)
+
+
+def has_stopped_something(outage: Outage) -> bool:
+    """Return whether an outage is more than a passing message: it lasts, is known to have lasted, or did harm at once."""
+    if outage.capability.aspect in _ALWAYS_COUNT or outage.is_open:
+        return True
+    proof = outage.worked_again
+    known_until_us = proof.at.us if proof and proof.dates_recovery else outage.last_sign_us
+    return known_until_us - outage.start_us >= _SHORTEST_US

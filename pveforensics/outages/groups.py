@@ -1,0 +1,110 @@
+"""Groups the outages that overlap and depend on each other. One event gives one group, whatever its cause."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
+
+from msgspec import Struct
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex
+from pveforensics.model import History
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.outages import Aspect, Depth, Effect, Observation, Outage, Outages
+from pveforensics.outages.depths import depth_of, has_stopped_something
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
+
+_LEAD_US = 30 * SECOND
+"""Each observer has a timeout of its own, so an effect can be seen this long before its cause."""
+_SAME_END_US = MINUTE
+
+
+class OutageGroup(Struct, frozen=True, eq=False):
+    """Outages that are one event. `main` is the deepest that stopped something, or None if all were passing."""
+
+    main: Outage | None
+    outages: tuple[Outage, ...]
+
+
+def group_outages(outages: Outages, history: History) -> list[OutageGroup]:
+    """Return the groups of all observed outages. Each outage is in exactly one."""
+    ranked = (own for capability, own in outages.observed.items() if depth_of(capability) is not None)
+    every = sorted((outage for own in ranked for outage in own), key=lambda outage: outage.start_us)
+    members = {outage: [outage] for outage in every}
+    for one, other in (*_dependent_pairs(every, history), *_simultaneous_pairs(every)):
+        smaller, larger = sorted((members[one], members[other]), key=len)
+        if smaller is not larger:
+            larger += smaller
+            members.update(dict.fromkeys(smaller, larger))
+    groups = group_by_key((id(members[outage]), outage) for outage in every)
+    return [OutageGroup(find_main_outage(group), tuple(group)) for group in groups.values()]
+
+
+def find_main_outage(outages: Sequence[Outage]) -> Outage | None:
+    """Return the deepest outage that stopped something. Of equally deep ones, it is the first."""
+    counted = filter(has_stopped_something, outages)
+    return min(counted, key=lambda outage: (depth_of(outage.capability), outage.start_us), default=None)
+
+
+def _dependent_pairs(outages: Sequence[Outage], history: History) -> Iterator[tuple[Outage, Outage]]:
+    """Yield each outage with those of the things that it needed when it failed."""
+    by_site = group_by_key((site, outage) for outage in outages for site in _sites_of(outage))
+    in_effect: Mapping[str, SpanIndex[Outage]] = {
+        site: SpanIndex(own, lambda outage: (outage.start_us - _LEAD_US, outage.until_us))
+        for site, own in by_site.items()
+    }
+    for effect in outages:
+        for failure in effect.failures:
+            sites = {failure.node or effect.capability.node, *_sites_of(effect)} & in_effect.keys()
+            causes = (cause for site in sorted(sites) for cause in in_effect[site].around(failure.at))
+            yield from ((cause, effect) for cause in causes if _needs(failure, cause, history))
+
+
+def _sites_of(outage: Outage) -> list[str]:
+    """Return where others can meet an outage: on its node, at its guest, or at its storage on any node."""
+    resource = outage.resource
+    if resource.kind is ResourceKind.GUEST:
+        return [resource.name]
+    sites = [outage.capability.node] if outage.capability.node else []
+    return [*sites, f"storage:{resource.name}"] if resource.kind is ResourceKind.STORAGE else sites
+
+
+def _needs(failure: Observation, cause: Outage, history: History) -> bool:
+    """Return whether what failed needed the resource of an outage that was in effect where it failed."""
+    effect = failure.capability
+    if cause.resource.kind is effect.resource.kind and cause.resource.name == effect.resource.name:
+        # A guest can be backed up while it is down, and its backups can fail while it runs.
+        aspects = {effect.aspect, cause.capability.aspect}
+        return Aspect.BACKUP not in aspects or Aspect.UNLOCKED in aspects
+    match depth_of(cause.capability):
+        case Depth.NODE:
+            return effect.aspect in (Aspect.RUNNING, Aspect.QUORUM)
+        case Depth.UPLINK:
+            return effect.aspect in (Aspect.REACHABLE, Aspect.QUORUM, Aspect.QDEVICE, Aspect.STORAGE)
+        case Depth.QUORUM:
+            return failure.effect is Effect.CANNOT_START or effect.aspect in (Aspect.PRESENT, Aspect.PMXCFS)
+        case Depth.PMXCFS:
+            return failure.effect is Effect.CANNOT_START or depth_of(effect) is Depth.SERVICE
+        case Depth.STORAGE:
+            return _uses_storage(failure, cause.capability.name, history)
+    return cause.capability.aspect is Aspect.QDEVICE and effect.aspect is Aspect.QUORUM
+
+
+def _uses_storage(failure: Observation, storage: str, history: History) -> bool:
+    effect = failure.capability
+    if effect.aspect is Aspect.BACKUP:
+        return effect.name == f"{effect.resource.name}:{storage}"
+    if effect.aspect in (Aspect.RUNNING, Aspect.UNPAUSED):
+        return storage in (history.storages_at(effect.name, failure.at) or ())
+    return effect.aspect is Aspect.WORK  # pvestatd waits for each storage in turn.
+
+
+def _simultaneous_pairs(outages: Sequence[Outage]) -> Iterator[tuple[Outage, Outage]]:
+    """Yield the outages of one capability that began and ended together, such as those of the nodes on one switch."""
+    shared = (outage for outage in outages if outage.resource.kind is not ResourceKind.GUEST)
+    for alike in group_by_key((outage.capability.aspect, outage) for outage in shared).values():
+        for earlier, later in pairwise(alike):
+            have_ended = FOREVER_US not in (earlier.until_us, later.until_us)
+            is_same_end = have_ended and abs(later.until_us - earlier.until_us) <= _SAME_END_US
+            is_job = depth_of(later.capability) is Depth.JOB
+            if is_same_end and not is_job and later.start_us - earlier.start_us <= _LEAD_US:
+                yield earlier, later

@@ -1,0 +1,175 @@
+"""Whether a node could be reached. No line says so, but unrelated peers behind one uplink do not fail together."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex, span_of_times
+from pveforensics.diagnosis.cut_off_guests import GuestsBehindPorts
+from pveforensics.diagnosis.network_restarts import last_restart
+from pveforensics.history.actions.logins import logins_at
+from pveforensics.history.episodes import is_stopping
+from pveforensics.history.nodes.states import NodeCondition, state_at
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import LAPSED_AT, Evidence, Interval
+from pveforensics.model.outages import Aspect, Capability, Effect, Observation
+from pveforensics.outages.observers.states import failed, worked
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.collected.interfaces import network_of, parse_ip
+from pveforensics.setup.dated import setup_of
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
+
+_TOGETHER_US = MINUTE
+"""Each peer has a timeout of its own, so their losses are logged up to this far apart."""
+_RETRY_US = 30 * SECOND
+"""A peer that is polled fails for the last time up to this long before it answers again."""
+_POLLED_TYPES = ("nfs", "cifs", "pbs", "iscsi")
+"""pvestatd contacts the servers of these storages in each round, so it would log their loss."""
+
+
+class _LostPeer(NamedTuple):
+    """A period in which a node had no contact with an address. `is_end_logged` is False if errors merely stopped."""
+
+    kind: str
+    address: str
+    start: Instant
+    end: Instant | None
+    is_end_logged: bool
+    evidence: tuple[Evidence, ...]
+
+
+def observe_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield the periods in which a node lost all its peers behind one interface, and the restarts of its network."""
+    guests = GuestsBehindPorts(view, configuration_of_view(view), intervals)
+    by_node = group_by_key((state.node, state) for state in intervals if state.start)
+    for node in view.nodes:
+        reachable = Capability(Aspect.REACHABLE, node=node)
+        if restart := last_restart(view, node):
+            lines = restart.event.evidence[:1]
+            yield replace(failed(reachable, Effect.UNREACHABLE, restart.stopped, restart.started), evidence=lines)
+            yield worked(reachable, restart.started, lines)
+        losses = _find_lost_peers(view, node, by_node[node])
+        for uplink, behind in group_by_key((_uplink_to(view, node, loss.address), loss) for loss in losses).items():
+            for together in _lost_together(view, node, uplink, behind) if uplink else ():
+                yield from _of_dead_uplink(reachable, uplink, together, guests)
+
+
+def _uplink_to(view: TimelineIndex, node: str, address: str) -> str:
+    ip = parse_ip(address)
+    stanza = network_of(view, node).interface_to(ip) if ip else None
+    return stanza.name if stanza else ""
+
+
+def _find_lost_peers(view: TimelineIndex, node: str, states: Sequence[Interval]) -> Iterator[_LostPeer]:
+    """Yield the losses of cluster nodes, storage servers, the QDevice and the time source."""
+    for state in states:
+        if state.start is None:
+            continue
+        end = state.end or (Instant(int(state.fields[LAPSED_AT])) if LAPSED_AT in state.fields else None)
+        is_end_logged = state.fields.get("ended") == "up"
+        for address in _addresses_of(view, state):
+            yield _LostPeer(state.subject_kind, address, state.start, end, is_end_logged, state.evidence[:1])
+    offline: dict[str, tuple[Instant, tuple[Evidence, ...]]] = {}
+    for at, event in view.dated_events(node, "time.source"):
+        source = event.fields.get("source", "")
+        if event.fields.get("state") == "offline":
+            offline.setdefault(source, (at, event.evidence[:1]))
+        elif source in offline:
+            since, lines = offline.pop(source)
+            yield _LostPeer("time", source, since, at, is_end_logged=True, evidence=lines)
+
+
+def _addresses_of(view: TimelineIndex, state: Interval) -> Sequence[str]:
+    """Return the addresses whose loss a state reports. A server that refuses a request has still answered."""
+    if state.qualified_state == "link.down":
+        _, peer, number = state.link
+        members = (member for member in setup_of(view).members(state.start) if member.name == peer)
+        return [address for member in members for link, address in enumerate(member.addresses) if str(link) == number]
+    if state.qualified_state == "storage.offline" and not state.fields.get("how"):
+        storages = setup_of(view).storages_on(state.node, state.start)
+        names = state.fields.get("ids", "").split()
+        return [server for storage in storages if storage.id in names for server in storage.servers]
+    return _qdevice_host(view, state.node) if state.qualified_state == "qdevice.lost" else ()
+
+
+def _qdevice_host(view: TimelineIndex, node: str) -> Sequence[str]:
+    host = view.setting(node, "quorum.device.net.host")
+    return (host,) if host else ()
+
+
+def _lost_together(
+    view: TimelineIndex, node: str, uplink: str, losses: Sequence[_LostPeer]
+) -> Iterator[Sequence[_LostPeer]]:
+    """Yield the sets of losses that began together, are of several kinds and left no peer behind the uplink."""
+    if len({loss.kind for loss in losses}) < 2:
+        return
+    by_start = SpanIndex(losses, lambda loss: span_of_times(loss.start))
+    covered_us = -FOREVER_US
+    for first in sorted(losses, key=lambda loss: loss.start):
+        if first.start.us <= covered_us or is_stopping(view, node, first.start):
+            continue
+        running = _running_peers(view, node, first.start)
+        near = by_start.touching(first.start.us, first.start.us + _TOGETHER_US)
+        together = [loss for loss in near if loss.kind != "link" or loss.address in running]
+        lost = {loss.address for loss in together}
+        expected = {address for address in running if _uplink_to(view, node, address) == uplink}
+        is_independent = len(lost) > 1 and len({loss.kind for loss in together}) > 1
+        if is_independent and lost >= expected and not _has_client_connected(view, node, uplink, together):
+            covered_us = first.start.us + _TOGETHER_US
+            yield together
+
+
+def _running_peers(view: TimelineIndex, node: str, at: Instant) -> set[str]:
+    """Return the addresses whose loss a node would log. A peer that was itself down says nothing about the network."""
+    setup = setup_of(view)
+    others = (member for member in setup.members(at) if member.name != node)
+    running = (
+        member for member in others if state_at(view, member.name, at.plus(1)).condition is not NodeCondition.DOWN
+    )
+    polled = (storage for storage in setup.storages_on(node, at) if storage.type in _POLLED_TYPES)
+    return {
+        *(address for member in running for address in member.addresses),
+        *(server for storage in polled if not storage.disabled for server in storage.servers),
+        *_qdevice_host(view, node),
+    }
+
+
+def _has_client_connected(view: TimelineIndex, node: str, uplink: str, losses: Sequence[_LostPeer]) -> bool:
+    start = min(loss.start for loss in losses)
+    end = _end_of(losses)
+    last_us = end.us - _RETRY_US if end else FOREVER_US
+    during = (login for login in logins_at(view, node, start.us, last_us) if start.us < login.start.us < last_us)
+    return any(_uplink_to(view, node, login.address) == uplink for login in during)
+
+
+def _end_of(losses: Sequence[_LostPeer]) -> Instant | None:
+    """Return when the first peer answered again, or the last error of one whose errors stopped well before that."""
+    ends: Mapping[bool, Sequence[Instant]] = group_by_key((loss.is_end_logged, loss.end) for loss in losses if loss.end)
+    answer = min(ends[True], default=None)
+    last_error = min(ends[False], default=None)
+    if last_error is None or (answer and answer.us <= last_error.us + _RETRY_US):
+        return answer
+    is_still_lost = any(loss.end is None for loss in losses)
+    return None if is_still_lost and answer is None else last_error.meant_as(Meaning.LAST_LINE)
+
+
+def _of_dead_uplink(
+    reachable: Capability, uplink: str, losses: Sequence[_LostPeer], guests: GuestsBehindPorts
+) -> Iterator[Observation]:
+    start = min(loss.start for loss in losses)
+    end = _end_of(losses)
+    if end and end.us <= max(loss.start.us for loss in losses):
+        return  # The losses did not overlap.
+    first_of_kinds = {loss.kind: loss for loss in sorted(losses, key=lambda loss: loss.start, reverse=True)}
+    lines = tuple(
+        line for loss in sorted(first_of_kinds.values(), key=lambda loss: loss.start) for line in loss.evidence
+    )
+    behind = guests.fields_of(Interval(f"node:{reachable.node}", "cut_off", start, end), uplink).get("guests", "")
+    sids = tuple(behind.split())
+    for capability in (reachable, *(Capability(Aspect.REACHABLE, sid) for sid in sids)):
+        failure = replace(failed(capability, Effect.UNREACHABLE, start, end), evidence=lines, node=reachable.node)
+        yield replace(failure, is_open=end is None, guests=sids, is_inferred=True)
+        if end:
+            yield worked(capability, end)

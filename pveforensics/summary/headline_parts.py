@@ -1,0 +1,74 @@
+"""A part of a headline together with the facts that it states, so that no decision has to read its words."""
+
+from collections.abc import Iterable, Sequence
+
+from msgspec import Struct
+
+from pveforensics.model import Finding, ImpactRow, Phrase
+from pveforensics.summary.times import Sentence
+
+MOST_WORDS = 30
+
+
+class StatedFacts(Struct, frozen=True):
+    """What the top of the first screen says about the end of the logs, so that the status need not repeat it.
+
+    These are the IDs of the failures said to persist, the guests said to be unavailable, and the nodes said to be absent.
+    """
+
+    findings: frozenset[str] = frozenset()
+    guests: frozenset[str] = frozenset()
+    nodes: frozenset[str] = frozenset()
+
+    def __or__(self, other: "StatedFacts") -> "StatedFacts":
+        return StatedFacts(self.findings | other.findings, self.guests | other.guests, self.nodes | other.nodes)
+
+
+class HeadlinePart(Struct, frozen=True):
+    """The words of a headline or of one of its sentences, and what they say about the end of the logs."""
+
+    sentence: Sentence = ()
+    stated: StatedFacts = StatedFacts()
+
+    def __add__(self, other: "HeadlinePart") -> "HeadlinePart":
+        return HeadlinePart((*self.sentence, *other.sentence), self.stated | other.stated)
+
+    def followed_by(self, text: str) -> "HeadlinePart":
+        """Return the statement with more words that state no further fact."""
+        return HeadlinePart((*self.sentence, Phrase(text)), self.stated)
+
+
+def first_that_fits(options: Sequence[HeadlinePart], most_words: int) -> HeadlinePart:
+    """Return the first option with at most this many words, or else the last one."""
+    return next((option for option in options if count_headline_words(option.sentence) <= most_words), options[-1])
+
+
+def stated_by_failures(failures: Iterable[Finding]) -> StatedFacts:
+    """Return what a sentence states if it says that these failures persist."""
+    findings: set[str] = set()
+    guests: set[str] = set()
+    nodes: set[str] = set()
+    for failure in failures:
+        findings.add(failure.id)
+        stops_guests = failure.impact.effect in ("down", "hung") or failure.class_ == "guest_stopped"
+        if stops_guests and failure.headline.about == "guests":
+            guests.update(failure.guests)
+        if failure.headline.node_state or failure.class_ == "node_lost":
+            nodes.update(failure.nodes)
+    return StatedFacts(frozenset(findings), frozenset(guests), frozenset(nodes))
+
+
+def stated_by_rows(rows: Iterable[ImpactRow]) -> StatedFacts:
+    """Return what a sentence states if it gives the outcome of these guests."""
+    lasting = (row for row in rows if row.ongoing and (row.effect == "down" or row.disk_access))
+    return StatedFacts(guests=frozenset(row.guest for row in lasting))
+
+
+def plain_text(sentence: Iterable[Phrase]) -> str:
+    """Return the text of a sentence without its emphasis."""
+    return "".join(phrase.text for phrase in sentence)
+
+
+def count_headline_words(sentence: Iterable[Phrase]) -> int:
+    """Return the number of words that a sentence takes of the headline."""
+    return len(plain_text(sentence).split())

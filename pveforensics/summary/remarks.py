@@ -1,0 +1,358 @@
+"""The candidates for the second sentence of a headline: the guests, what persists, or what else explains the failure."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.incidents.causes.certainty import doubt_about
+from pveforensics.incidents.causes.root_cause import Explanation
+from pveforensics.incidents.failures import (
+    REQUIREMENT_RULE,
+    is_failed_start,
+    role_of_requirement,
+)
+from pveforensics.incidents.impact.impact_level import find_threats_to_data
+from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
+from pveforensics.incidents.linking.grouping import daemon_family
+from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import CONFIRMED, Course, Criticality, Ending, Finding, ImpactRow, Phrase, join_names
+from pveforensics.model.wording import (
+    list_guests,
+    list_nodes,
+    name_guests,
+)
+from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
+from pveforensics.summary.failure_clause import is_one_outage
+from pveforensics.summary.headline_parts import HeadlinePart, StatedFacts, stated_by_failures, stated_by_rows
+from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
+from pveforensics.summary.quotes import quote_log
+from pveforensics.timebase import SECOND
+
+_OLD_DATA_S = 3600
+"""From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
+
+
+def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
+    """Return the sentences that are worth more than the reason: guests are still down, or data is lost or in danger."""
+    impact = incident.impact
+    urgent = remarks_on_guests(logs, incident) if any(map(is_grave, impact)) else []
+    # Data that can still be saved matters more than a downtime that is over.
+    if find_threats_to_data(incident.ongoing) and not _has_old_data(impact):
+        urgent += _remaining_failure(logs, incident)
+    elif urgent:
+        urgent += _slight_loss_in_brief(_rows_that_add_news(incident.view, impact))
+    return urgent
+
+
+def remark_on_failed_recovery(logs: LogContext, incident: AssessedIncident) -> HeadlinePart | None:
+    """Return why HA could not start the guests of a node that went down, unless only other guests are still down."""
+    failures = incident.failed_recoveries
+    if not failures or doubt_about(failures[0]) or doubt_about(incident.view.head):
+        return None
+    still_down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down"}
+    if still_down and still_down.isdisjoint(guest for failure in failures for guest in failure.guests):
+        return None
+    worst = failures[0]
+    reason = f" because {worst.headline.because}" if worst.headline.because else ""
+    is_state = worst.course is not Course.EVENT and worst in incident.ongoing
+    sentence = as_sentence(describe(failures, logs, is_state=is_state) + reason)
+    return _remark(sentence, stated_by_failures(failures if is_state else ()))
+
+
+def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
+    """Return the sentences on the affected guests, the fullest first."""
+    return [*_blocked_guests(logs, incident), *_kept_down(incident), *_impact_options(incident.view, incident.impact)]
+
+
+def remarks_on_present(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
+    """Return the sentences on what is still wrong, other than guests."""
+    return [*_absent_nodes(incident), *_remaining_failure(logs, incident)]
+
+
+def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, spare: int) -> Iterator[HeadlinePart]:
+    """Yield the other candidates, the best first. `spare` is the number of words that the first sentence leaves."""
+    view = incident.view
+    yield from _next_obstacle(view)
+    yield from _failed_start(logs, view)
+    yield from _ha_failure(logs, incident)
+    yield from _sibling_daemons(view)
+    if not repeats:
+        yield from downtime_in_brief(incident.impact)
+    yield from _explanations(view, incident.cause.reason, spare)
+    if repeats:
+        yield _remark(f"This happened {repeats} in these logs.", strong=False)
+    consequence = view.head.headline.consequence
+    # A consequence that names one node would be read as that of the whole group.
+    if consequence and all(other.headline.consequence == consequence for other in view.group):
+        yield _remark(as_sentence(consequence), strong=False)
+    yield from _failed_operation(logs, incident)
+    yield from _guests_on_storage(incident)
+
+
+def _remark(sentence: str, stated: StatedFacts | None = None, *, strong: bool = True) -> HeadlinePart:
+    return HeadlinePart((Phrase(f" {sentence}", strong=strong),), stated or StatedFacts())
+
+
+def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
+    """Yield the sentence on guests, then without their names, and without the age of their data."""
+    rows = _rows_that_add_news(view, rows)
+    # The story says why a guest stays down.
+    described = [replace(row, stays_down="") if row.ongoing else row for row in rows]
+    stated = stated_by_rows(next(iter(group_by_outcome(rows)), ()))
+    for most_names in (3, 1):
+        for sentence in describe_impact(described, most_names)[:1]:
+            yield _remark(sentence, stated)
+    yield from (_remark(sentence, stated) for sentence in _affected_in_brief(rows))
+    # The impact table gives the age, so a small one need not displace the cause.
+    is_slightly_old = all(row.end and 0 < (row.data_age_s or 0) < _OLD_DATA_S for row in rows)
+    if rows and is_slightly_old:
+        source = "an older replica" if len(rows) == 1 else "older replicas"
+        yield _remark(f"{list_guests(row.guest for row in rows)} restarted from {source}.")
+
+
+def downtime_in_brief(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
+    """Yield the number of guests that were down, if all are back with their data."""
+    if len(rows) > 1 and all(row.effect == "down" and row.end and not row.data_age_s for row in rows):
+        yield _remark(f"{len(rows):,} guests were down.")
+
+
+def _slight_loss_in_brief(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
+    """Yield the shortest sentences on a finished outage in which some of the guests lost a few writes."""
+    rolled_back = [row.guest for row in rows if row.data_age_s]
+    if not rolled_back or _has_old_data(rows) or any(row.ongoing for row in rows):
+        return
+    down = [row for row in rows if row.effect == "down"]
+    loss = f"{list_guests(rolled_back, 1)} lost recent writes"
+    if len(down) > len(rolled_back):
+        yield _remark(f"{len(down):,} guests were down, and {loss}.")
+    yield _remark(f"{loss}.")
+
+
+def _affected_in_brief(rows: Sequence[ImpactRow]) -> Iterator[str]:
+    """Yield the shortest sentences on guests that lost their storage, for a headline that has a long reason."""
+    if rows and all(row.disk_access for row in rows):
+        verb = "affects" if all(row.ongoing for row in rows) else "affected"
+        for most_names in (3, 1):
+            yield f"This {verb} {list_guests((row.guest for row in rows), most_names)}."
+
+
+def _guests_on_storage(incident: AssessedIncident) -> Iterator[HeadlinePart]:
+    """Yield the guests with disks on the failed storage, where the logs show no effect on them."""
+    head = incident.view.head
+    guests = {row.guest for row in incident.impact if row.observed == "on_storage"}.intersection(head.guests)
+    if guests and head.class_ == "storage_failure":
+        yield _remark(f"{list_guests(guests, 3)} {'uses' if len(guests) == 1 else 'use'} this storage.", strong=False)
+
+
+def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
+    """Yield the repaired fault because of which a node did not start its guests at boot."""
+    later = incident.later_fault
+    down = [row for row in incident.impact if row.ongoing]
+    if later is None or later.id in logs.ongoing or {row.stays_down for row in down} != {"start_at_boot_failed"}:
+        return
+    subject = f"{list_guests(row.guest for row in down)} {'is' if len(down) == 1 else 'are'}"
+    fault = in_mid_sentence(describe([later], logs), logs.nodes)
+    yield _remark(f"{subject} still down because {fault}.", stated_by_rows(down))
+
+
+def _kept_down(incident: AssessedIncident) -> Iterator[HeadlinePart]:
+    """Yield the guests that are still down after the loss of a node, with the reason or with the lost writes."""
+    down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down" and not row.presumed}
+    if not down or not incident.view.head.is_node_end:
+        return
+    # A second instance, and data that is old or can still be saved, matter more than a guest that needs a start.
+    has_run_twice = any(row.restart == "doubled" for row in incident.impact)
+    if not (has_run_twice or _has_old_data(incident.impact) or find_threats_to_data(incident.ongoing)):
+        stated = stated_by_rows(incident.impact)
+        yield from (_remark(sentence, stated) for sentence in _sentences_on_guests_down(incident, down))
+
+
+def _sentences_on_guests_down(incident: AssessedIncident, down: set[str]) -> Iterator[str]:
+    subject = f"{list_guests(down, 1)} {'is' if len(down) == 1 else 'are'}"
+    undecided = sum(row.undecided for row in incident.impact)
+    if undecided and len(down) > 1:
+        subject = f"At least {subject}"
+        yield f"{subject} still down, and {undecided:,} more may be."
+    if rolled_back := {row.guest for row in incident.impact if row.data_age_s}:
+        others = list_guests(rolled_back) if len(rolled_back) == 1 else f"{len(rolled_back):,}"
+        for ending in (f", and {others} lost recent writes", f", and {others} lost writes", ""):
+            yield f"{subject} still down{ending}."
+        return
+    for reason in _reasons_to_stay_down(incident, down):
+        yield f"{subject} still down {reason}."
+
+
+def _reasons_to_stay_down(incident: AssessedIncident, down: set[str]) -> Iterator[str]:
+    if all(row.stays_down == "no_onboot" for row in incident.impact if row.guest in down):
+        singular, plural = REASONS_TO_STAY_DOWN["no_onboot"]
+        yield f"because {singular if len(down) == 1 else plural}"
+    findings = (*incident.obstacles, *incident.view.findings)
+    for obstacle in (finding for finding in findings if down.issubset(finding.guests)):
+        if role_of_requirement(obstacle) == "cause" and not doubt_about(obstacle):
+            yield f"because {obstacle.headline.reason}"
+        elif obstacle.class_ == "stuck_lock" and obstacle in incident.ongoing:
+            yield "and locked"
+
+
+def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequence[ImpactRow]:
+    """Return the impact rows that the second sentence of the headline can mention without repeating the first.
+
+    A guest that the first sentence already names is left out, unless its row adds a downtime that has ended.
+    """
+    about = view.head.headline.about
+    named = {guest for finding in view.group for guest in finding.guests}
+    # A sentence about nodes, a disk, or a thing that several guests share is taken to name no guest.
+    is_shared_thing = about == "thing" and len(named) > 1
+    if about == "nodes" or is_shared_thing or view.head.is_about("disk"):
+        return rows
+    if view.head.impact.effect == "data_lost":  # The first sentence has the age of the data.
+        return [row for row in rows if row.guest not in named or not row.data_age_s]
+    return [row for row in rows if row.guest not in named or _adds_to_name(row, view.group)]
+
+
+def _adds_to_name(row: ImpactRow, group: Sequence[Finding]) -> bool:
+    """Return whether a row has lost data, a disk that was lost with a storage, or a downtime that no finding states."""
+    if row.disk_access or row.end is None:
+        return bool(row.disk_access)
+    if row.data_age_s:
+        return True
+    first = group[0]
+    has_same_end = first.end is not None and abs(row.end.us - first.end.us) <= SECOND
+    if row.effect == "hung":
+        return len(first.guests) == 1 and first.end is not None and row.end > first.end and not has_same_end
+    has_same_start = bool(row.start and first.start and abs(row.start.us - first.start.us) <= SECOND)
+    return row.effect == "down" and not (has_same_start and has_same_end and is_one_outage(group))
+
+
+def is_grave(row: ImpactRow) -> bool:
+    """Return whether a guest is still down or was restarted with old data."""
+    return bool(row.data_age_s) or (row.ongoing and row.effect == "down")
+
+
+def _has_old_data(impact: Sequence[ImpactRow]) -> bool:
+    return any((row.data_age_s or 0) >= _OLD_DATA_S for row in impact)
+
+
+def _absent_nodes(incident: AssessedIncident) -> Iterator[HeadlinePart]:
+    """Yield the sentence on the nodes that went down and have not returned."""
+    head = incident.view.head
+    if incident.absent_nodes and head.is_node_end and head.course is Course.EVENT:
+        verb = "has" if len(incident.absent_nodes) == 1 else "have"
+        absent = StatedFacts(nodes=frozenset(incident.absent_nodes))
+        yield _remark(f"{list_nodes(incident.absent_nodes)} {verb} not rejoined the cluster.", absent)
+
+
+def _sibling_daemons(view: IncidentView) -> Iterator[HeadlinePart]:
+    """Yield the other OSDs, or instances of a unit, that failed like the one in the first sentence."""
+    head = view.head
+    family = daemon_family(head)
+    if not family or head.headline.about != "thing":
+        return
+    named = {finding.subject for finding in view.group}
+    others = (finding for finding in view.problems if finding.rule == head.rule and finding.subject not in named)
+    names = {other.subject: other.headline.subject for other in others if daemon_family(other) == family}
+    if names:
+        yield _remark(f"The same happened to {join_names(list(names.values()), 3)}.")
+
+
+def _next_obstacle(view: IncidentView) -> Iterator[HeadlinePart]:
+    """Yield what else would stop a start once the stated cause is corrected."""
+    for obstacle in view.findings:
+        if role_of_requirement(obstacle) == "next" and obstacle is not view.head:
+            yield _remark(f"Also, {obstacle.headline.reason}.", strong=False)
+
+
+def _failed_start(logs: LogContext, view: IncidentView) -> Iterator[HeadlinePart]:
+    """Yield the guests that could not start during a storage failure, where the logs do not show their downtime."""
+    starts = [task for task in view.problems if task.class_ == "task_failure" and is_failed_start(task)]
+    if starts and view.head.class_ == "storage_failure":
+        group = [task for task in starts if task.nodes == starts[0].nodes]
+        yield _remark(as_sentence(describe(group, logs)))
+
+
+def _worst_ha_failures(view: IncidentView) -> list[Finding]:
+    effects = {link.effect for link in view.incident.links}
+    followed = (finding for finding in view.problems if finding.id in effects and finding not in view.group)
+    serious = (finding for finding in followed if finding.criticality.rank >= Criticality.HIGH.rank)
+    failures = (finding for finding in serious if finding.class_ == "ha_failure" and not _restates(finding, view.head))
+    worst = max(failures, key=weigh_finding, default=None)
+    return [finding for finding in view.problems if is_same_failure(worst, finding)] if worst else []
+
+
+def _restates(effect: Finding, head: Finding) -> bool:
+    """Return whether an effect only repeats that the guests of an explained main failure are down."""
+    is_same_outcome = effect.impact.effect == head.impact.effect == "down"
+    is_same_guests = head.headline.about == "guests" and set(effect.guests) <= set(head.guests)
+    return is_same_outcome and is_same_guests and bool(head.headline.because)
+
+
+def _persists(incident: AssessedIncident, failure: Finding) -> bool:
+    """Return whether a failure is ongoing, or its guests are all still down and nothing shows its end."""
+    if failure in incident.ongoing:
+        return True
+    down = {row.guest for row in incident.impact if row.ongoing}
+    is_over = failure.recovered_by is not None or failure.ending is Ending.RECOVERY
+    return bool(failure.guests) and down.issuperset(failure.guests) and not is_over
+
+
+def _remaining_group(incident: AssessedIncident) -> list[Finding]:
+    reason = incident.cause.reason
+    stated = (reason.finding if reason else None, incident.later_fault if incident.is_led_by_later_fault else None)
+    others = [failure for failure in incident.aftermath if failure not in stated]
+    worst = max(others, key=weigh_finding, default=None)
+    if worst is None or worst.criticality.rank < Criticality.MEDIUM.rank:
+        return []
+    return [failure for failure in others if is_same_failure(worst, failure)]
+
+
+def _failed_operation(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
+    """Yield the incident's only failed task, such as a backup, unless the first sentence has a task or a reason."""
+    tasks = [problem for problem in incident.view.problems if problem.class_ == "task_failure"]
+    is_explained = incident.view.head.class_ == "task_failure" or incident.cause.reason is not None
+    if len(tasks) == 1 and not is_explained and tasks[0].confidence >= CONFIRMED:
+        yield _remark(as_sentence(describe(tasks, logs)), strong=False)
+
+
+def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[HeadlinePart]:
+    """Yield the reason that a service stated for its failure, where the first sentence names only that failure."""
+    cause = explanation.finding
+    if cause is None or cause.class_ != "service_failure":
+        return
+    if cause.headline.because and explanation.clause.startswith(cause.headline.because):
+        return
+    if cause.headline.because:
+        yield _remark(f"The service failed because {name_guests(cause.headline.because)}.", strong=False)
+    elif cause.headline.detail and (quote := quote_log(cause.headline.detail, spare)):
+        yield _remark(quote, strong=False)
+
+
+def _ha_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
+    """Yield the worst serious thing that HA did, or failed to do, after the main failure."""
+    group = _worst_ha_failures(incident.view)
+    if not group:
+        return
+    persists = all(_persists(incident, finding) for finding in group)
+    is_state = persists and bool(write_clause(group, "present", logs))
+    yield _remark(as_sentence(describe(group, logs, is_state=persists)), stated_by_failures(group if is_state else ()))
+
+
+def _remaining_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
+    """Yield the worst failure that persists, where the first sentence is about one that does not."""
+    group = _remaining_group(incident)
+    if group and (clause := write_clause(group, "present", logs)):
+        yield _remark(as_sentence(clause), stated_by_failures(group))
+
+
+def _explanations(view: IncidentView, explanation: Explanation | None, spare: int) -> Iterator[HeadlinePart]:
+    """Yield a known bug, a quote from the log, and the reason that a service gave for its failure."""
+    headline = view.head.headline
+    cause = explanation.finding if explanation else None
+    if known := headline.known or (cause.headline.known if cause else ""):
+        yield _remark(as_sentence(known), strong=False)
+    is_named = cause is not None and cause.rule == REQUIREMENT_RULE
+    may_quote = bool(headline.detail) and len(view.group) == 1 and not is_named
+    if may_quote and (quote := quote_log(headline.detail, spare, has_reason=bool(headline.because))):
+        yield _remark(quote, strong=False)
+    if explanation is not None and not headline.detail:
+        yield from _why_service_failed(explanation, spare)

@@ -1,0 +1,8 @@
+id: check-job-still-fails
+steps:
+  - role: check
+    text: Check that the job still fails, because the bundle does not show that.
+    on: "{source}"
+    command: pvesr status --guest {vmid}
+    expect: "`FailCount` is above 0."
+    otherwise: Stop, because the job works again.
