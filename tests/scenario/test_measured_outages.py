@@ -1,0 +1,72 @@
+"""The table of outages and the leading incident agree with what a probe measured from outside the nodes."""
+
+import pytest
+from invariants import find_contradictions
+from measured_recordings import EPISODES, episode_archive
+from shared_cases import shared_case
+
+from pveforensics.case.document import make_document
+from pveforensics.report.terminal import terminal_summary
+
+TOLERANCE_S = 20
+"""pvestatd polls every 10 s, and corosync needs about as long to notice a loss."""
+LOOSEST_BOUND_S = 120
+
+
+def agrees(edge, bound, measured):
+    """Return whether a time is close to the measured one, or is a bound on its right side."""
+    error_s = edge.us / 1e6 - measured.timestamp()
+    if abs(error_s) <= TOLERANCE_S:
+        return True
+    is_on_right_side = error_s < 0 if bound == "earliest" else bound == "latest" and error_s > 0
+    return is_on_right_side and abs(error_s) <= LOOSEST_BOUND_S
+
+
+def leading_rows(case):
+    return [row for row in case.outages if row.incident == case.summary.incident]
+
+
+@pytest.mark.parametrize("name", EPISODES)
+def test_each_measured_outage_is_in_the_leading_incident_with_its_times(name):
+    rows = leading_rows(shared_case(episode_archive(name)))
+    for measured in EPISODES[name].outages:
+        own = [row for row in rows if row.subject == measured.subject and row.end.us / 1e6 > measured.start.timestamp()]
+        assert own, measured
+        assert agrees(own[0].start, own[0].start_bound, measured.start), (measured, own[0])
+        assert agrees(own[-1].end, own[-1].end_bound, measured.end), (measured, own[-1])
+
+
+@pytest.mark.parametrize("name", EPISODES)
+def test_the_incident_is_dated_by_its_main_outage_and_is_over(name):
+    episode, case = EPISODES[name], shared_case(episode_archive(name))
+    main = next(
+        row for row in leading_rows(case) if row.subject == episode.main and row.start.us > case.summary.at.us - 10**9
+    )
+    assert abs(case.summary.at.seconds_since(main.start)) <= 1
+    assert case.summary.status == episode.status
+    assert [repair.procedure for repair in case.repairs if repair.stage != "leftovers"] == []
+    assert find_contradictions(case) == []
+
+
+def test_only_the_guests_that_the_probe_lost_are_listed():
+    for name, episode in EPISODES.items():
+        listed = {row.guest for row in shared_case(episode_archive(name)).impact if row.has_known_effect}
+        assert listed <= {outage.subject for outage in episode.outages}, name
+
+
+def test_a_guest_behind_a_dead_uplink_has_the_times_of_that_outage_as_an_inference():
+    rows = {row.subject: row for row in leading_rows(shared_case(episode_archive("switch-reboots")))}
+    uplink, guest = rows["node:hv2"], rows["vm:101"]
+    assert (guest.effect, guest.basis) == ("unreachable", "inferred")
+    assert (guest.start.us, guest.end.us) == (uplink.start.us, uplink.end.us)
+
+
+def test_a_qdevice_that_is_retried_during_a_boot_is_no_incident():
+    case = shared_case(episode_archive("wrong-guest-stopped"))
+    assert [finding.criticality for finding in case.findings if finding.rule == "qdevice-lost"] == ["info", "info"]
+    assert {incident.category for incident in case.summary.incidents} <= {"planned", "risk"}
+
+
+def test_the_terminal_lists_what_was_unavailable():
+    screen = terminal_summary(make_document(shared_case(episode_archive("switch-reboots"))), width=120)
+    assert "Quorum on hv1" in screen

@@ -1,0 +1,84 @@
+"""An incident begins with what stopped working. Set OUTAGE_SEEDS to a larger number for a longer run."""
+
+import datetime
+import os
+import random
+
+import pytest
+from drill_recordings import archive_of
+from measured_recordings import EPISODES, episode_archive
+from outage_properties import (
+    analyze_recording,
+    as_lines_of,
+    guests_of_leader,
+    leader_of,
+    lines_about_failure,
+    lost_without_rules,
+    pack_without_faults,
+    passing_messages,
+    remove_lines,
+    unpack,
+)
+from shared_cases import shared_case
+
+SEEDS = range(int(os.environ.get("OUTAGE_SEEDS", "4")))
+REPAIRED_DRILLS = [
+    "backup-lock-removed",
+    "bind-mount-source-recreated",
+    "busy-snapshot-unlocked",
+    "hosts-entry-corrected-by-reboot",
+    "iso-ejected-after-startall",
+    "pmxcfs-not-started-at-boot",
+    "replica-rebuilt",
+    "restored-guest-replica-renamed",
+]
+"""These have their journals as text, from which lines can be removed."""
+FAILURES = [name for name, episode in EPISODES.items() if episode.status == "recovered"]
+
+
+def repairs_of(case):
+    """Return the procedures that repair something. Those that save data or undo a precaution are always due."""
+    return {repair.procedure for repair in case.repairs if repair.stage not in ("data", "leftovers")}
+
+
+@pytest.mark.parametrize(
+    "archive", [*map(episode_archive, FAILURES), archive_of("power-cut")], ids=lambda path: path.name
+)
+def test_without_rules_an_incident_loses_only_its_cause_and_advice(archive):
+    bare = analyze_recording(archive, pack_without_faults())
+    assert list(lost_without_rules(shared_case(archive), bare)) == []
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_what_works_is_not_repaired_whichever_lines_are_missing(seed, tmp_path):
+    chance = random.Random(seed)
+    name = chance.choice(REPAIRED_DRILLS)
+    bundle = unpack(archive_of(name), tmp_path / "bundle")
+    full = analyze_recording(bundle)
+    places = lines_about_failure(full)
+    remove_lines(bundle, set(chance.sample(places, chance.randint(1, len(places)))))
+    reduced = analyze_recording(bundle)
+    assert repairs_of(reduced) <= repairs_of(full), name
+    assert reduced.summary.status in ("recovered", "no_failure"), name
+
+
+def test_a_replica_is_not_replaced_once_its_job_works_although_an_error_names_no_job(tmp_path):
+    bundle = unpack(archive_of("restored-guest-replica-renamed"), tmp_path)
+    (log,) = bundle.glob("pve1/var/log/pve/tasks/*/*:vzmigrate:*")
+    log.write_text("".join(line for line in log.read_text().splitlines(keepends=True) if "job 201-0" not in line))
+    case = analyze_recording(bundle)
+    assert repairs_of(case) == set()
+    assert (case.summary.status, leader_of(case).kind) == ("recovered", "no-common-snapshot")
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_a_message_displaces_no_later_outage(seed, tmp_path):
+    chance = random.Random(seed)
+    name = chance.choice(["qdevice-dead-in-maintenance", "switch-reboots"])
+    rule, example = chance.choice(passing_messages())
+    first = EPISODES[name].outages[0].start - datetime.timedelta(seconds=chance.randint(60, 90))
+    bundle = unpack(episode_archive(name), tmp_path)
+    (bundle / "hv1/var/log/daemon.log").write_text(as_lines_of("hv1", example, first))
+    full, case = shared_case(episode_archive(name)), analyze_recording(bundle)
+    assert (leader_of(case).kind, leader_of(case).start) == (leader_of(full).kind, leader_of(full).start), rule
+    assert (case.summary.status, guests_of_leader(case)) == (full.summary.status, guests_of_leader(full)), rule
