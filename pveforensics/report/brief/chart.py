@@ -7,7 +7,7 @@ from pveforensics.report.brief.content import BriefStep
 from pveforensics.report.brief.rows import BriefRow
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.drawing.action_marks import ActionMark, spread_marks
-from pveforensics.report.drawing.canvas import NARROW, Canvas, TimeAxis, plan_axis
+from pveforensics.report.drawing.canvas import NARROW, Canvas, plan_axis
 from pveforensics.report.phrases import time_us
 from pveforensics.timebase import FOREVER_US
 
@@ -22,8 +22,6 @@ class BriefChart(NamedTuple):
     marks: dict[int, tuple[float, float]]
     """The time of each step, and where its number is. Close numbers are moved apart."""
     ticks: list[tuple[float, str]]
-    breaks: list[tuple[float, float]]
-    """The start and the width of each part that is not to scale."""
 
 
 def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: ReportClock) -> BriefChart | None:
@@ -33,8 +31,7 @@ def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: Repo
         return None
     dated = ((number, time_us(step.at)) for number, step in enumerate(steps, 1))
     marks = [ActionMark(us, number, "") for number, us in dated if us is not None]
-    axis = _plan_axis(rows, marks)
-    canvas = Canvas(NARROW, (row.subject for row in rows), axis.window, clock, axis.breaks)
+    canvas = Canvas(NARROW, (row.cells.what for row in rows), _window(rows, marks), clock)
 
     def percent(x: float) -> float:
         return round(100 * (x - canvas.margin) / (canvas.width - canvas.margin), 1)
@@ -48,12 +45,11 @@ def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: Repo
         bars={number: stretch(span) for number, span in spans.items()},
         marks={mark.number: (percent(canvas.x(mark.us)), percent(x)) for mark, x in zip(marks, positions, strict=True)},
         ticks=[(percent(tick.x), tick.label) for tick in canvas.ticks() if tick.label],
-        breaks=list(map(stretch, axis.breaks)),
     )
 
 
-def _plan_axis(rows: Sequence[BriefRow], marks: Sequence[ActionMark]) -> TimeAxis:
-    """Return the axis. A bar that has not ended reaches its edge."""
+def _window(rows: Sequence[BriefRow], marks: Sequence[ActionMark]) -> tuple[int, int]:
+    """Return the period of the axis, all of which is to scale. A bar that has not ended reaches its edge."""
     times = [*(edge for row in rows for edge in row.span or ()), *(mark.us for mark in marks)]
     is_ongoing = any(row.is_ongoing and row.span for row in rows)
-    return plan_axis(times, max(times) if is_ongoing else FOREVER_US)
+    return plan_axis(times, max(times) if is_ongoing else FOREVER_US).window

@@ -9,7 +9,7 @@ from pveforensics.case import schema
 from pveforensics.model import CauseBasis, IncidentCategory, NarrativeRole, Purpose, Status, join_names
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
-from pveforensics.report.brief.rows import BriefRow, select_rows
+from pveforensics.report.brief.rows import select_rows
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.action_marks import style_of
@@ -66,7 +66,9 @@ class Brief:
         self.near = time_us(incident.start or incident.end)
         self.clock = report.clock if self._is_lead or self.near is None else report.clock.for_day(self.near)
         self.status = incident.status if self._is_failure and not self._guest else report.summary.status
-        self.rows: Sequence[BriefRow] = select_rows(report, self._id, private) if self._id else ()
+        table = report.unavailable(self._id)
+        self.rows = select_rows(table, report.end_of_logs)
+        self.omitted_rows = len(table) - len(self.rows)
         self._response = response_section(self._without_steps_for_others(incident), _MOST_STEPS)
 
     def _select_impact(self) -> list[schema.ImpactRow]:
@@ -136,7 +138,7 @@ class Brief:
     @property
     def impact_text(self) -> str:
         """What is known about the guests, unless the table or an alert says that."""
-        if not self._is_failure or any(row.is_guest for row in self.rows) or any(self.alerts):
+        if not self._is_failure or any(row.cells.is_of_guests for row in self.rows) or any(self.alerts):
             return ""
         return " ".join(self._texts([self._incident.impact_reason]))
 

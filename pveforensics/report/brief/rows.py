@@ -1,51 +1,44 @@
-"""The rows of "What was unavailable" in the brief."""
+"""Selects the rows of "What was unavailable" for the brief, and gives each its bar."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
-from pveforensics.case import schema
-from pveforensics.model.wording import count_words, guest_label
-from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.content import ReportContent
-from pveforensics.report.guest_groups import GuestGroup, group_guests
-from pveforensics.report.impact_table import impact_cells, worst_first
-from pveforensics.report.phrases import time_us
+from pveforensics.report.impact_table import ONGOING, UNKNOWN
+from pveforensics.report.unavailable import UnavailableCells
+
+_MOST_ROWS = 12
 
 
 class BriefRow(NamedTuple):
-    """The cells of a row, and its bar in the chart. `state` is the CSS class of the bar."""
+    """A row of the table. `span` is the period of its bar, if both of its ends are known."""
 
-    subject: str
-    effect: str
-    start: str
-    until: str
-    duration: str
+    cells: UnavailableCells
     span: tuple[int, int] | None
-    state: str
-    is_ongoing: bool
-    is_guest: bool
+
+    @property
+    def is_ongoing(self) -> bool:
+        """Whether the outage lasts at the end of the logs."""
+        return self.cells.until == ONGOING
+
+    @property
+    def style(self) -> str:
+        """The CSS class of the bar. That of a guest stands out, because a customer notices it."""
+        if self.cells.is_planned:
+            return "planned"
+        return "down" if self.cells.is_of_guests else "supporting"
 
 
-def select_rows(report: ReportContent, incident: str, private: Anonymizer) -> list[BriefRow]:
-    """Return the guests whose outage is known. Many are grouped by what happened to them."""
-    known = [row for row in report.impacts[incident] if row.effect not in ("unknown", "data_lost")]
-    rows = [_group_row(report, group) for group in group_guests(known)]
-    rows = rows or [_guest_row(report, row) for row in worst_first(known)]
-    return [row._replace(effect=private.prose(row.effect)) for row in rows]
+def select_rows(table: Sequence[UnavailableCells], end_of_logs: int | None) -> list[BriefRow]:
+    """Return the guests first. Of too many rows, those that have ended and are not about guests are left out."""
+    by_need = sorted(table, key=lambda cells: (cells.until != ONGOING, not cells.is_of_guests))
+    shown = [cells for cells in table if cells in by_need[:_MOST_ROWS]]
+    shown.sort(key=lambda cells: not cells.is_of_guests)
+    return [BriefRow(cells, _span(cells, end_of_logs)) for cells in shown]
 
 
-def _guest_row(report: ReportContent, row: schema.ImpactRow) -> BriefRow:
-    cells = impact_cells(row)
-    start, end = time_us(row.start), report.end_of_logs if row.ongoing else time_us(row.end)
-    span = None if start is None or end is None else (start, end)
-    state = "down" if row.effect in ("down", "hung") else "degraded"
-    label = guest_label(row.guest, row.name)
-    return BriefRow(label, cells.effect, cells.start, cells.until, cells.duration, span, state, row.ongoing, True)
-
-
-def _group_row(report: ReportContent, group: GuestGroup) -> BriefRow:
-    """Return the row of the guest that was out longest, as that of its whole group."""
-    longest = _guest_row(report, max(group.rows, key=lambda row: row.duration_s or 0))
-    if len(group.rows) == 1:
-        return longest
-    subject = count_words(len(group.rows), "guest")
-    return longest._replace(subject=subject, effect=group.outcome.title, duration=f"Longest: {longest.duration}")
+def _span(cells: UnavailableCells, end_of_logs: int | None) -> tuple[int, int] | None:
+    start = cells.times[0] if cells.times else None
+    if start is None or UNKNOWN in (cells.start, cells.until):
+        return None
+    end = end_of_logs if cells.until == ONGOING else cells.times[-1]
+    return None if end is None else (start, max(start, end))

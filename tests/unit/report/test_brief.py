@@ -122,9 +122,14 @@ def test_other_incidents_are_left_out_but_one_that_lasts_is_not_denied():
 
 
 def test_hundreds_of_guests_are_grouped_and_lost_data_and_lasting_outages_are_stated():
-    page = brief_html(report_with_guests(400))
+    report = report_with_guests(400)
+    fields = ("incident", "effect", "start", "end", "ongoing", "duration_s")
+    outages = [
+        schema.OutageRow(subject=row.guest, **{key: getattr(row, key) for key in fields}) for row in report.impact
+    ]
+    page = brief_html(replace(report, outages=outages))
     assert len(page) < 30_000
-    assert page.count("<tr") < 12
+    assert re.findall(r'scope="row">.*?(\d+) guests', page) == ["300", "100"]
     assert "100 guests lost data" in text_of(page)
     assert re.search(r"Still affected: VM \d+", text_of(page))
 
