@@ -71,7 +71,7 @@ class ReportedOutages:
 
     def main_outages_of(self, failures: Sequence[Finding]) -> list[Outage]:
         """Return the deepest outages that each of some failures states, or nothing unless each states one."""
-        found = []
+        found: list[Outage] = []
         for failure in failures:
             stated = self._stated.get(failure.id, ())
             deepest = find_main_outage(stated)

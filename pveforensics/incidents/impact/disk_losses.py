@@ -33,7 +33,7 @@ def find_disk_losses(
     by_line = group_by_key(
         ((line.path, line.line), position) for position, fault in enumerate(faults) for line in fault.evidence
     )
-    losses: list[Finding] = []
+    losses: list[tuple[str, DiskLoss]] = []
     for finding in findings:
         if finding.class_ in ("storage_failure", "hardware_error"):
             cited = {position for line in finding.evidence for position in by_line.get((line.path, line.line), ())}
