@@ -14,7 +14,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, History, Interval
 from pveforensics.model.actions import NETWORKING
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.interfaces import NodeNetwork, network_of
+from pveforensics.setup.collected.interfaces import LiveInterface, NodeNetwork, network_of
 from pveforensics.setup.dependencies.guest_networks import network_devices
 from pveforensics.setup.dependencies.node_defects import is_in_this_boot
 from pveforensics.setup.parts import Guest, bridge_of, port_names
@@ -74,11 +74,7 @@ def _lost_ports(
     end = start.end if start else listed
     if end is None or not 0 < end.us - restart.stopped.us <= HOUR:
         return
-    for key in network_devices(guest):
-        bridge = bridge_of(guest.options[key])
-        port = next((network.live[name] for name in port_names(guest.vmid, key) if name in network.live), None)
-        if port is None or port.master != bridge or last_port_message(view, guest.node, port.name):
-            continue
+    for bridge, port in _silently_attached_ports(view, guest):
         subject = f"bridge:{bridge}@{guest.node}"
         fields = {"bridge": bridge, "guest": guest.sid, "restarted": _UNIT}
         if start and record.was_running_at(restart.stopped) and record.node_at(restart.stopped) == guest.node:
@@ -88,6 +84,16 @@ def _lost_ports(
             lines = distinct_lines(*restart.event.evidence[:1], network.live[bridge].evidence, port.evidence)
             shown = end.meant_as(Meaning.OUTPUT)
             yield Interval(subject, "lost_guest", restart.stopped, shown, fields | {"closed_by": ClosedBy.DUMP}, lines)
+
+
+def _silently_attached_ports(view: TimelineIndex, guest: Guest) -> Iterator[tuple[str, LiveInterface]]:
+    """Yield each port of a guest that is on its bridge now, with that bridge, unless the kernel has logged its moves."""
+    live = network_of(view, guest.node).live
+    for key in network_devices(guest):
+        bridge = bridge_of(guest.options[key])
+        port = next((live[name] for name in port_names(guest.vmid, key) if name in live), None)
+        if port and port.master == bridge and not last_port_message(view, guest.node, port.name):
+            yield bridge, port
 
 
 @remembered

@@ -65,9 +65,7 @@ class IncidentView:
         self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
         self.weights = {finding.id: self._weigh(finding) for finding in self.problems}
         self.depth = min(depths.values(), default=None)
-        # Where only a service or a job was out, a message can say more, such as that a watchdog will expire.
-        is_shallow = self.depth is None or self.depth >= Depth.SERVICE
-        deepest = [each for each in self.problems if is_shallow or depths.get(each.id) is self.depth]
+        deepest = _deepest(self.problems, depths)
         heaviest = max(deepest, key=lambda each: (self.weights[each.id], each.confidence, -start_us(each)))
         self.head = self._main_failure(heaviest)
         self.group = [each for each in self.problems if is_same_failure(self.head, each)]
@@ -180,6 +178,15 @@ class IncidentView:
         # A service that stays down matters less than the other nodes that its failure took down.
         ended_others = finding.class_ == "service_failure" and any(end.id in effects for end in self._node_ends)
         return (bool(finding.nodes) and ended_nodes.issuperset(finding.nodes)) or ended_others
+
+
+def _deepest(problems: Sequence[Finding], depths: Mapping[str, Depth]) -> Sequence[Finding]:
+    """Return the problems that stopped the most.
+
+    Where only a service or a job was out, a message can say more, such as that a watchdog will expire.
+    """
+    depth = min((depths[problem.id] for problem in problems if problem.id in depths), default=Depth.JOB)
+    return problems if depth >= Depth.SERVICE else [each for each in problems if depths.get(each.id) is depth]
 
 
 def _has_recovered_by(failure: Finding, at_us: int) -> bool:

@@ -112,12 +112,14 @@ def _with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant |
 def _join_overlaps(rows: Iterable[OutageRow]) -> Iterator[OutageRow]:
     """Yield one row where several capabilities of a subject were out at once. The longest says the most."""
     for alike in group_by_key((row.subject, row) for row in rows).values():
-        current, *later = sorted(alike, key=lambda row: (row.start.us if row.start else 0, row.effect != Effect.DOWN))
+        current, *later = sorted(alike, key=lambda row: row.start.us if row.start else 0)
         for row in later:
             is_within = current.end is None or (row.end is not None and row.end.us <= current.end.us)
             if not is_within:
                 yield current
                 current = row
+            elif row.effect == Effect.DOWN and (row.duration_s or 0) >= (current.duration_s or 0) - _RESTART_S:
+                current = replace(current, effect=row.effect)  # Its other errors only follow from that.
         yield current
 
 

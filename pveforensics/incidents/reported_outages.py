@@ -23,6 +23,8 @@ from pveforensics.outages.groups import OutageGroup, find_main_outage, group_out
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Meaning
 
 _TOGETHER_US = 30 * SECOND
+_FENCE_US = 3 * MINUTE
+"""HA fences a lost node within this time."""
 _LONGEST_PAUSE_US = 12 * HOUR
 """A repair can wait overnight. After a longer pause, another fault may have been added."""
 _LONGEST_RELAPSE_US = 5 * MINUTE
@@ -43,8 +45,9 @@ class ReportedOutages:
         relevant = [finding for finding in findings if finding.class_ not in HARMLESS_CLASSES and not is_risk(finding)]
         self._reported = {finding.id: self._find_outages(finding) for finding in relevant}
         pairs = [(outage, finding) for finding in relevant for outage in self._reported[finding.id]]
-        self._stated = {finding.id: _stated_among(self._reported[finding.id], finding) for finding in relevant}
-        self._depths = {each.id: _depth(each, self._stated[each.id]) for each in relevant if is_failure(each)}
+        failures = list(filter(is_failure, relevant))
+        self._stated = {failure.id: _stated_among(self._reported[failure.id], failure) for failure in failures}
+        self._depths = {failure.id: _depth(failure, self._stated[failure.id]) for failure in failures}
         self._reporters = group_by_key((outage, finding) for outage, finding in pairs if is_failure(finding))
         self._remarked = {outage for outage, finding in pairs if not is_failure(finding)}
 
@@ -127,9 +130,18 @@ class ReportedOutages:
 
     def _guests_lost_with_node(self, failure: Finding) -> Iterator[Outage]:
         """Yield the downtimes that began when a node ended. Only output may show that end, which no observer reads."""
-        near = self._by_start.around(failure.start, _TOGETHER_US) if failure.is_node_end and failure.start else ()
-        downtimes = (outage for outage in near if outage.capability.aspect is Aspect.RUNNING)
-        yield from (down for down in downtimes if down.effect is Effect.DOWN and down.node in failure.nodes[:1])
+        at = failure.start or failure.end
+        if not failure.is_node_end or at is None:
+            return
+        for outage in self._by_start.touching(
+            at.us - (_TOGETHER_US if failure.start else _FENCE_US), at.us + _FENCE_US
+        ):
+            first = outage.failures[0]
+            is_downtime = outage.capability.aspect is Aspect.RUNNING and outage.effect is Effect.DOWN
+            # HA's order to fence a guest names no node.
+            is_fenced = not outage.node and first.at.meaning is Meaning.FENCE_ORDER
+            if is_downtime and (is_fenced or outage.node in failure.nodes[:1]):
+                yield outage
 
     def _simultaneous_outages(self, failure: Finding) -> list[Outage]:
         """Return the outages that began and ended together with the messages of a failure, on one of its nodes."""

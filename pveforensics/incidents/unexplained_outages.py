@@ -9,7 +9,7 @@ from pveforensics.findings.detect import add_later_findings
 from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.model import ClosedBy, Facts, History, Interval, Verdicts
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.model.outages import Outage
+from pveforensics.model.outages import Aspect, Outage
 from pveforensics.outages.depths import depth_of
 from pveforensics.outages.fold import outages_of
 from pveforensics.rulepack import RulePack
@@ -59,4 +59,6 @@ def _closed_by(outage: Outage) -> ClosedBy:
     end = outage.end
     if end is None:
         return ClosedBy.NOTHING
-    return ClosedBy.LAST_MESSAGE if end.meaning.is_earliest else ClosedBy.BACK
+    # The failure of a guest is an event. Its downtime is the guest's own, and ends only with a proven start.
+    is_event = outage.capability.aspect is Aspect.RUNNING
+    return ClosedBy.LAST_MESSAGE if is_event or end.meaning.is_earliest else ClosedBy.BACK

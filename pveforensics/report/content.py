@@ -123,7 +123,7 @@ class ReportContent:
             (key, incident) for incident in doc.incidents for key in incident.findings
         )
         self.lead_id = doc.summary.incident or ""
-        self.lead = self.summaries.get(doc.summary.incident) if doc.summary.incident else None
+        self.lead = self.summaries.get(self.lead_id)
         self.timelines = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
         self.outages = group_by_key((row.incident or "", row) for row in doc.outages or ())

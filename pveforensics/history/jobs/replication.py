@@ -125,7 +125,8 @@ def _reports_of_failures(view: TimelineIndex, node: str) -> Iterator[tuple[Insta
     for event in events:
         if event.kind in (FAILED, *REFUSED):
             yield event.at, event
-        elif failure := _JOB_ERROR.search(event.text):
+        # A job that waits for the migration of its guest has not failed.
+        elif event.kind != "replication.guest_busy" and (failure := _JOB_ERROR.search(event.text)):
             yield event.at, replace(event, kind=FAILED, fields=failure.groupdict())
 
 

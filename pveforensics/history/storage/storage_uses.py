@@ -90,7 +90,7 @@ def _impact_of_outage(
         guests = _users(view, ids, outage)
         off = {sid: since for sid in guests if (since := _off_since(shutdowns.get(sid, ()), outage))}
         yield _guests_on_storages(view, guests, records, outage, off) | {"guest_io": _io_on_storage(outage)}
-        yield {"stalled": " ".join(guest.sid for guest in guests.values() if _has_stalled(view, guest, outage))}
+        yield {"stalled": " ".join(_stalled_guests(view, guests.values(), outage))}
     backup_targets = {job.id: job.scope.storage for job in setup.backup_jobs(outage.start).or_else(()) if job.id}
     if serves := _other_uses(enabled, backup_targets):
         yield {"serves": serves}
@@ -203,6 +203,10 @@ def _io_on_storage(outage: Interval) -> str:
     if fields["kind"] == "lvmthin":
         return "unwritable" if fields["how"] in ("full", "metadata", "readonly") else ""
     return "blocked" if fields["kind"] in _BLOCKING_KINDS or fields["how"] == "suspended" else ""
+
+
+def _stalled_guests(view: TimelineIndex, guests: Iterable[Guest], outage: Interval) -> list[str]:
+    return [guest.sid for guest in guests if _has_stalled(view, guest, outage)]
 
 
 def _has_stalled(view: TimelineIndex, guest: Guest, outage: Interval) -> bool:

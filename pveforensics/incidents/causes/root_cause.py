@@ -203,8 +203,8 @@ def find_failed_recoveries(view: IncidentView) -> list[Finding]:
     """Return the worst way in which HA failed to start the guests that went down with the node of the main failure."""
     if not view.head.is_node_end:
         return []
-    effects = view.look_up(reach_all((end.id for end in view.group), view.effects_of))
-    of_ha = (effect for effect in effects if effect.class_ in HA_CLASSES and effect.guests)
+    later = (problem for problem in view.problems if start_us(problem) >= start_us(view.head) or not view.head.start)
+    of_ha = (problem for problem in later if problem.class_ in HA_CLASSES and problem.guests)
     failures = [each for each in of_ha if each.impact.effect == "down" or _is_lasting_fault_of_ha(each)]
     worst = max(failures, key=weigh_finding, default=None)
     return [failure for failure in view.problems if is_same_failure(worst, failure)] if worst else []

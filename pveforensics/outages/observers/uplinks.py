@@ -103,7 +103,7 @@ def _lost_together(
     view: TimelineIndex, node: str, uplink: str, losses: Sequence[_LostPeer]
 ) -> Iterator[Sequence[_LostPeer]]:
     """Yield the sets of losses that began together, are of several kinds and left no peer behind the uplink."""
-    if len({loss.kind for loss in losses}) < 2:
+    if not _are_independent(losses):
         return
     by_start = SpanIndex(losses, lambda loss: span_of_times(loss.start))
     covered_us = -FOREVER_US
@@ -115,10 +115,14 @@ def _lost_together(
         together = [loss for loss in near if loss.kind != "link" or loss.address in running]
         lost = {loss.address for loss in together}
         expected = {address for address in running if _uplink_to(view, node, address) == uplink}
-        is_independent = len(lost) > 1 and len({loss.kind for loss in together}) > 1
-        if is_independent and lost >= expected and not _has_client_connected(view, node, uplink, together):
+        if _are_independent(together) and lost >= expected and not _has_client_connected(view, node, uplink, together):
             covered_us = first.start.us + _TOGETHER_US
             yield together
+
+
+def _are_independent(losses: Sequence[_LostPeer]) -> bool:
+    """Return whether several hosts of several kinds were lost, which have no reason to fail together."""
+    return len({loss.address for loss in losses}) > 1 and len({loss.kind for loss in losses}) > 1
 
 
 def _running_peers(view: TimelineIndex, node: str, at: Instant) -> set[str]:

@@ -7,6 +7,8 @@ course: outage
 headline:
   subject: "{guests}"
   says: "{outage.fields.effect}"
+  since: "has been paused or hung"
+  now: "is paused or hung"
   nodes_after: "on"
   recovered: "was running again"
 criticality: medium

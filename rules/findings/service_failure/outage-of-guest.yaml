@@ -14,6 +14,7 @@ confidence: 0.95
 breaks: "{capability}"
 find:
   - {as: outage, state: outage.guest, where: {aspect: running}}
+end: outage.start
 phrases:
   outage.fields.effect: {down: "went down unexpectedly", cannot_start: "could not be started"}
 guests: "{outage.fields.guests}"

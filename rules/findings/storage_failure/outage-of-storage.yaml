@@ -42,10 +42,10 @@ examples:
         Mar 14 02:16:02 alpha pvestatd[1820]: storage 'nas' is not online
         Mar 14 02:40:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {nodes: [alpha], count: 1}}
-  - name: a single poll fails
+  - name: a single poll is slow
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
-        Mar 14 02:13:17 alpha pvestatd[1820]: storage 'nas' is not online
+        Mar 14 02:13:17 alpha pvestatd[1820]: status update time (6.1 seconds)
         Mar 14 02:40:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: false}
