@@ -9,8 +9,10 @@ import cases
 import golden_cases
 import log_cases
 import pytest
+from drill_recordings import archive_of
 from msgspec.structs import replace
 from printout import pdf_text
+from shared_cases import shared_case
 
 from pveforensics.case import document, schema
 from pveforensics.report.html import report_html
@@ -117,6 +119,12 @@ def test_the_first_screen_answers(open_report, name):
             box = page.locator(part).first.bounding_box()
             assert box["y"] + box["height"] < 800
         assert (actions.bounding_box()["y"] > story.bounding_box()["y"]) == (width == 390 or is_past)
+
+
+def test_after_a_recovery_the_report_ends_with_what_is_left(open_report):
+    headings = open_report(document.make_document(shared_case(archive_of("power-cut")))).locator("h2").all_inner_texts()
+    order = ("What happened", "What was unavailable", "How it was repaired", "What to do")
+    assert [title for heading in headings for title in order if heading.startswith(title)] == list(order)
 
 
 def test_a_phone_shows_the_goal_of_the_first_repair_without_scrolling(open_report):
