@@ -29,7 +29,7 @@ from pveforensics.incidents.unlogged_changes import (
     infer_change,
     met_config_lock,
 )
-from pveforensics.model import LIKELY, Finding, ImpactRow, Status
+from pveforensics.model import LIKELY, FailureHarm, Finding, ImpactRow, Status
 from pveforensics.model.actions import (
     AUTOMATIC_ACTORS,
     START_AT_BOOT,
@@ -105,7 +105,8 @@ def find_response(
     disruptions = find_disruptions(failures, first_sign, outages, impact)
     test = BearingTest(failures, index.case.history)
     judge = ActionJudge(index, test, first_sign, is_ongoing=status is Status.ONGOING)
-    by_disruption = _without_coincidences({disruption: judge.judge(disruption) for disruption in disruptions})
+    results = {disruption: _without_causes(judge.judge(disruption), view) for disruption in disruptions}
+    by_disruption = _without_coincidences(results)
     every = chain.from_iterable(by_disruption.values())
     bound_us = _bound_of_recovery_us(failures, disruptions) if status is Status.RECOVERED else 0
     actions = _one_result_each([judged for judged in every if _is_worth_listing(judged, status, bound_us)])
@@ -163,6 +164,22 @@ def _is_worth_listing(judged: JudgedAction, status: Status, bound_us: int) -> bo
     if action.at.us < bound_us and judged.is_by_person and not action.guest:
         return True
     return status is Status.UNKNOWN and judged.bearing >= Bearing.NEEDED
+
+
+def _without_causes(actions: Sequence[JudgedAction], view: IncidentView) -> list[JudgedAction]:
+    """Return the actions without a shutdown that led to the main failure, or a start that made a guest run twice."""
+    head = view.head
+    if head.start is None:
+        return list(actions)
+    shutdowns = (cause for cause in view.look_up(view.causes_of.get(head.id, ())) if cause.class_ == "planned_shutdown")
+    stopped = {Resource(ResourceKind.NODE, node) for shutdown in shutdowns for node in shutdown.nodes}
+    doubled = head.guests if head.traits.harm is FailureHarm.RUNS_TWICE else ()
+
+    def is_cause(action: Action) -> bool:
+        is_start = action.verb is Verb.START and action.guest in doubled
+        return is_start or (action.verb is Verb.SHUT_DOWN and action.resource in stopped)
+
+    return [judged for judged in actions if judged.action.at > head.start or not is_cause(judged.action)]
 
 
 def _without_coincidences(results: dict[Disruption, list[JudgedAction]]) -> dict[Disruption, list[JudgedAction]]:
@@ -246,10 +263,7 @@ def _find_unlogged_repair(
 ) -> UnloggedRepair | None:
     """Return the first recovery that had no action, or for which an attempt was merely repeated."""
     has_known_change = any(map(has_changed_something, chain.from_iterable(results.values())))
-    last_of_each = {disruption.resource: disruption for disruption in results}.values()
-    for disruption in last_of_each:
-        if not _needs_explanation(index, disruption):
-            continue
+    for disruption in _in_need_of_explanation(index, failures, results):
         own = results[disruption]
         is_credited = any(judged.result.is_credited for judged in own)
         refusal = _find_overcome_refusal(failures, own) if is_credited else None
@@ -260,6 +274,23 @@ def _find_unlogged_repair(
         if change or (is_open and not is_explained):
             return UnloggedRepair(disruption, is_credited, change, any(map(_is_unclear_command, own)))
     return None
+
+
+def _in_need_of_explanation(
+    index: CaseIndex, failures: Sequence[Finding], results: Mapping[Disruption, Sequence[JudgedAction]]
+) -> list[Disruption]:
+    """Return the last disruption of each resource. A storage comes last if no guest has a disk on it."""
+    has_repair = any(judged.result.is_credited for judged in chain.from_iterable(results.values()))
+    unused = {failure.subject for failure in failures if failure.is_about("storage") and not failure.guests}
+    last_of_each = {disruption.resource: disruption for disruption in results}.values()
+    # A storage that is missed for a few polls during another outage needs no repair of its own.
+    lasting = (one for one in last_of_each if not (has_repair and _is_brief_loss_of_storage(one)))
+    unexplained = (one for one in lasting if _needs_explanation(index, one))
+    return sorted(unexplained, key=lambda one: str(one.resource) in unused)
+
+
+def _is_brief_loss_of_storage(disruption: Disruption) -> bool:
+    return disruption.aspect is Aspect.STORAGE and disruption.end_us - disruption.start_us <= 2 * _POLLING_US
 
 
 def _is_unclear_command(judged: JudgedAction) -> bool:

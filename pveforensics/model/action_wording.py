@@ -67,7 +67,8 @@ def name_command(actions: Sequence[Action]) -> str:
     """Return the command of a step in parentheses, without a path that the sentence has."""
     first = actions[0]
     program = first.command.partition(" ")[0]
-    if first.verb is Verb.RUN or not program:
+    has_one_program = all(action.command.partition(" ")[0] == program for action in actions)
+    if first.verb is Verb.RUN or not program or not has_one_program:
         return ""
     is_whole = WITHHELD not in first.command and all(action.command == first.command for action in actions)
     if not is_whole:

@@ -183,7 +183,7 @@ class _Screen(TextScreen):
         if section is None:
             return ""
         if not section.steps:
-            return _section(section.title.upper(), [self.wrap(f"{section.closing} {section.opening}")])
+            return _section(section.title.upper(), [self.wrap(f"{section.opening} {section.closing}")])
         steps = self._dated_lines([(step.at, step_text(step)) for step in section.steps])
         lines = (self.wrap(section.opening), *steps, self.wrap(section.closing))
         return _section(section.title.upper(), filter(None, lines))

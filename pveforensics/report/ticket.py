@@ -213,7 +213,7 @@ class _Ticket(MarkupWriter):
         if section is None or is_displaced or not extent.has_story:
             return ""
         if not section.steps:
-            return self._section(section.title, [self._brief(f"{section.closing} {section.opening}")])
+            return self._section(section.title, [self._brief(f"{section.opening} {section.closing}")])
         steps = [self._brief(f"{timestamp(step.at)} {step_text(step)}", time_us(step.at)) for step in section.steps]
         lines = [self._brief(section.opening), "", *self._list(steps), "", self._brief(section.closing)]
         return self._section(section.title, lines)

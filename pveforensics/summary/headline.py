@@ -42,6 +42,7 @@ from pveforensics.summary.remarks import (
     urgent_remarks,
 )
 from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.summary.triggers import deed_as_reason
 
 # Code, quotations and parentheses come first, so that a guest inside them stays as it is.
 _GUEST = re.compile(r"`[^`]*`|“[^”]*”|\([^()]*\)|\b(?P<type>VM|CT) (?P<vmid>\d+)(?![\w'-])(?P<remark> \()?")
@@ -120,7 +121,8 @@ def _forms_of_failure(
     endings = []
     if reason := incident.cause.reason:
         conjunction = _conjunction(reason, qualifier)
-        endings = [f"{conjunction} {name_guests(clause)}." for clause in (reason.clause, reason.brief) if clause]
+        clauses = (deed_as_reason(incident) or reason.clause, reason.brief)
+        endings = [f"{conjunction} {name_guests(clause)}." for clause in clauses if clause]
     forms = [failure.followed_by(ending) for ending in endings]
     if incident.obstacles and is_failed_start(incident.view.head):
         # What keeps a guest down matters more than the time of the attempt.

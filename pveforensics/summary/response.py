@@ -178,7 +178,8 @@ def _describe_recovery(group: _Group, end: Instant) -> str:
     time = _time_after(action.at, max(end, action.at))
     is_own = action.resource == disruption.resource
     if disruption.is_of_job:
-        return "It succeeded." if is_own and action.has_succeeded else f"The next run had succeeded by {time}."
+        subject = "It" if count == 1 else "Each"
+        return f"{subject} succeeded." if is_own and action.has_succeeded else f"The next run had succeeded by {time}."
     if count > 1:
         return f"{'Both' if count == 2 else 'All'} were {_state_of(disruption)} by {time}."
     if disruption.aspect is Aspect.OTHER and not (disruption.guest and is_own):
@@ -302,6 +303,8 @@ def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:
         yield "The logs do not show which of the commands was the repair."
     elif repair.change and repair.change.difference is Difference.UNLOCKED:
         yield "The unlock itself is not logged."
+    elif repair.change and repair.change.difference is Difference.FREED:
+        yield f"Space had likely been freed on {name_resource(repair.change.resource)}, but that step is not logged."
     elif repair.change:
         attempt = "that run" if repair.change.attempt.is_automatic else "the last attempt"
         yield f"The change before {attempt} is not logged."

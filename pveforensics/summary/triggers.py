@@ -27,9 +27,20 @@ def told_trigger(incident: AssessedIncident) -> Action | None:
 def trigger_clause(incident: AssessedIncident) -> str:
     """Return a short clause for a headline, such as `dana had removed /etc/hosts`, or nothing without a certain trigger."""
     action = told_trigger(incident)
-    if action is None or not (incident.trigger and incident.trigger.is_certain and action.author):
+    if (
+        action is None
+        or deed_as_reason(incident)
+        or not (incident.trigger and incident.trigger.is_certain and action.author)
+    ):
         return ""
     return describe_deed(action, is_earlier=True, names_node=False)
+
+
+def deed_as_reason(incident: AssessedIncident) -> str:
+    """Return the trigger as the reason of a failure that a planned stop explains, such as `kofi stopped corosync`."""
+    action, reason = told_trigger(incident), incident.cause.reason
+    is_stop = reason is not None and reason.finding is not None and reason.finding.class_ == "planned_shutdown"
+    return describe_deed(action, names_node=False) if action and action.author and is_stop else ""
 
 
 def describe_trigger(action: Action) -> str:

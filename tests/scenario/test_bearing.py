@@ -7,6 +7,7 @@ import random
 import pytest
 from ordinary_night import ACCOUNTS, FIRST, add_ordinary_night
 from pve import case
+from query_outputs import query_output
 from repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
 
 from pveforensics.case.document import make_document
@@ -221,6 +222,7 @@ def test_a_stop_of_corosync_that_fences_its_node_is_the_trigger_and_no_plan():
     assert causes(report) == [(400, "dana")]
     assert "`systemctl stop corosync`" in story(leading(report))
     assert "planned" not in story(leading(report))
+    assert report.summary.headline.count("corosync") == report.summary.headline.count("dana") == 1
 
 
 @pytest.mark.parametrize(
@@ -257,6 +259,30 @@ def test_an_edit_with_unknown_values_is_named_only_if_an_option_can_explain_the_
     )
     report = case(log.files() | {"alpha/var/log/pveproxy/access.log": request})
     assert ("dana" in terminal_summary(make_document(report))) is is_named
+
+
+def test_the_repair_section_begins_with_what_ended_the_outage():
+    unaided = lost_link("df -h")
+    unaided.say(895, "corosync[800]:   [KNET  ] rx: host: 2 link: 0 is up")
+    unaided.say(895, "corosync[800]:   [KNET  ] host: host: 2 (passive) best link: 0 (pri: 1)")
+    unaided.say(899, "corosync[800]:   [QUORUM] Members[3]: 1 2 3")
+    for outage, opening in ((unaided, "No logged action"), (failed_start(), "The outage ended after ada@pve set")):
+        assert f"HOW IT WAS REPAIRED\n{opening}" in terminal_summary(make_document(outage.analyze()))
+
+
+def test_a_missing_notification_target_is_one_item_of_prevention():
+    targets = query_output("alpha", "notification_targets", [{"type": "sendmail", "state": "no_recipient"}])
+    report = case(failed_start().files() | {"alpha/commands/notification-targets.txt": targets})
+    assert [step.purpose for step in report.steps if "notification target" in step.remedy.text] == ["prevent"]
+    assert "target" not in leading(report).detection
+
+
+def test_the_log_of_the_start_at_boot_does_not_date_the_return_of_quorum():
+    log = lost_link()
+    upid = f"UPID:alpha:00001234:0000C350:{START.us // 10**6 + 500:08X}:startall::root@pam:"
+    report = case(log.files() | {f"alpha/var/log/pve/tasks/4/{upid}": "waiting for quorum ...\ngot quorum\nTASK OK\n"})
+    ends = [interval.end for interval in report.history.intervals if interval.state == "inquorate"]
+    assert [end.seconds_since(START) for end in ends] == [900]
 
 
 def test_a_login_alone_is_no_lead():

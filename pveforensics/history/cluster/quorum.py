@@ -313,7 +313,9 @@ def _quorum_changes(view: TimelineIndex, node: str) -> Iterator[_QuorumChange]:
     for at, event in view.dated_events(node, "corosync_quorum_lost", "corosync_quorum_gained", "ha_lock_acquired"):
         yield _QuorumChange(at, event.kind, event.evidence, seq=event.seq)
     for at, event in view.dated_events(node, "guests_waiting_for_quorum", "guests_got_quorum"):
-        yield _QuorumChange(at, event.kind, event.evidence, seq=event.seq)
+        # The log of the task dates all its lines by its start, which can be long before quorum returned.
+        if event.program or event.kind == "guests_waiting_for_quorum":
+            yield _QuorumChange(at, event.kind, event.evidence, seq=event.seq)
     yield from _from_pmxcfs(view, node)
     # Output without quorum may be newer than any work.
     if all(map(quorum_in_dump, _usable_dumps(view, node))):

@@ -11,6 +11,7 @@ from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessa
 from pveforensics.findings.errors.relevance import STARTUP_US
 from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.incidents.failed_objects import find_objects, first_of_last_burst, is_stated_by
@@ -64,7 +65,7 @@ def has_open_cause(incident: AssessedIncident) -> bool:
     root = incident.cause.finding
     if not incident.has_failed or any(candidate.role is ChangeRole.CAUSE for candidate in incident.changes):
         return False
-    if full_storage_of(root):
+    if full_storage_of(root) or any(known.harm is AddedHarm.SECOND_COPY for known in incident.aggravations):
         return False
     if incident.cause.basis is CauseBasis.UNKNOWN:
         return True

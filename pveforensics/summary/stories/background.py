@@ -18,7 +18,7 @@ from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence,
 from pveforensics.summary.gaps import describe_deciding_evidence
 from pveforensics.summary.last_messages import describe_repetition, recurs_until_end
 from pveforensics.summary.stories.general import stated_reason
-from pveforensics.summary.stories.plot import with_equals
+from pveforensics.summary.stories.plot import find_earlier_fault, with_equals
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.summary.triggers import describe_aggravation, describe_trigger, told_trigger
@@ -133,6 +133,10 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     """Yield what the logs leave open about the cause, and what would settle it."""
     root = incident.cause.finding
     if root.headline.because or quoted_reason(root) or root.headline.known or incident.correction or incident.trigger:
+        return
+    if (earlier := find_earlier_fault(incident)) and not earlier.headline.because:
+        clause = in_mid_sentence(describe(with_equals(incident.view, earlier), logs), logs.nodes)
+        yield Statement(NarrativeRole.UNKNOWN, f"Why {clause}.")
         return
     texts = list(_describe_open_reason(logs, incident))
     deciding = describe_deciding_evidence(incident.view.head, root)

@@ -76,6 +76,12 @@ class GeneralForm:
         is_independent = is_of_next_boot and not self._view.causes_of.get(first.id)
         return is_independent or first.class_ == "ha_failure" or self._incident.later_fault in group
 
+    def tell_earlier(self, group: _Group) -> Iterator[Statement]:
+        """Yield a fault that was in progress when the first step of the chain was taken."""
+        if at := first_seen_in(self._logs, self._view, group):
+            clause = in_mid_sentence(describe(group, self._logs), self._logs.nodes)
+            yield Statement(NarrativeRole.TRIGGER, as_sentence(f"{opening_time(at)}, {clause}"), lines_of(group), at=at)
+
     def tell_hints(self, findings: _Group) -> Iterator[Statement]:
         """Yield the known bugs that match these findings, and what else points to the cause of the first fault."""
         for finding in findings:

@@ -20,6 +20,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen_in
 from pveforensics.model import (
     Criticality,
+    FailureHarm,
     Finding,
     ImpactRow,
 )
@@ -36,6 +37,18 @@ def with_equals(view: IncidentView, finding: Finding) -> list[Finding]:
     """Return a finding together with those of the incident that the same sentence describes."""
     others = (other for other in view.findings if other.id != finding.id)
     return [finding, *(other for other in others if is_same_failure(finding, other))]
+
+
+def find_earlier_fault(incident: AssessedIncident) -> Finding | None:
+    """Return the network failure during which somebody shut down a node, or started a guest a second time."""
+    root = incident.cause.finding
+    if root.start is None or not (root.class_ == "planned_shutdown" or root.traits.harm is FailureHarm.RUNS_TWICE):
+        return None
+    faults = (fault for fault in incident.view.problems if fault.class_ in _SIGNS_OF_LOST_NODE and fault.start)
+    lasting = (
+        fault for fault in faults if start_us(fault) < start_us(root) and (fault.end or root.start) >= root.start
+    )
+    return min(lasting, key=lambda fault: (start_us(fault) // SECOND, -len(fault.guests)), default=None)
 
 
 def find_steps_between(view: IncidentView, covered: Collection[Finding]) -> list[_Group]:

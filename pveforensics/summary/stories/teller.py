@@ -157,6 +157,10 @@ class _Narration:
             main += self._tell(self._incident.failed_recoveries)
         for obstacle in list(filter(role_of_requirement, view.findings))[:_MOST_OBSTACLES]:
             main += self._tell([obstacle])
+        if earlier := plot.find_earlier_fault(self._incident):
+            group = plot.with_equals(view, earlier)
+            self._cover(group)
+            opening = [*self._general.tell_earlier(group), *opening]
         fault = self._incident.interrupted_fault
         if fault is None:
             return [opening, *between, main]
