@@ -83,7 +83,8 @@ def _needs(failure: Observation, cause: Outage, history: History) -> bool:
         case Depth.QUORUM:
             return failure.effect is Effect.CANNOT_START or effect.aspect in (Aspect.PRESENT, Aspect.PMXCFS)
         case Depth.PMXCFS:
-            return failure.effect is Effect.CANNOT_START or depth_of(effect) is Depth.SERVICE
+            is_unmounted = effect.aspect is Aspect.STORAGE and failure.is_inferred
+            return failure.effect is Effect.CANNOT_START or depth_of(effect) is Depth.SERVICE or is_unmounted
         case Depth.STORAGE:
             return _uses_storage(failure, cause.capability.name, history)
     return cause.capability.aspect is Aspect.QDEVICE and effect.aspect is Aspect.QUORUM

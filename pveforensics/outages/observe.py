@@ -14,7 +14,7 @@ from pveforensics.outages.observers.output import observe_output
 from pveforensics.outages.observers.pauses import observe_pauses
 from pveforensics.outages.observers.samples import observe_samples
 from pveforensics.outages.observers.start_page import observe_start_page
-from pveforensics.outages.observers.storages import observe_storages
+from pveforensics.outages.observers.storages import observe_storages, observe_unmounted_shares
 from pveforensics.outages.observers.uplinks import observe_uplinks
 from pveforensics.outages.views import close_failed_jobs, states_of_outages
 
@@ -24,6 +24,7 @@ OBSERVERS = (
     observe_units,
     observe_backups,
     observe_storages,
+    observe_unmounted_shares,
     observe_jobs,
     observe_samples,
     observe_uplinks,

@@ -74,6 +74,7 @@ def write_headline(
     further = [full + second for second in further_remarks(logs, incident, repeats, spare)]
     # A known bug explains more than a guest that the first sentence already names.
     options = further + options if incident.view.head.headline.known else options + further
+    options += [without_duration + second for second in downtime_in_brief(incident.impact)]
     return first_that_fits([*options, full], most_words)
 
 

@@ -213,10 +213,10 @@ def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequen
 
 def _adds_to_name(row: ImpactRow, group: Sequence[Finding]) -> bool:
     """Return whether a row has lost data, a disk that was lost with a storage, or a downtime that no finding states."""
-    if row.disk_access or row.end is None:
-        return bool(row.disk_access)
-    if row.data_age_s:
+    if row.disk_access or row.effect == "data_lost" or (row.end and row.data_age_s):
         return True
+    if row.end is None:
+        return False
     first = group[0]
     has_same_end = first.end is not None and abs(row.end.us - first.end.us) <= SECOND
     if row.effect == "hung":

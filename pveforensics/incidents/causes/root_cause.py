@@ -205,9 +205,15 @@ def find_failed_recoveries(view: IncidentView) -> list[Finding]:
         return []
     later = (problem for problem in view.problems if start_us(problem) >= start_us(view.head) or not view.head.start)
     of_ha = (problem for problem in later if problem.class_ in HA_CLASSES and problem.guests)
-    failures = [each for each in of_ha if each.impact.effect == "down" or _is_lasting_fault_of_ha(each)]
+    ended = {node for end in view.group for node in end.nodes[:1]}
+    failures = [each for each in of_ha if _has_failed_elsewhere(each, ended) or _is_lasting_fault_of_ha(each)]
     worst = max(failures, key=weigh_finding, default=None)
     return [failure for failure in view.problems if is_same_failure(worst, failure)] if worst else []
+
+
+def _has_failed_elsewhere(failure: Finding, ended: set[str]) -> bool:
+    """Return whether a guest stayed down on a node that survived. A failed start after the boot is no recovery."""
+    return failure.impact.effect == "down" and ended.isdisjoint(failure.nodes[:1])
 
 
 def _is_lasting_fault_of_ha(failure: Finding) -> bool:

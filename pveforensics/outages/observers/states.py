@@ -39,7 +39,7 @@ _LOSSES = {
     "service.down": _Loss(Aspect.SERVICE, Effect.DOWN, "unit", {"ended": (*_LOGGED_ENDS, "silent", "unknown")}),
     "service.blocked": _Loss(Aspect.PMXCFS, Effect.FAILING),
     "service.stopped": _Loss(Aspect.SERVICE, Effect.DOWN, name="pve-cluster"),
-    "storage.offline": _Loss(Aspect.STORAGE, Effect.UNREACHABLE, "ids", {"phase": ("",)}),
+    "storage.offline": _Loss(Aspect.STORAGE, Effect.UNREACHABLE, "ids"),
     "storage.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
 }
 _LOSS_OF_COROSYNC = _Loss(Aspect.SERVICE, Effect.DOWN, "unit", {"ended": ("crash", "hang", "start_limit")})
@@ -59,9 +59,16 @@ def observe_states(history: History) -> Iterator[Observation]:
                 yield worked(Capability(Aspect.RUNNING, name), state.start)
             case "storage", "offline":
                 yield from of_lost_contact(Capability(Aspect.STORAGE, name), state)
-        is_of_corosync = state.qualified_state == "service.down" and name == "corosync"
-        if loss := _LOSS_OF_COROSYNC if is_of_corosync else _LOSSES.get(state.qualified_state):
+        if loss := _meaning_of(state):
             yield from _of_loss(loss, state)
+
+
+def _meaning_of(state: Interval) -> _Loss | None:
+    if state.qualified_state == "service.down" and state.subject_name == "corosync":
+        return _LOSS_OF_COROSYNC
+    # A share is often not ready during a boot, but its server does not refuse the mount for that reason.
+    is_part_of_boot = state.is_about("storage") and state.fields.get("phase") and not state.fields.get("refused")
+    return None if is_part_of_boot else _LOSSES.get(state.qualified_state)
 
 
 def worked(capability: Capability, at: Instant, lines: tuple[Evidence, ...] = ()) -> Observation:

@@ -1,4 +1,4 @@
-"""What shows that a storage worked again. Nothing logs that, and its status may be collected much later."""
+"""What shows that a storage worked again, or was never mounted. Nothing logs either."""
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
@@ -14,11 +14,15 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import LAPSED_AT, ClosedBy, Interval, cite_sample
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.service_table import unit_of
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _POLL_S = 30
 _STARTUP_S = 600
+_FIRST_START_S = 30
+"""The first start of pmxcfs follows a boot within this time. It is too short for a share to have been mounted."""
+_MOUNTED_BY_PROXMOX = ("nfs", "cifs")
 
 
 def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
@@ -38,6 +42,28 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
                 yield from islice(_samples(view, storage, last_error), 1, 2)
                 yield from _while_samples_stopped(view, storage, last_error)
                 yield from _next_mount(view, storage, last_error)
+
+
+def observe_unmounted_shares(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield the shares of a node on which pmxcfs did not start at boot. Without storage.cfg, nothing mounts them."""
+    for down in intervals:
+        is_pmxcfs = down.qualified_state == "service.down" and down.subject_name == "pve-cluster"
+        if not is_pmxcfs or down.start is None or down.fields.get("ended") != "start_limit":
+            continue
+        if not view.starts_of_boots(down.node).any_between(down.start.plus(-_FIRST_START_S).us, down.start.us):
+            continue
+        for share in setup_of(view).storages_on(down.node, down.start):
+            if share.type in _MOUNTED_BY_PROXMOX:
+                yield from _while_unmounted(view, Capability(Aspect.STORAGE, share.id, down.node), down.start, down)
+
+
+def _while_unmounted(view: TimelineIndex, share: Capability, since: Instant, down: Interval) -> Iterator[Observation]:
+    until_us = down.end.us if down.end else None
+    lines = down.evidence[:1]
+    failure = Observation(share, since, Effect.DOWN, lines, until_us=until_us, is_open=down.end is None)
+    yield replace(failure, node=share.node, is_inferred=True)
+    if down.end:
+        yield from islice(_samples(view, share, down.end), 1)
 
 
 def _last_failed_poll(outage: Interval) -> Instant | None:
