@@ -122,6 +122,9 @@ def _course_of(finding: Finding, match: FactMatch, last: Observation) -> Iterato
     start = finding.start
     if start is None or start.meaning is Meaning.TASK_START:
         yield last
+    elif match.subject_kind == "outage":
+        # The finding only words an outage, so it must not move the end that was observed.
+        yield replace(last, at=start, until_us=None, is_open=False, is_message=True)
     elif last.capability.aspect is Aspect.ONLINE:
         yield Observation(last.capability, start, Effect.DOWN, last.evidence)
     elif finding.end and has_logged_recovery(finding) and not finding.jobs:

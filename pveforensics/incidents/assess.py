@@ -10,7 +10,7 @@ from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.fences import find_fence_facts
 from pveforensics.incidents.causes.root_cause import (
     decide_cause,
-    find_failed_recoveries,
+    find_graver_effects,
     find_interrupted_fault,
     find_later_fault,
     find_risks,
@@ -133,7 +133,7 @@ def assess_incident(
         period=period,
         is_main_failure_over=index.has_recovered(view.head),
         ongoing=ongoing,
-        failed_recoveries=find_failed_recoveries(view),
+        graver_effects=find_graver_effects(view, ongoing),
         interrupted_fault=find_interrupted_fault(view),
         later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
         nodes_without_guests=() if impact else find_nodes_without_guests(index, view.findings),

@@ -61,6 +61,11 @@ def is_loss_for_guests(failure: Finding) -> bool:
     return failure.criticality.rank >= Criticality.HIGH.rank and not is_brief(failure)
 
 
+def is_only_observed(finding: Finding) -> bool:
+    """Return whether a finding only words an outage, and knows nothing about its cause."""
+    return any(match.first.subject.startswith("outage:") for match in finding.facts)
+
+
 def is_brief(failure: Finding) -> bool:
     """Return whether a recovery was logged within a minute."""
     is_short = bool(failure.start and failure.end and failure.end.us - failure.start.us < MINUTE)

@@ -6,8 +6,8 @@ from functools import cached_property, partial
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import interrupts_web_interface, is_failed_start, is_problem
-from pveforensics.incidents.linking.links import reach
+from pveforensics.incidents.failures import interrupts_web_interface, is_failed_start, is_only_observed, is_problem
+from pveforensics.incidents.linking.links import reach, reach_all
 from pveforensics.model import Course, Criticality, Ending, Finding, Incident
 from pveforensics.model.outages import Depth
 from pveforensics.timebase import DAY, MINUTE, Meaning
@@ -65,7 +65,7 @@ class IncidentView:
         self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
         self.weights = {finding.id: self._weigh(finding) for finding in self.problems}
         self.depth = min(depths.values(), default=None)
-        deepest = _deepest(self.problems, depths)
+        deepest = self._deepest(depths)
         heaviest = max(deepest, key=lambda each: (self.weights[each.id], each.confidence, -start_us(each)))
         self.head = self._main_failure(heaviest)
         self.group = [each for each in self.problems if is_same_failure(self.head, each)]
@@ -74,6 +74,11 @@ class IncidentView:
         self.start = min(filter(None, (each.start for each in self.problems)), default=None)
         edges = (edge for each in self.problems for edge in (each.start, each.end))
         self.end = max(filter(None, edges), default=None)
+
+    @property
+    def is_headed_by_depth(self) -> bool:
+        """Whether more than a service or a job was out. Otherwise, a message can say more than the outage."""
+        return self.depth is not None and self.depth < Depth.SERVICE
 
     @property
     def kind(self) -> tuple[str, frozenset[str]]:
@@ -119,6 +124,18 @@ class IncidentView:
     def look_up(self, ids: Iterable[str]) -> list[Finding]:
         """Return those findings with these ids that the view includes."""
         return [self._by_id[key] for key in ids if key in self._by_id]
+
+    def _deepest(self, depths: Mapping[str, Depth]) -> Sequence[Finding]:
+        """Return the problems that stopped the most, together with their causes."""
+        if not self.is_headed_by_depth:
+            return self.problems
+        chosen = {key for key, depth in depths.items() if depth is self.depth}
+        if self.depth is Depth.UPLINK and not any(map(is_only_observed, self.look_up(chosen))):
+            # The loss of quorum has the votes, and its sentence names the NIC that failed as its cause.
+            effects = (effect for key in chosen for effect in self.effects_of.get(key, ()))
+            chosen |= {effect for effect in effects if depths.get(effect) is Depth.QUORUM}
+        chosen |= reach_all(chosen, self.causes_of)
+        return [problem for problem in self.problems if problem.id in chosen]
 
     def _main_failure(self, heaviest: Finding) -> Finding:
         logged = self._explained_run(heaviest) or self._backup_without_space(heaviest)
@@ -178,15 +195,6 @@ class IncidentView:
         # A service that stays down matters less than the other nodes that its failure took down.
         ended_others = finding.class_ == "service_failure" and any(end.id in effects for end in self._node_ends)
         return (bool(finding.nodes) and ended_nodes.issuperset(finding.nodes)) or ended_others
-
-
-def _deepest(problems: Sequence[Finding], depths: Mapping[str, Depth]) -> Sequence[Finding]:
-    """Return the problems that stopped the most.
-
-    Where only a service or a job was out, a message can say more, such as that a watchdog will expire.
-    """
-    depth = min((depths[problem.id] for problem in problems if problem.id in depths), default=Depth.JOB)
-    return problems if depth >= Depth.SERVICE else [each for each in problems if depths.get(each.id) is depth]
 
 
 def _has_recovered_by(failure: Finding, at_us: int) -> bool:

@@ -73,7 +73,18 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
             incident = next(filter(None, (owners.get(finding.id) for finding in (*reporters, *of_group))), None)
             is_ongoing = outage.worked_again is None and any(finding.id in index.ongoing for finding in reporters)
             row = _row_of_outage(index, outage, subject, is_ongoing=is_ongoing)
-            yield replace(row, incident=incident, planned=reported.is_expected(outage))
+            row = replace(row, incident=incident, planned=reported.is_expected(outage))
+            yield row
+            yield from _time_down(index, outage, row)
+
+
+def _time_down(index: CaseIndex, outage: Outage, row: OutageRow) -> Iterator[OutageRow]:
+    """Yield the part of a node's absence in which it was down, which ends with its boot."""
+    down = outage.decisive_failure
+    if down is not outage.failures[0]:
+        boot = None if down.until_us is None else Instant(down.until_us + 1)
+        part = OutageRow(row.subject, Effect.DOWN.value, incident=row.incident, evidence=down.evidence)
+        yield _with_times(index, part, down.at, boot)
 
 
 def _subject_of(capability: Capability) -> str:
@@ -110,8 +121,9 @@ def _with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant |
 
 
 def _join_overlaps(rows: Iterable[OutageRow]) -> Iterator[OutageRow]:
-    """Yield one row where several capabilities of a subject were out at once. The longest says the most."""
-    for alike in group_by_key((row.subject, row) for row in rows).values():
+    """Yield one row where several capabilities of a subject were out at once. A node has one for each effect."""
+    keyed = (((row.subject, row.effect if row.subject.startswith("node:") else ""), row) for row in rows)
+    for alike in group_by_key(keyed).values():
         current, *later = sorted(alike, key=lambda row: row.start.us if row.start else 0)
         for row in later:
             is_within = current.end is None or (row.end is not None and row.end.us <= current.end.us)

@@ -92,8 +92,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """When the main failure began and ended, if it is over."""
     is_main_failure_over: bool
     ongoing: Sequence[Finding]
-    failed_recoveries: Sequence[Finding]
-    """HA's failures to start the guests of the nodes that went down."""
+    graver_effects: Sequence[Finding]
+    """What does more harm than the main failure, such as HA's failure to start the guests of a node that went down."""
     interrupted_fault: Finding | None
     """A failure that came first, and lasted until its node went down for no known reason."""
     later_fault: Finding | None
@@ -166,7 +166,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         independent = (
             problem for problem in view.problems if not is_risk(problem) and not view.causes_of.get(problem.id)
         )
-        faults = (self.cause.finding, *find_ancestors(view), *view.group, *self.failed_recoveries, *independent)
+        faults = (self.cause.finding, *find_ancestors(view), *view.group, *self.graver_effects, *independent)
         return list({fault.id: fault for fault in faults}.values())
 
     @property

@@ -23,14 +23,14 @@ from pveforensics.outages.groups import OutageGroup, find_main_outage, group_out
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Meaning
 
 _TOGETHER_US = 30 * SECOND
-_FENCE_US = 3 * MINUTE
-"""HA fences a lost node within this time."""
 _LONGEST_PAUSE_US = 12 * HOUR
 """A repair can wait overnight. After a longer pause, another fault may have been added."""
 _LONGEST_RELAPSE_US = 5 * MINUTE
 """A failure that begins later than this after a recovery is a new one, although no success may be logged between."""
 
 _ASPECTS_OF_EFFECTS = {"down": Aspect.RUNNING, "hung": Aspect.UNPAUSED, "unreachable": Aspect.REACHABLE}
+_OWN_TO_GUEST = (Effect.CANNOT_START, Effect.PAUSED)
+"""These are logged for one guest. Its other outages follow from the main one, whose finding covers them."""
 _TWICE = (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN)
 
 
@@ -49,7 +49,7 @@ class ReportedOutages:
         self._stated = {failure.id: _stated_among(self._reported[failure.id], failure) for failure in failures}
         self._depths = {failure.id: _depth(failure, self._stated[failure.id]) for failure in failures}
         self._reporters = group_by_key((outage, finding) for outage, finding in pairs if is_failure(finding))
-        self._remarked = {outage for outage, finding in pairs if not is_failure(finding)}
+        self._mentioned = {outage for outage, _ in pairs}
 
     def of_finding(self, finding: Finding) -> Sequence[Outage]:
         """Return the outages that a finding reports."""
@@ -61,7 +61,7 @@ class ReportedOutages:
 
     def is_expected(self, outage: Outage) -> bool:
         """Return whether the rules know an outage only as harmless, such as a job whose target was shut down."""
-        return outage in self._remarked and outage not in self._reporters
+        return outage in self._mentioned and outage not in self._reporters
 
     def findings_of(self, group: OutageGroup) -> list[Finding]:
         """Return the findings that report any outage of a group."""
@@ -84,14 +84,17 @@ class ReportedOutages:
         return list(dict.fromkeys(found))
 
     def find_unexplained(self) -> Iterator[Outage]:
-        """Yield the main outages that no finding states, with those of the same kind in their group."""
+        """Yield the main outages that no finding states, and those of guests that no finding reports at all."""
         for group in self.groups:
             if group.main is None or self.is_expected(group.main):
                 continue
             depth = depth_of(group.main.capability)
-            if not any(self._accounts_for(finding, group.main) for finding in self.findings_of(group)):
-                alike = (outage for outage in group.outages if depth_of(outage.capability) is depth)
-                yield from filter(has_stopped_something, alike)
+            is_explained = any(self._accounts_for(finding, group.main) for finding in self.findings_of(group))
+            for outage in filter(_is_certain, group.outages):
+                is_main = depth_of(outage.capability) is depth
+                is_overlooked_guest = outage.effect in _OWN_TO_GUEST and outage not in self._mentioned
+                if not is_explained if is_main else is_overlooked_guest:
+                    yield outage
 
     def _accounts_for(self, finding: Finding, main: Outage) -> bool:
         """Return whether a finding states something as deep as an outage, or has a full storage as its reason."""
@@ -126,22 +129,7 @@ class ReportedOutages:
             # Collected state shows that the last outage is not over.
             found += map(self._outages.unrecovered, named)
         own = [outage for outage in dict.fromkeys(filter(None, found)) if outage in self._groups_by_outage]
-        return [*(own or self._simultaneous_outages(failure)), *self._guests_lost_with_node(failure)]
-
-    def _guests_lost_with_node(self, failure: Finding) -> Iterator[Outage]:
-        """Yield the downtimes that began when a node ended. Only output may show that end, which no observer reads."""
-        at = failure.start or failure.end
-        if not failure.is_node_end or at is None:
-            return
-        for outage in self._by_start.touching(
-            at.us - (_TOGETHER_US if failure.start else _FENCE_US), at.us + _FENCE_US
-        ):
-            first = outage.failures[0]
-            is_downtime = outage.capability.aspect is Aspect.RUNNING and outage.effect is Effect.DOWN
-            # HA's order to fence a guest names no node.
-            is_fenced = not outage.node and first.at.meaning is Meaning.FENCE_ORDER
-            if is_downtime and (is_fenced or outage.node in failure.nodes[:1]):
-                yield outage
+        return own or self._simultaneous_outages(failure)
 
     def _simultaneous_outages(self, failure: Finding) -> list[Outage]:
         """Return the outages that began and ended together with the messages of a failure, on one of its nodes."""
@@ -152,14 +140,28 @@ class ReportedOutages:
         return [outage for outage in near if abs(outage.until_us - end.us) <= _TOGETHER_US]
 
 
+def _is_certain(outage: Outage) -> bool:
+    """Return whether an outage stopped something. A guest whose node was merely lost may have kept running."""
+    is_downtime = outage.capability.aspect is Aspect.RUNNING and outage.effect is Effect.DOWN
+    is_presumed = is_downtime and outage.failures[0].at.meaning is not Meaning.ITSELF
+    return has_stopped_something(outage) and not is_presumed
+
+
 def _named_capabilities(failure: Finding) -> Iterator[Capability]:
     """Yield what a failure can have stopped according to its class and effect. This also works for a stored report."""
     for node in failure.nodes:
         yield from _capabilities_on_node(failure, node)
-    # A daemon that cannot do its work may also fail to start.
-    unable = (needed for needed in map(Capability.parse, failure.needs_working) if needed.aspect is Aspect.WORK)
-    yield from (Capability(Aspect.SERVICE, work.name, work.node) for work in unable)
+    for needed in map(Capability.parse, failure.needs_working):
+        yield from _same_daemon(needed)
     yield from (Capability(aspect, guest) for aspect in _aspects_of_guests(failure) for guest in failure.guests)
+
+
+def _same_daemon(needed: Capability) -> Iterator[Capability]:
+    """Yield the other capabilities that fail with a daemon's. One that cannot do its work may also fail to start."""
+    if needed.aspect in (Aspect.WORK, Aspect.PMXCFS):
+        yield Capability(Aspect.SERVICE, needed.resource.name, needed.node)
+    elif needed == Capability(Aspect.SERVICE, "pve-cluster", needed.node):
+        yield Capability(Aspect.PMXCFS, node=needed.node)
 
 
 def _capabilities_on_node(failure: Finding, node: str) -> Iterator[Capability]:
@@ -204,11 +206,16 @@ def _stated_among(reported: Sequence[Outage], finding: Finding) -> list[Outage]:
 
 
 def _depth(failure: Finding, stated: Iterable[Outage]) -> Depth | None:
-    depths = (_declared_depth(failure), *(depth_of(outage.capability) for outage in stated))
+    depths = (_declared_depth(failure), *map(_depth_as_subject, stated))
     deepest = min((depth for depth in depths if depth is not None), default=None)
     # No guest depends on a storage that holds only backups or ISO images, so its loss weighs like that of a service.
     has_no_disks = deepest is Depth.STORAGE and not failure.guests and failure.criticality.rank < Criticality.HIGH.rank
     return Depth.SERVICE if has_no_disks else deepest
+
+
+def _depth_as_subject(outage: Outage) -> Depth | None:
+    """Return the depth of an outage as the subject of a report. A full storage is rather the reason of what failed."""
+    return Depth.SERVICE if outage.capability.aspect is Aspect.SPACE else depth_of(outage.capability)
 
 
 def _declared_depth(failure: Finding) -> Depth | None:
@@ -223,6 +230,8 @@ def _declared_depth(failure: Finding) -> Depth | None:
         return None
     if _cuts_off(failure):
         return Depth.UPLINK
+    if failure.class_ == "stuck_lock" and failure.guests and failure.course is not Course.EVENT:
+        return Depth.LOCK
     return Depth.GUEST if failure.impact.effect in _ASPECTS_OF_EFFECTS else None
 
 

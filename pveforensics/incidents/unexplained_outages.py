@@ -38,21 +38,21 @@ def _describe(outage: Outage) -> Iterator[Interval]:
     depth = depth_of(outage.capability)
     if depth is None:
         return
-    resource = outage.resource
+    resource, first = outage.resource, outage.decisive_failure
     is_guest = resource.kind is ResourceKind.GUEST
     guests = dict.fromkeys(guest for failure in outage.failures for guest in failure.guests)
     fields = {
         "capability": str(outage.capability),
         "aspect": outage.capability.aspect.value,
-        "effect": outage.effect.value,
-        "basis": "inferred" if outage.failures[0].is_inferred else "logged",
+        "effect": (first.effect or outage.effect).value,
+        "basis": "inferred" if first.is_inferred else "logged",
         "name": resource.name,
         "unit": resource.name if resource.kind is ResourceKind.SERVICE else "",
         "guests": resource.name if is_guest else " ".join(guests),
         "closed_by": _closed_by(outage),
     }
     subject = f"{_SUBJECT}:{resource.name}@{outage.node}"
-    yield Interval(subject, depth.name.lower(), outage.failures[0].at, outage.end, fields, outage.evidence)
+    yield Interval(subject, depth.name.lower(), first.at, outage.end, fields, outage.evidence)
 
 
 def _closed_by(outage: Outage) -> ClosedBy:

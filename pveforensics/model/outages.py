@@ -260,6 +260,12 @@ class Outage(Struct, frozen=True, dict=True):
         return self.failures[0].effect or Effect.FAILING
 
     @cached_property
+    def decisive_failure(self) -> Observation:
+        """Its first failure, unless a node that was only missed went down later."""
+        ends = (failure for failure in self.failures if failure.effect is Effect.DOWN)
+        return next(ends, self.failures[0]) if self.capability.aspect is Aspect.PRESENT else self.failures[0]
+
+    @cached_property
     def last_sign_us(self) -> int:
         """Until when it is known to have lasted."""
         return max(failure.last_us for failure in self.failures)

@@ -21,7 +21,6 @@ _OF_ASPECTS = {
     Aspect.BACKUPS: Depth.JOB,
     Aspect.JOB: Depth.JOB,
 }
-_OF_UNITS = {"corosync": Depth.QUORUM, "pve-cluster": Depth.PMXCFS}
 
 _ALWAYS_COUNT = (Aspect.PRESENT, Aspect.RUNNING, Aspect.SPACE, Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB)
 """One failure of these has done its harm. The others bridge a short interruption."""
@@ -35,8 +34,8 @@ def depth_of(capability: Capability) -> Depth | None:
             return Depth.UPLINK
         case Aspect.STORAGE if not capability.node:
             return None  # Each node has an outage of its own.
-        case Aspect.SERVICE if capability.name in _OF_UNITS:
-            return _OF_UNITS[capability.name]
+        case Aspect.SERVICE if capability.name == "pve-cluster":
+            return Depth.PMXCFS
     return _OF_ASPECTS.get(capability.aspect)
 
 

@@ -36,7 +36,7 @@ from pveforensics.summary.remarks import (
     downtime_in_brief,
     further_remarks,
     is_grave,
-    remark_on_failed_recovery,
+    remark_on_graver_effect,
     remarks_on_guests,
     remarks_on_present,
     urgent_remarks,
@@ -65,7 +65,7 @@ def write_headline(
     full = first_that_fits(forms, most_words)
     without_duration = first_that_fits([*shorter, shortest], most_words)
     on_guests = remarks_on_guests(logs, incident)
-    options = list(_with_failed_recovery(logs, incident, forms))
+    options = list(_with_graver_effect(logs, incident, forms))
     options += [first + second for first in forms for second in urgent_remarks(logs, incident)]
     options += [full + HeadlinePart(second) for second in headline_sentences(incident, times)]
     options += [first + second for first in (full, without_duration) for second in on_guests]
@@ -96,11 +96,11 @@ def _after_interrupted_fault(logs: LogContext, incident: AssessedIncident, times
     return next((option for option in options if count_headline_words(option.sentence) <= MOST_WORDS), None)
 
 
-def _with_failed_recovery(
+def _with_graver_effect(
     logs: LogContext, incident: AssessedIncident, forms: Sequence[HeadlinePart]
 ) -> Iterator[HeadlinePart]:
-    """Yield the end of a node, followed by why HA could not start its guests. That matters more than the time."""
-    second = remark_on_failed_recovery(logs, incident)
+    """Yield the main failure followed by a graver effect, which matters more than the time."""
+    second = remark_on_graver_effect(logs, incident)
     if second is None:
         return
     in_one_zone = HeadlinePart(_with_local_zone(logs, incident, forms[-1].sentence), forms[-1].stated)

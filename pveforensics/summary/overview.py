@@ -157,8 +157,8 @@ def _title(index: CaseIndex, incident: AssessedIncident) -> str:
     view = incident.view
     is_web_down = view.head in incident.ongoing and interrupts_web_interface(view.head)
     failure = describe(view.group, index, is_state=is_web_down or not incident.is_outage)
-    recoveries = incident.failed_recoveries
-    if remaining := describe(recoveries, index) if recoveries else _remaining_failure(index, incident):
+    graver = describe(incident.graver_effects, index) if incident.graver_effects else ""
+    if remaining := _remaining_failure(index, incident) or graver:
         failure = f"{failure}, and {in_mid_sentence(remaining, index.nodes)}"
     return doubt_about(view.head) + failure
 

@@ -45,9 +45,9 @@ def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[Headlin
     return urgent
 
 
-def remark_on_failed_recovery(logs: LogContext, incident: AssessedIncident) -> HeadlinePart | None:
-    """Return why HA could not start the guests of a node that went down, unless only other guests are still down."""
-    failures = incident.failed_recoveries
+def remark_on_graver_effect(logs: LogContext, incident: AssessedIncident) -> HeadlinePart | None:
+    """Return what does more harm than the main failure, with its reason, unless only other guests are still down."""
+    failures = incident.graver_effects
     if not failures or doubt_about(failures[0]) or doubt_about(incident.view.head):
         return None
     still_down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down"}

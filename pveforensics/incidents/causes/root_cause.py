@@ -15,7 +15,7 @@ from pveforensics.incidents.causes.certainty import (
 )
 from pveforensics.incidents.causes.fences import mechanism_clause, missing_votes_clause
 from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failure, is_problem, is_risk, nodes_of
-from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
+from pveforensics.incidents.incident_view import IncidentView, is_same_failure
 from pveforensics.incidents.linking.links import CLASSES, HA_CLASSES, names_as_cause, reach_all
 from pveforensics.model import (
     CONFIRMED,
@@ -199,25 +199,18 @@ def find_ancestors(view: IncidentView) -> list[Finding]:
     return [each for each in linked if not _restates(each, view.head) and not _is_outweighed(each, view.head)]
 
 
-def find_failed_recoveries(view: IncidentView) -> list[Finding]:
-    """Return the worst way in which HA failed to start the guests that went down with the node of the main failure."""
-    if not view.head.is_node_end:
+def find_graver_effects(view: IncidentView, ongoing: Sequence[Finding]) -> list[Finding]:
+    """Return the failures that do more harm than the deepest one, if they persist or HA failed to recover a guest."""
+    ended = {node for end in view.group if end.is_node_end for node in end.nodes[:1]}
+    worst = max(view.problems, key=lambda problem: view.weights[problem.id])
+    is_graver = view.weights[worst.id] > view.weights[view.head.id] and worst not in view.group
+    # A start that fails on the same node after its boot is no recovery.
+    is_elsewhere = bool(ended) and ended.isdisjoint(worst.nodes[:1])
+    is_failed_recovery = is_elsewhere and worst.class_ in HA_CLASSES and worst.impact.effect == "down"
+    is_lasting = worst in ongoing and worst.course is not Course.EVENT and view.is_headed_by_depth
+    if not is_graver or not (is_failed_recovery or is_lasting):
         return []
-    later = (problem for problem in view.problems if start_us(problem) >= start_us(view.head) or not view.head.start)
-    of_ha = (problem for problem in later if problem.class_ in HA_CLASSES and problem.guests)
-    ended = {node for end in view.group for node in end.nodes[:1]}
-    failures = [each for each in of_ha if _has_failed_elsewhere(each, ended) or _is_lasting_fault_of_ha(each)]
-    worst = max(failures, key=weigh_finding, default=None)
-    return [failure for failure in view.problems if is_same_failure(worst, failure)] if worst else []
-
-
-def _has_failed_elsewhere(failure: Finding, ended: set[str]) -> bool:
-    """Return whether a guest stayed down on a node that survived. A failed start after the boot is no recovery."""
-    return failure.impact.effect == "down" and ended.isdisjoint(failure.nodes[:1])
-
-
-def _is_lasting_fault_of_ha(failure: Finding) -> bool:
-    return failure.class_ == "ha_failure" and failure.course is Course.FAULT and failure.ending is Ending.OPEN
+    return [problem for problem in view.problems if is_same_failure(worst, problem)]
 
 
 def find_interrupted_fault(view: IncidentView) -> Finding | None:

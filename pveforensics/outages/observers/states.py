@@ -25,7 +25,7 @@ class _Loss(NamedTuple):
 
 
 _NO = ("", "no")
-_LOGGED_ENDS = ("crash", "failed", "hang", "start_limit")
+_UNCLEAN_ENDS = ("crash", "failed", "hang", "silent", "start_limit", "unknown")
 _LOSSES = {
     "backup.not_run": _Loss(Aspect.BACKUP, Effect.FAILING, "guest"),
     "bridge.lost_guest": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest"),
@@ -36,14 +36,12 @@ _LOSSES = {
     "guest.unresponsive": _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest", {"sporadic": _NO}),
     "lock.held": _Loss(Aspect.UNLOCKED, Effect.FAILING, "guest"),
     "qdevice.lost": _Loss(Aspect.QDEVICE, Effect.UNREACHABLE, where={"at_start": _NO}),
-    "service.down": _Loss(Aspect.SERVICE, Effect.DOWN, "unit", {"ended": (*_LOGGED_ENDS, "silent", "unknown")}),
+    "service.down": _Loss(Aspect.SERVICE, Effect.DOWN, "unit", {"ended": _UNCLEAN_ENDS}),
     "service.blocked": _Loss(Aspect.PMXCFS, Effect.FAILING),
     "service.stopped": _Loss(Aspect.SERVICE, Effect.DOWN, name="pve-cluster"),
     "storage.offline": _Loss(Aspect.STORAGE, Effect.UNREACHABLE, "ids"),
     "storage.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
 }
-_LOSS_OF_COROSYNC = _Loss(Aspect.SERVICE, Effect.DOWN, "unit", {"ended": ("crash", "hang", "start_limit")})
-"""Corosync also exits when its node is removed. Whether quorum was lost is observed by itself."""
 _OF_GUESTS = (Aspect.BACKUP, Aspect.REACHABLE, Aspect.UNLOCKED, Aspect.UNPAUSED)
 """A guest keeps these capabilities when it moves, so they name no node."""
 
@@ -65,7 +63,7 @@ def observe_states(history: History) -> Iterator[Observation]:
 
 def _meaning_of(state: Interval) -> _Loss | None:
     if state.qualified_state == "service.down" and state.subject_name == "corosync":
-        return _LOSS_OF_COROSYNC
+        return None  # What matters is whether the node had quorum, and that has an observer of its own.
     # A share is often not ready during a boot, but its server does not refuse the mount for that reason.
     is_part_of_boot = state.is_about("storage") and state.fields.get("phase") and not state.fields.get("refused")
     return None if is_part_of_boot else _LOSSES.get(state.qualified_state)

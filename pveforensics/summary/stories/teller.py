@@ -153,8 +153,8 @@ class _Narration:
         opening = self._tell(first)
         if opening:
             opening += background.tell_requester(find_stop_requests(self._index, first))
-        if self._incident.failed_recoveries:
-            main += self._tell(self._incident.failed_recoveries)
+        if self._incident.graver_effects:
+            main += self._tell(self._incident.graver_effects)
         for obstacle in list(filter(role_of_requirement, view.findings))[:_MOST_OBSTACLES]:
             main += self._tell([obstacle])
         if earlier := plot.find_earlier_fault(self._incident):

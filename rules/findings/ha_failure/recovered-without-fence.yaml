@@ -15,7 +15,7 @@ headline:
 check: "HA recovery without fencing"
 component: ha
 course: outage
-impact: {effect: unknown, text: "Probably ran on two nodes at once"}
+impact: {effect: unknown, text: "Probably ran on two nodes at once", harm: runs_twice}
 criticality: catastrophic
 severity_reason: "two instances of one guest can corrupt its disks"
 confidence: 0.85
