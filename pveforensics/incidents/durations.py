@@ -90,7 +90,7 @@ def joint_duration(rows: Sequence[ImpactRow]) -> str:
     Different durations give `up to` the longest, or `at least` the shortest if one is a lower bound. The result is
     empty if a duration is unknown, or if no row gives a bound that holds for all of them.
     """
-    if not _are_comparable(rows):
+    if not rows or not _are_comparable(rows):
         return ""
     if len({duration_of(row) for row in rows}) == 1:
         return duration_of(rows[0])

@@ -29,9 +29,7 @@ from pveforensics.model import (
     Status,
 )
 from pveforensics.model.actions import Action
-from pveforensics.model.outages import (
-    Outage,
-)
+from pveforensics.model.outages import Depth, Outage
 from pveforensics.timebase import Instant
 
 
@@ -136,7 +134,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         if not risk.guests:
             # Neither storage nor the network of guests depends on corosync, so a spare link would not have helped.
             is_about_links = risk.rule in CLASSES["network_failure"]["repeated_by"]
-            is_beside_corosync = self.view.head.class_ == "storage_failure" or not has_disrupted_cluster(self.view)
+            is_of_guests = self.view.head.class_ == "storage_failure" or self.view.head.impact.effect == "unreachable"
+            is_beside_corosync = is_of_guests or not has_disrupted_cluster(self.view)
             return not (is_about_links and is_beside_corosync)
         can_lose_data = risk.rule != "no-disk-on-candidate"  # A missing disk only prevents a start.
         harmed = {row.guest for row in self.impact if row.end is None or (row.data_age_s and can_lose_data)}
@@ -154,6 +153,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
             return None
         ends = (
             time_of_restoration(self.outages, self.view.group),
+            self.period.end if self.period and self.view.depth is Depth.DATA else None,
             *(row.end for row in self.impact),
             *(down.down_to for down in self.guests if down.is_repair),
         )

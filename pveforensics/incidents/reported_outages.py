@@ -162,6 +162,8 @@ def _same_daemon(needed: Capability) -> Iterator[Capability]:
         yield Capability(Aspect.SERVICE, needed.resource.name, needed.node)
     elif needed == Capability(Aspect.SERVICE, "pve-cluster", needed.node):
         yield Capability(Aspect.PMXCFS, node=needed.node)
+    elif needed == Capability(Aspect.SERVICE, "corosync", needed.node):
+        yield Capability(Aspect.QUORUM, node=needed.node)
 
 
 def _capabilities_on_node(failure: Finding, node: str) -> Iterator[Capability]:

@@ -101,11 +101,19 @@ def _uses_storage(failure: Observation, storage: str, history: History) -> bool:
 
 def _simultaneous_pairs(outages: Sequence[Outage]) -> Iterator[tuple[Outage, Outage]]:
     """Yield the outages of one capability that began and ended together, such as those of the nodes on one switch."""
-    shared = (outage for outage in outages if outage.resource.kind is not ResourceKind.GUEST)
-    for alike in group_by_key((outage.capability.aspect, outage) for outage in shared).values():
+    shared = ((key, outage) for outage in outages if (key := _shared_kind(outage)))
+    for alike in group_by_key(shared).values():
         for earlier, later in pairwise(alike):
             have_ended = FOREVER_US not in (earlier.until_us, later.until_us)
             is_same_end = have_ended and abs(later.until_us - earlier.until_us) <= _SAME_END_US
-            is_job = depth_of(later.capability) is Depth.JOB
-            if is_same_end and not is_job and later.start_us - earlier.start_us <= _LEAD_US:
+            if is_same_end and later.start_us - earlier.start_us <= _LEAD_US:
                 yield earlier, later
+
+
+def _shared_kind(outage: Outage) -> tuple[Aspect, str] | None:
+    """Return a key for the outages that one fault can cause at once. Jobs and starts coincide by their schedules."""
+    aspect = outage.capability.aspect
+    if aspect is Aspect.UNPAUSED:
+        return aspect, outage.node
+    is_scheduled = outage.resource.kind is ResourceKind.GUEST or depth_of(outage.capability) is Depth.JOB
+    return None if is_scheduled else (aspect, "")

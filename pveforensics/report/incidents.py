@@ -61,6 +61,8 @@ class IncidentPart:
         self.rows = with_notes(self.rows, _notes_of(report, incident))
         self.needs_caption = _needs_caption(report, impact, has_story=bool(self.paragraphs))
         self.needs_caption |= incident in report.incidents_with_other_stops
+        self.only_repeats_outages = bool(impact) and not self.guest_groups and all(map(_is_plain_downtime, impact))
+        """Whether the table of outages has all that matters about each guest."""
         self.guests_left_out = len(impact) - len(self.impact)
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
         open_lines = 3 if len(groups) <= 2 else 2
@@ -71,6 +73,10 @@ class IncidentPart:
         shows_title = report.doc.repairs is None and report.doc.guest_story is None
         self.chain_title = record.title if record and shows_title else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
+
+
+def _is_plain_downtime(row: schema.ImpactRow) -> bool:
+    return row.effect in ("down", "hung", "unreachable") and row.data_age_s is None and not row.ongoing
 
 
 def _notes_of(report: ReportContent, incident: str) -> list[schema.Annotation]:

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
+from pveforensics.incidents.durations import joint_duration
 from pveforensics.incidents.failures import (
     is_failed_start,
 )
@@ -68,7 +69,9 @@ def write_headline(
     options = list(_with_graver_effect(logs, incident, forms))
     options += [first + second for first in forms for second in urgent_remarks(logs, incident)]
     options += [full + HeadlinePart(second) for second in headline_sentences(incident, times)]
-    options += [first + second for first in (full, without_duration) for second in on_guests]
+    is_same_duration = incident.period is not None and incident.period.text == joint_duration(incident.impact)
+    beginnings = [without_duration] if is_same_duration else [full, without_duration]
+    options += [first + second for first in beginnings for second in on_guests]
     options += [full + second for second in remarks_on_present(logs, incident)]
     spare = most_words - count_headline_words(full.sentence)
     further = [full + second for second in further_remarks(logs, incident, repeats, spare)]

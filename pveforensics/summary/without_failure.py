@@ -327,7 +327,7 @@ def _with_downtime(statement: Sentence, work: AssessedIncident | None, warning: 
 def _planned_downtime(work: AssessedIncident | None) -> Iterator[Phrase]:
     """Yield a sentence on how long the guests were down for some planned work, if they all are back, and a shorter one."""
     rows = work.planned_downtimes if work else ()
-    duration = joint_duration(rows) if rows and all(row.end for row in rows) else ""
+    duration = joint_duration(rows) if all(row.end for row in rows) else ""
     if duration:
         verb = "was" if len(rows) == 1 else "were"
         yield Phrase(f" {list_guests((row.guest for row in rows), 1)} {verb} down for {duration}.")

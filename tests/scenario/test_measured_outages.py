@@ -6,6 +6,7 @@ from measured_recordings import EPISODES, episode_archive
 from shared_cases import shared_case
 
 from pveforensics.case.document import make_document
+from pveforensics.report.html import report_html
 from pveforensics.report.terminal import terminal_summary
 
 TOLERANCE_S = 20
@@ -70,3 +71,10 @@ def test_a_qdevice_that_is_retried_during_a_boot_is_no_incident():
 def test_the_terminal_lists_what_was_unavailable():
     screen = terminal_summary(make_document(shared_case(episode_archive("switch-reboots"))), width=120)
     assert "Quorum on hv1" in screen
+
+
+def test_the_page_says_once_what_ended_the_outage_and_that_its_cause_is_open():
+    document = make_document(shared_case(episode_archive("pvestatd-hangs")))
+    report = report_html(document).partition("<template")[0]
+    assert report.count("The outage ended after") == 1
+    assert "unknown" in {sentence.role for sentence in document.summary.narrative}

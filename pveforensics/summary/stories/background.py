@@ -6,7 +6,14 @@ from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.fences import describe_earlier_fault
 from pveforensics.incidents.causes.root_cause import cause_name, find_lead_up
-from pveforensics.incidents.failures import confidence_word, failure_time, is_failed_start, is_failure, quoted_reason
+from pveforensics.incidents.failures import (
+    confidence_word,
+    failure_time,
+    is_failed_start,
+    is_failure,
+    is_only_observed,
+    quoted_reason,
+)
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -160,11 +167,12 @@ def tell_open_end(logs: LogContext, incident: AssessedIncident) -> Iterator[Stat
 
 
 def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:
-    """Yield sentences on why the first fault happened, if its rule weighs several causes and none is certain."""
+    """Yield sentences on why the first fault happened, if no rule knows it or none of its causes is certain."""
     root = incident.cause.finding
     is_explained = root in incident.view.group and incident.cause.reason is not None
     is_bare_start = is_failed_start(root) and not incident.ongoing and not incident.changes
-    if is_explained or not (root.causes or is_bare_start) or not is_failure(root):
+    is_open_question = bool(root.causes) or is_bare_start or is_only_observed(root)
+    if is_explained or not is_open_question or not is_failure(root):
         return
     if _has_cause_elsewhere(incident.view, root):
         return

@@ -20,10 +20,10 @@ find:
 phrases:
   outage.fields.effect: {down: "was down", hung: "hung", "*": "did not work"}
   outage.fields.unit:
-    pvestatd: "The web interface showed no status for the node and its guests."
+    pvestatd: "The web interface showed no status for the node."
     pveproxy: "The web interface and the API were unavailable."
     pve-cluster: "The guests of the node could not be managed."
-    "*": "Running guests do not depend on this service."
+    "*": ""
 diagnose:
   - text: "Read the messages of {outage.fields.name} from the start of the outage"
     on: "{node}"

@@ -76,3 +76,7 @@ def test_the_newest_decisive_observation_gives_the_health():
     assert fold_outages(repaired).health(job, 1500 * SECOND) is Health.UNKNOWN
     assert fold_outages([*repaired, error]).health(job, 1000 * SECOND) is Health.UNKNOWN
     assert fold_outages([*repaired, *out("job:100-0", 2000, None)]).health(job, 1000 * SECOND) is Health.FAILING
+
+
+def test_guests_that_hang_together_on_one_node_are_one_event():
+    assert groups_of(out("unpaused:vm:100", 1000, 1300), out("unpaused:vm:101", 1005, 1310)) == [("unpaused:vm:100", 2)]
