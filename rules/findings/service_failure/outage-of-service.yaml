@@ -23,7 +23,7 @@ phrases:
     pvestatd: "The web interface showed no status for the node."
     pveproxy: "The web interface and the API were unavailable."
     pve-cluster: "The guests of the node could not be managed."
-    "*": ""
+    "*": "The logs do not show what this affected."
 diagnose:
   - text: "Read the messages of {outage.fields.name} from the start of the outage"
     on: "{node}"
