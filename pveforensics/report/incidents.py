@@ -61,7 +61,7 @@ class IncidentPart:
         self.rows = with_notes(self.rows, _notes_of(report, incident))
         self.needs_caption = _needs_caption(report, impact, has_story=bool(self.paragraphs))
         self.needs_caption |= incident in report.incidents_with_other_stops
-        self.only_repeats_outages = bool(impact) and not self.guest_groups and all(map(_is_plain_downtime, impact))
+        self.only_repeats_outages = not self.guest_groups and _are_plain_downtimes(impact)
         """Whether the table of outages has all that matters about each guest."""
         self.guests_left_out = len(impact) - len(self.impact)
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
@@ -75,8 +75,10 @@ class IncidentPart:
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
 
 
-def _is_plain_downtime(row: schema.ImpactRow) -> bool:
-    return row.effect in ("down", "hung", "unreachable") and row.data_age_s is None and not row.ongoing
+def _are_plain_downtimes(impact: Sequence[schema.ImpactRow]) -> bool:
+    """Return whether there are guests, and each was out for a time that is over without losing data."""
+    are_over = all(row.data_age_s is None and not row.ongoing for row in impact)
+    return bool(impact) and are_over and all(row.effect in ("down", "hung", "unreachable") for row in impact)
 
 
 def _notes_of(report: ReportContent, incident: str) -> list[schema.Annotation]:

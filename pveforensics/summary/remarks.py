@@ -27,7 +27,7 @@ from pveforensics.summary.failure_clause import is_one_outage
 from pveforensics.summary.headline_parts import HeadlinePart, StatedFacts, stated_by_failures, stated_by_rows
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
 from pveforensics.summary.quotes import quote_log
-from pveforensics.timebase import SECOND
+from pveforensics.timebase import SECOND, Instant
 
 _OLD_DATA_S = 3600
 """From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
@@ -213,14 +213,16 @@ def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequen
 
 def _adds_to_name(row: ImpactRow, group: Sequence[Finding]) -> bool:
     """Return whether a row has lost data, a disk that was lost with a storage, or a downtime that no finding states."""
-    if row.disk_access or row.effect == "data_lost" or (row.end and row.data_age_s):
+    if row.disk_access or row.effect == "data_lost":
         return True
-    if row.end is None:
-        return False
+    return row.end is not None and (bool(row.data_age_s) or _has_other_times(row, row.end, group))
+
+
+def _has_other_times(row: ImpactRow, end: Instant, group: Sequence[Finding]) -> bool:
     first = group[0]
-    has_same_end = first.end is not None and abs(row.end.us - first.end.us) <= SECOND
+    has_same_end = first.end is not None and abs(end.us - first.end.us) <= SECOND
     if row.effect == "hung":
-        return len(first.guests) == 1 and first.end is not None and row.end > first.end and not has_same_end
+        return len(first.guests) == 1 and first.end is not None and end > first.end and not has_same_end
     has_same_start = bool(row.start and first.start and abs(row.start.us - first.start.us) <= SECOND)
     return row.effect == "down" and not (has_same_start and has_same_end and is_one_outage(group))
 

@@ -75,6 +75,6 @@ def test_the_terminal_lists_what_was_unavailable():
 
 def test_the_page_says_once_what_ended_the_outage_and_that_its_cause_is_open():
     document = make_document(shared_case(episode_archive("pvestatd-hangs")))
-    report = report_html(document).partition("<template")[0]
-    assert report.count("The outage ended after") == 1
+    first_screen = report_html(document).partition(">Timeline<")[0]
+    assert first_screen.count("The outage ended after") == 1
     assert "unknown" in {sentence.role for sentence in document.summary.narrative}
