@@ -405,6 +405,8 @@ class History(Struct, frozen=True):
     """The configurations before `cluster`, each with the time until which it held, the oldest first."""
     earlier_storages: Mapping[str, tuple[tuple[Instant, tuple[str, ...]], ...]] = {}
     """Likewise, what preceded `guest_storages` for each guest whose disks were edited. Unknown disks are left out."""
+    collections: tuple[Instant, ...] = ()
+    """When bundles were collected, as far as the logins show. Monitoring can look the same, so this decides nothing."""
 
     def storages_at(self, guest: str, at: Instant | None) -> tuple[str, ...] | None:
         """Return the storages that held the disks of a guest at a time, or None if they are unknown."""

@@ -26,7 +26,7 @@ from pveforensics.diagnosis.guests import requirements as guest_diagnosis
 from pveforensics.diagnosis.replicas import recovered_guests
 from pveforensics.diagnosis.storages_and_jobs import find_lost_servers
 from pveforensics.history.actions.assemble import find_actions
-from pveforensics.history.actions.logins import find_logins
+from pveforensics.history.actions.logins import find_collections, find_logins
 from pveforensics.history.actions.notifications import find_notifications
 from pveforensics.history.changes.assemble import find_changes
 from pveforensics.history.changes.limit import newest_changes, without_excess_routine
@@ -161,6 +161,7 @@ def add_configuration(view: TimelineIndex, history: History, notes: list[str]) -
         actions=attempt(notes, history.actions, find_actions, view, every_change, loss="the actions are missing"),
         notifications=attempt(notes, history.notifications, find_notifications, view),
         logins=attempt(notes, history.logins, find_logins, view, loss="the logins are missing"),
+        collections=attempt(notes, history.collections, find_collections, view),
         guest_starts_us=attempt(notes, history.guest_starts_us, find_guest_starts_us, view),
         backups=backups,
         guest_backups=guest_backups,

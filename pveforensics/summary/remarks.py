@@ -14,6 +14,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.impact.impact_level import find_threats_to_data
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, weigh_finding
 from pveforensics.incidents.linking.grouping import daemon_family
+from pveforensics.incidents.linking.links import HA_CLASSES
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import CONFIRMED, Course, Criticality, Ending, Finding, ImpactRow, Phrase, join_names
@@ -46,14 +47,15 @@ def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[Headlin
 
 
 def remark_on_graver_effect(logs: LogContext, incident: AssessedIncident) -> HeadlinePart | None:
-    """Return what does more harm than the main failure, with its reason, unless only other guests are still down."""
+    """Return what does more harm than the main failure, with its reason, unless guests are down for another one."""
     failures = incident.graver_effects
     if not failures or doubt_about(failures[0]) or doubt_about(incident.view.head):
         return None
     still_down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down"}
-    if still_down and still_down.isdisjoint(guest for failure in failures for guest in failure.guests):
-        return None
     worst = failures[0]
+    not_recovered = {guest for failure in failures for guest in failure.guests if failure.class_ in HA_CLASSES}
+    if still_down and still_down.isdisjoint(not_recovered):
+        return None
     reason = f" because {worst.headline.because}" if worst.headline.because else ""
     is_state = worst.course is not Course.EVENT and worst in incident.ongoing
     sentence = as_sentence(describe(failures, logs, is_state=is_state) + reason)

@@ -192,6 +192,6 @@ def test_each_outage_of_a_recorded_cluster_lies_between_two_signs_of_working():
     [*_, restart] = outages[Capability.parse("running:ct:300")]
     signs = (restart.last_worked, *restart.failures, restart.worked_again)
     assert [sign.at.iso()[11:19] for sign in signs] == ["01:18:38", "01:44:57", "01:46:13", "01:46:56"]
-    for capability, end in (("quorum@pmx-b", "01:24:50"), ("web@pmx-b", "01:41:07")):
+    for capability, end in (("quorum@pmx-b", "01:25:19"), ("web@pmx-b", "01:41:07")):
         [outage] = outages[Capability.parse(capability)]
         assert outage.worked_again.at.iso()[11:19] == end

@@ -83,6 +83,12 @@ def _is_in_use(view: TimelineIndex, login: Login, at_us: int) -> bool:
     return has_used_sudo or (login.user == "root" and since_us == login.start.us)
 
 
+def find_collections(view: TimelineIndex) -> tuple[Instant, ...]:
+    """Return when somebody logged in to collect a bundle, in order of time."""
+    sessions = (login for node in view.nodes for login in _logged_sessions(view, node))
+    return tuple(sorted(login.start for login in sessions if _is_of_collection(view, login)))
+
+
 def logins_at(view: TimelineIndex, node: str, first_us: int, last_us: int) -> list[Login]:
     """Return the logins that were open in a period on a node, or on any node if the name is empty."""
     every = view.remember("logins by time", lambda: index_logins(find_logins(view)))

@@ -18,7 +18,6 @@ end: outage.start
 phrases:
   outage.fields.effect: {down: "went down unexpectedly", cannot_start: "could not be started"}
 guests: "{outage.fields.guests}"
-impact: {effect: down, text: "Down"}
 diagnose:
   - text: "List the failed tasks"
     on: "{node}"
