@@ -104,7 +104,8 @@ class _Situation:
     def standing_of(self, incident: AssessedIncident) -> Standing:
         """Return the most significant part of an incident's sort key."""
         if incident.is_undone_stop:
-            return Standing.PAST
+            # Its downtime says more than a message, but not more than something that failed.
+            return Standing.BACKGROUND if self._has_anything_stopped else Standing.PAST
         if incident.is_routine_work:
             return Standing.BACKGROUND if self._has_serious_risk else Standing.PLANNED
         if incident.is_requested_stop:

@@ -1,8 +1,13 @@
 """A backup that does not fit is one incident with its storage, and leads once the outages before it were collected."""
 
 import pytest
+from cluster_simulation import write_tree
 from pve import case
-from repair_logs import START, failed_start
+from repair_logs import START, RepairLog, failed_start
+
+from pveforensics.model import Options
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
 
 STATUS = """\
 ### [alpha] pvesm status ###
@@ -18,6 +23,7 @@ INFO: zstd: error 70 : Write error : cannot write block : No space left on devic
 ERROR: Backup of VM 100 failed - vma_queue_write: write error - Broken pipe
 TASK ERROR: job errors
 """
+ONBOOT = {"alpha/etc/pve/nodes/alpha/qemu-server/100.conf": "name: web\nmemory: 1024\nonboot: 1\n"}
 
 
 def with_failed_backup(log):
@@ -35,6 +41,32 @@ def test_the_backup_and_the_usage_of_its_storage_are_one_incident():
     rules = {finding.id: finding.rule for finding in result.findings}
     of_incidents = [{rules[key] for key in incident.findings} for incident in result.incidents]
     assert {"backup-task-failed", "share-full"} in of_incidents
+
+
+def test_a_repaired_backup_comes_before_a_stop_that_was_undone():
+    log = RepairLog()
+    log.task(100, "qmstart", 100)
+    task_logs = with_failed_backup(log)
+    log.task(2400, "vzdump", 100)
+    log.task(2500, "qmstop", 100)
+    log.task(2800, "qmstart", 100)
+    result = case(task_logs | log.files() | ONBOOT)
+    assert "guest-started-again" in {finding.rule for finding in result.findings}
+    assert [incident.kind for incident in result.summary.incidents if incident.rank == 1] == ["backup-task-failed"]
+
+
+@pytest.mark.parametrize(("second", "kind"), [(2010, "backup-task-failed"), (1800, "guest-started-again")])
+def test_a_time_selects_an_undone_stop_unless_something_failed_within_a_minute(second, kind, tmp_path):
+    log = RepairLog()
+    log.task(100, "qmstart", 100)
+    log.task(1700, "qmstop", 100)
+    task_logs = with_failed_backup(log)
+    log.task(2100, "qmstart", 100)
+    log.task(2400, "vzdump", 100)
+    files = task_logs | log.files() | ONBOOT
+    write_tree({path: text.encode() for path, text in files.items()}, tmp_path)
+    summary = analyze([str(tmp_path)], load_pack(examples=False), Options(at=START.plus(second).iso())).summary
+    assert [incident.kind for incident in summary.incidents if incident.incident == summary.incident] == [kind]
 
 
 @pytest.mark.parametrize("was_collected", [False, True])
