@@ -69,8 +69,7 @@ def write_headline(
     options = list(_with_graver_effect(logs, incident, forms))
     options += [first + second for first in forms for second in urgent_remarks(logs, incident)]
     options += [full + HeadlinePart(second) for second in headline_sentences(incident, times)]
-    is_same_duration = incident.period is not None and incident.period.text == joint_duration(incident.impact)
-    beginnings = [without_duration] if is_same_duration else [full, without_duration]
+    beginnings = [without_duration] if _do_guests_give_duration(incident) else [full, without_duration]
     options += [first + second for first in beginnings for second in on_guests]
     options += [full + second for second in remarks_on_present(logs, incident)]
     spare = most_words - count_headline_words(full.sentence)
@@ -79,6 +78,14 @@ def write_headline(
     options = further + options if incident.view.head.headline.known else options + further
     options += [without_duration + second for second in downtime_in_brief(incident.impact)]
     return first_that_fits([*options, full], most_words)
+
+
+def _do_guests_give_duration(incident: AssessedIncident) -> bool:
+    """Return whether the sentence on the guests has the duration of the outage. That on a lost disk has none."""
+    rows = incident.impact
+    if incident.period is None or any(row.disk_access for row in rows):
+        return False
+    return incident.period.text == joint_duration(rows)
 
 
 def _after_interrupted_fault(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart | None:

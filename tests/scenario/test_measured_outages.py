@@ -78,3 +78,7 @@ def test_the_page_says_once_what_ended_the_outage_and_that_its_cause_is_open():
     first_screen = report_html(document).partition(">Timeline<")[0]
     assert first_screen.count("The outage ended after") == 1
     assert "unknown" in {sentence.role for sentence in document.summary.narrative}
+
+
+def test_a_headline_gives_the_duration_once():
+    assert shared_case(episode_archive("switch-reboots")).summary.headline.count("86 s") == 1
