@@ -11,11 +11,9 @@ from pveforensics.incidents.durations import bound_of_span, duration_between
 from pveforensics.incidents.failures import interrupts_web_interface, is_failed_start, is_failure, is_loss_for_guests
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import Course, Ending, Finding, GuestOutage, ImpactRow
-from pveforensics.model.outages import ANY_SIGN, Aspect, Capability, Depth, Outage, SeenIn
+from pveforensics.model.outages import ANY_SIGN, LONGEST_RETRY_US, Aspect, Capability, Depth, Outage, SeenIn
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning, merge_spans
 
-_LONGEST_RETRY_US = 30 * MINUTE
-"""A failed replication, which is the slowest to do so, is retried within this time."""
 _SAME_FAILURE_US = 10 * SECOND
 """A node and its peers log one failure up to this far apart."""
 SAME_SPAN_US = 15 * SECOND
@@ -111,7 +109,7 @@ def _dated_end(outage: Outage) -> Instant | None:
     if proof is None or proof.source is SeenIn.OUTPUT or proof.at.meaning is Meaning.OUTPUT:
         return None
     silence_us = proof.at.us - max(failure.last_us for failure in outage.failures)
-    return proof.at if silence_us <= _LONGEST_RETRY_US else None
+    return proof.at if silence_us <= LONGEST_RETRY_US else None
 
 
 def period_of_failure(index: CaseIndex, view: IncidentView) -> OutagePeriod | None:

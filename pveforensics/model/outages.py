@@ -19,7 +19,7 @@ RELAPSE_US = 90 * SECOND
 _RESTART_US = 3 * MINUTE
 """systemd allows a unit 90 seconds to stop, and as many to start."""
 
-_LONGEST_RETRY_US = 30 * MINUTE
+LONGEST_RETRY_US = 30 * MINUTE
 """A failed replication, which is the slowest to do so, is retried within this time."""
 
 _LEAD_UP_US = MINUTE
@@ -288,7 +288,7 @@ class Outage(Struct, frozen=True, dict=True):
         if proof and (proof.dates_recovery or silence_us <= SECOND):
             return proof.at
         is_polled_since = proof is not None and proof.source is SeenIn.OUTPUT and self.capability.is_polled
-        if proof is None or is_polled_since or silence_us > _LONGEST_RETRY_US:
+        if proof is None or is_polled_since or silence_us > LONGEST_RETRY_US:
             return Instant(self.last_sign_us, meaning=Meaning.LAST_LINE)
         is_logged_gain = self.capability.aspect is Aspect.QUORUM and proof.source is not SeenIn.OUTPUT
         return proof.at if is_logged_gain else proof.at.meant_as(Meaning.DETECTED)

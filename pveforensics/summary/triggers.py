@@ -16,7 +16,7 @@ _HARMS = {
 
 
 def told_trigger(incident: AssessedIncident) -> Action | None:
-    """Return the trigger if the narrative tells it. A setting or a file time is told under the recent changes."""
+    """Return the trigger if the narrative states it. A setting or a file time is listed under the recent changes."""
     action = incident.trigger.action if incident.trigger else None
     if action is None:
         return None

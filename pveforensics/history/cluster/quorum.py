@@ -108,7 +108,7 @@ _CLOSED_BY = {"clean": ClosedBy.STOPPED, "boot_end": ClosedBy.END_OF_BOOT, "unit
 """The changes after which quorum is unknown, each with the value of the window's `closed_by`."""
 
 _WAITS = ("pmxcfs_joined", "guests_waiting_for_quorum")
-"""These stand in for an unlogged start of corosync: pmxcfs connected without quorum, or the start of guests waits."""
+"""These indicate an unlogged start of corosync: pmxcfs connected without quorum, or the start of guests waits."""
 
 
 class _QuorumReader(Struct):
