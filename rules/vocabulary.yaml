@@ -230,7 +230,7 @@ states:
     resumed: {fields: guest actor why paused_by storage closed_by}
     left_stopped: {fields: guest actor managed}
     started_again: {fields: guest actor managed why closed_by}
-    missed: {fields: guest managed why how sign closed_by}
+    missed: {fields: guest managed why actor usual closed_by}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
     listed: {fields: node status, seen_by: any}

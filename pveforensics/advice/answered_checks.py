@@ -63,7 +63,7 @@ def without_search_for_known_causes(steps: Sequence[AdvisedStep], context: State
         for incident in context.incidents
         if incident.status is Status.RECOVERED
         for finding in incident.view.findings
-        if not context.gate.is_open(finding) and not may_return_by_itself(finding) and _is_explained(finding, incident)
+        if not context.gate.is_open(finding) and _is_explained(finding, incident)
     }
     explained -= {key for step in steps if step.remedy.follows_check for key in step.findings}
 
@@ -76,6 +76,10 @@ def without_search_for_known_causes(steps: Sequence[AdvisedStep], context: State
 def _is_explained(problem: Finding, incident: AssessedIncident) -> bool:
     """Return whether the report says why a problem occurred. The first link of a chain has no stated cause."""
     cause = incident.cause
+    if incident.trigger and incident.trigger.is_certain:
+        return True
+    if may_return_by_itself(problem):
+        return False
     if any(candidate.role is ChangeRole.CAUSE for candidate in incident.changes):
         return True
     if cause.basis is CauseBasis.STATED:

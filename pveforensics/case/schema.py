@@ -660,6 +660,7 @@ class IncidentCause(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     basis: str = "unknown"
     confidence: float | None = None
     finding: str = ""
+    conclusion: str | None = None  # It is null in the report of an earlier release.
 
 
 class ResponseStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -11,7 +11,6 @@ from msgspec.structs import replace
 from pveforensics.incidents.bearing import VERBS_OF_JOBS, Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption
-from pveforensics.model import Finding
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Aspect
@@ -161,17 +160,17 @@ def _result_before(
     action = judged.action
     can_prepare = ending is not None and judged.bearing >= Bearing.NEEDED
     awaits_restart = ending is not None and ending.verb in ATTEMPTS and action.verb is Verb.RUN
-    has_failed_since = _is_outlasted(action, last_failure_us) and not awaits_restart
-    is_outlasted = action.at.us <= tried_until_us or (not can_prepare and (has_failed_since or _has_lasted(judged)))
+    has_failed_since = _has_failed_after(action, last_failure_us) and not awaits_restart
+    was_in_vain = action.at.us <= tried_until_us or (not can_prepare and (has_failed_since or _has_lasted(judged)))
     # Forced votes are known only from their effect, so they always had one.
-    if action.has_succeeded is False or (is_outlasted and action.verb is not Verb.FORCE):
+    if action.has_succeeded is False or (was_in_vain and action.verb is not Verb.FORCE):
         return ActionResult.NO_EFFECT
     if can_prepare and ending and ending.at.us - action.last_us <= _SAME_SITTING_US:
         return ActionResult.PREPARED
     return ActionResult.UNKNOWN
 
 
-def _is_outlasted(action: Action, last_failure_us: int) -> bool:
+def _has_failed_after(action: Action, last_failure_us: int) -> bool:
     """Return whether a failure was seen after an action. A node that boots needs a moment to rejoin."""
     return action.last_us + (_REJOIN_US if action.verb is Verb.BOOT else ROUNDING_US) < last_failure_us
 
@@ -186,12 +185,6 @@ def _has_lasted(judged: JudgedAction) -> bool:
 def is_first_failure(action: Action, first_sign: Instant) -> bool:
     """Return whether an action failed, and was in progress at the first sign of an incident."""
     return action.has_succeeded is False and action.at.us - ROUNDING_US <= first_sign.us <= action.last_us + SECOND
-
-
-def is_deletion_behind(action: Action, failure: Finding) -> bool:
-    """Return whether an action deleted a guest, and a failure quotes that as its own evidence."""
-    has_deleted = action.verb is Verb.REMOVE and not action.part and action.has_succeeded is True
-    return has_deleted and action.guest in failure.guests and not set(action.evidence).isdisjoint(failure.evidence)
 
 
 def _is_attempt(disruption: Disruption, action: Action) -> bool:
@@ -216,10 +209,12 @@ def _find_ending(disruption: Disruption, related: Sequence[Action], last_failure
 
 
 def _can_have_ended(disruption: Disruption, action: Action, last_failure_us: int) -> bool:
-    if disruption.end is None or action.has_succeeded is False or _is_outlasted(action, last_failure_us):
+    if disruption.end is None or action.has_succeeded is False or _has_failed_after(action, last_failure_us):
         return False
     if disruption.is_watched and disruption.end.us > _takes_effect_by_us(action):
         return False
+    if not action.guest and 0 <= disruption.end.us - action.last_us <= _START_REPORT_US:
+        return True  # A start that was waiting for something finishes as soon as that is there.
     # No edit of its own configuration makes a guest run or continue.
     is_own_pause = disruption.aspect is Aspect.UNPAUSED and action.guest == disruption.guest
     needs_attempt = disruption.aspect is Aspect.RUNNING or is_own_pause
@@ -245,4 +240,4 @@ def _was_in_vain(disruption: Disruption, attempt: Action, ending: Action | None,
     was_repeated = ending is not None and (attempt.verb, attempt.resource) == (ending.verb, ending.resource)
     # The restart of a guest that went down a second time had worked.
     is_restart = disruption.aspect is Aspect.RUNNING
-    return not is_restart and (has_lasted or was_repeated or _is_outlasted(attempt, last_failure_us))
+    return not is_restart and (has_lasted or was_repeated or _has_failed_after(attempt, last_failure_us))

@@ -7,6 +7,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.aggravations import find_aggravations
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
+from pveforensics.incidents.causes.common_parts import find_common_part
 from pveforensics.incidents.causes.fences import find_fence_facts
 from pveforensics.incidents.causes.root_cause import (
     decide_cause,
@@ -152,6 +153,7 @@ def assess_incident(
         response=response,
         trigger=origin.trigger,
         correction=origin.correction,
+        common_part=find_common_part(view, cause, origin),
         aggravations=find_aggravations(index, view, impact),
         recurrence=find_recurrence(index, view.findings),
     )

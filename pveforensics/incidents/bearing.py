@@ -28,7 +28,7 @@ from pveforensics.model import Finding, History
 from pveforensics.model.actions import HA_STACK, QUORUM, START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
-from pveforensics.setup.service_table import SERVICES
+from pveforensics.setup.service_table import SERVICES, ServiceRole
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 VERBS_OF_JOBS = {
@@ -96,9 +96,8 @@ class BearingTest:
             return Bearing.DIRECT if self._bears_on_itself(action, disruption) else Bearing.NONE
         if action.is_automatic or (disruption and _is_beside(disruption, action)):
             return Bearing.NONE
-        # pvestatd only reports on storages and guests, although its errors are part of their failure.
-        is_reporter = disruption is not None and str(action.resource).startswith("service:pvestatd")
-        if not is_reporter and self._is_needed(action, disruption):
+        can_be_needed = disruption is None or ServiceRole.REPORTS not in _roles_of_service(action)
+        if can_be_needed and self._is_needed(action, disruption):
             return Bearing.NEEDED
         return Bearing.POSSIBLE if action.node in self.nodes and self._may_bear(action, disruption) else Bearing.NONE
 
@@ -351,9 +350,13 @@ def _has_unknown_effect(action: Action) -> bool:
 
 def _is_restart_of_daemon(action: Action) -> bool:
     """Return whether a daemon of Proxmox VE was restarted. They report every failure, so people try them first."""
+    return action.verb is Verb.RESTART and bool(_roles_of_service(action))
+
+
+def _roles_of_service(action: Action) -> frozenset[ServiceRole]:
     resource = action.resource
     service = SERVICES.get(resource.name) if resource and resource.kind is ResourceKind.SERVICE else None
-    return service is not None and bool(service.roles) and action.verb is Verb.RESTART
+    return service.roles if service else frozenset()
 
 
 def _has_remounted(disruption: Disruption, boot: Action) -> bool:

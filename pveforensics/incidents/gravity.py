@@ -54,6 +54,6 @@ def gravity_of(finding: Finding) -> Gravity:
 
 
 def is_more_harmful(one: Finding, other: Finding) -> bool:
-    """Return whether a finding is at least as severe as another, and precedes it by its rule or by its class."""
+    """Return whether a finding is more severe than another, or as severe and precedes it by its rule or its class."""
     own, others = gravity_of(one), gravity_of(other)
-    return own.severity >= others.severity and (own.precedence, own.harm) > (others.precedence, others.harm)
+    return (own.severity, own.precedence, own.harm) > (others.severity, others.precedence, others.harm)

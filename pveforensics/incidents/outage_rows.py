@@ -54,16 +54,7 @@ def add_outages(case: Case, incidents: Sequence[AssessedIncident], index: CaseIn
     downtimes = tuple(
         replace(row, incident=claimed.get((row.guest, row.start), row.incident)) for row in case.downtimes
     )
-    outages = _without_plans_in_resets(list_outages(index, downtimes, owners), incidents)
-    return replace(case, downtimes=downtimes, outages=outages)
-
-
-def _without_plans_in_resets(rows: Iterable[OutageRow], incidents: Sequence[AssessedIncident]) -> tuple[OutageRow, ...]:
-    """Return the rows. A job is expected to fail while its target is stopped, unless that stop ended with a reset."""
-    resets = {incident.id for incident in incidents if incident.has_failed and incident.view.head.is_node_end}
-    return tuple(
-        replace(row, planned=False) if row.incident in resets and row.effect == Effect.FAILING else row for row in rows
-    )
+    return replace(case, downtimes=downtimes, outages=list_outages(index, downtimes, owners))
 
 
 def list_outages(
@@ -162,11 +153,11 @@ def _join_overlaps(rows: Iterable[OutageRow]) -> Iterator[OutageRow]:
 
 
 def _is_within(row: OutageRow, earlier: OutageRow) -> bool:
-    """Return whether a row can have ended with an earlier one. An end that only output shows is a mere bound."""
+    """Return whether a row can have ended with an earlier one. An end that something later shows is a mere bound."""
     if earlier.end is None or row.end is None:
         return earlier.end is None
     has_begun_within = row.start is not None and row.start < earlier.end
-    return row.end.us <= earlier.end.us or (has_begun_within and row.end.meaning is Meaning.OUTPUT)
+    return row.end.us <= earlier.end.us or (has_begun_within and row.end.meaning.is_latest)
 
 
 def _planned_rows(index: CaseIndex, owners: Mapping[str, str]) -> Iterator[OutageRow]:

@@ -28,7 +28,7 @@ _CLASSES_ABOUT_DATA = ("storage_failure", "replication_failure", "replication_di
 def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
     """Return the incidents in their given order, each with its priority and its rank.
 
-    Routine work is left out unless it comes first, or the user may be asking about it.
+    Routine work is left out unless it comes first, or the user may be asking for it with `--at`.
     """
     situation = _Situation(index, incidents)
     priorities: dict[AssessedIncident, Priority] = {}
@@ -36,14 +36,10 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
         newest = max(rivals, key=lambda rival: _onset_us(rival) or 0)
         priorities |= {incident: _priority(incident, standing, newest) for incident in rivals}
     ordered = sorted(incidents, key=priorities.__getitem__, reverse=True)
-    others = (each for each in ordered[1:] if not each.is_routine_work or _is_worth_listing(index, each, ordered[0]))
+    has_asked_time = bool(index.case.options.at)
+    others = (each for each in ordered[1:] if not each.is_routine_work or (each.is_undone_stop and has_asked_time))
     ranks = {incident: rank for rank, incident in enumerate((*ordered[:1], *others), 1)}
     return [replace(each, priority=priorities[each], rank=ranks[each]) for each in incidents if each in ranks]
-
-
-def _is_worth_listing(index: CaseIndex, work: AssessedIncident, leader: AssessedIncident) -> bool:
-    """Return whether routine work may be what the user asks about: with `--at`, or because the leader is much older."""
-    return work.is_undone_stop and (bool(index.case.options.at) or work.start_us - leader.start_us > DAY)
 
 
 def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:

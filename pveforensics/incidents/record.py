@@ -9,6 +9,7 @@ from msgspec import Struct
 from pveforensics.findings.subjects import aspects_of
 from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
+from pveforensics.incidents.causes.common_parts import CommonPart
 from pveforensics.incidents.causes.fences import FenceFacts
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.incidents.causes.triggers import Trigger
@@ -119,6 +120,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     trigger: Trigger | None = None
     correction: Action | None = None
     """The edit after which its first fault was over."""
+    common_part: CommonPart | None = None
     aggravations: Sequence[Aggravation] = ()
     lost_uplinks: Sequence[LostUplink] = ()
     planned_downtimes: Sequence[ImpactRow] = ()

@@ -148,9 +148,8 @@ def _find_outages(failure: Finding, outages: Outages) -> list[Outage]:
     at = failure_time(failure)
     named = (*map(Capability.parse, failure.needs_working), *_named_capabilities(failure))
     sought = [(seen.capability, seen.at.us) for seen in failure.observations if seen.effect]
-    served = [
-        Capability(Aspect.WEB, node=node) for node in failure.nodes if failure.subject == f"service:{PROXY}@{node}"
-    ]
+    is_of_proxy = any(capability.resource.name == PROXY for capability in named)
+    served = [Capability(Aspect.WEB, node=node) for node in failure.nodes if is_of_proxy]
     sought += ((capability, at.us) for capability in (*named, *served) if at)
     found = [outages.during(capability, at_us) for capability, at_us in sought]
     if failure.end is None and (at is None or at.meaning is Meaning.OUTPUT):

@@ -51,7 +51,7 @@ class RequestedStops:
         else:
             blocker = self._blocker_after_boot(stop, shutdown, naming)
             repaired = self._failure_before_reboot(shutdown) if stop.down_to else None
-        if blocker := blocker or self._failed_autostart(stop) or _mistake_during(stop, naming):
+        if blocker := blocker or self._failed_autostart(stop) or _outage_until_start(stop, naming):
             was_planned = (stop.planned or shutdown is not None) and repaired is None
             return _split_at(blocker, unplanned) if was_planned else unplanned, blocker
         return (replace(unplanned, is_repair=True), repaired) if repaired and stop.planned else (stop, None)
@@ -199,10 +199,15 @@ def _failed_replacement(stop: GuestOutage, naming: SpanIndex[Finding]) -> Findin
     return next((task for task in during if _types_of_tasks(task) & REPLACING_TASKS), None)
 
 
-def _mistake_during(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+def _outage_until_start(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
     during = naming.touching(*open_span(stop.down_from, stop.down_to))
-    mistakes = (failure for failure in during if failure.rule == "guest-down-by-mistake")
-    return next((mistake for mistake in mistakes if mistake.end == stop.down_to), None)
+    return next((failure for failure in during if _has_kept_down(failure, stop)), None)
+
+
+def _has_kept_down(failure: Finding, stop: GuestOutage) -> bool:
+    """Return whether a failure says that a guest was down until the very start that ended a stop."""
+    is_downtime = failure.course is Course.OUTAGE and failure.impact.effect == "down"
+    return is_downtime and stop.down_to is not None and failure.end == stop.down_to
 
 
 def _types_of_tasks(failure: Finding) -> set[str]:
@@ -231,12 +236,13 @@ def _has_waited_for(loss: Finding, stop: GuestOutage) -> bool:
 
 
 def _failed_restart(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-    """Return the failed start that followed a requested stop so soon that the guest was only meant to restart."""
+    """Return the failure of a start that followed a requested stop so soon that the guest was only meant to restart."""
     if not stop.planned or stop.down_from is None:
         return None
     first_us = stop.down_from.us
     last_us = min(first_us + RESTART_US, stop.down_to.us if stop.down_to else FOREVER_US)
-    return next(filter(has_failed_to_start, naming.touching(first_us, last_us)), None)
+    soon = naming.touching(first_us, last_us)
+    return next((failure for failure in soon if has_failed_to_start(failure) or _has_kept_down(failure, stop)), None)
 
 
 def _failed_move(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

@@ -6,13 +6,13 @@ from itertools import chain
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.action_results import (
     ROUNDING_US,
     STOPS,
     ActionJudge,
     JudgedAction,
-    is_deletion_behind,
     is_first_failure,
 )
 from pveforensics.incidents.alerts import find_notification
@@ -20,7 +20,7 @@ from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.incidents.disruptions import Disruption, find_disruptions
-from pveforensics.incidents.failures import is_failed_start, is_failure
+from pveforensics.incidents.failures import is_failed_start, is_failure, is_only_observed
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.unlogged_changes import (
     UnloggedChange,
@@ -175,7 +175,7 @@ def _is_worth_listing(judged: JudgedAction, status: Status, bound_us: int) -> bo
 
 
 def _without_causes(actions: Sequence[JudgedAction], view: IncidentView) -> list[JudgedAction]:
-    """Return the actions without a shutdown or deletion that led to the main failure, or what made a guest run twice."""
+    """Return the actions without those that led to the main failure, such as a shutdown or the start of a second copy."""
     head = view.head
     if head.start is None:
         return list(actions)
@@ -187,8 +187,15 @@ def _without_causes(actions: Sequence[JudgedAction], view: IncidentView) -> list
         is_start = action.verb in (Verb.MOVE, Verb.START) and action.guest in doubled
         return is_start or (action.verb is Verb.SHUT_DOWN and action.resource in stopped)
 
-    steps = (judged for judged in actions if not is_deletion_behind(judged.action, head))
+    steps = (judged for judged in actions if not _is_failure_itself(judged.action, head))
     return [judged for judged in steps if judged.action.at > head.start or not is_cause(judged.action)]
+
+
+def _is_failure_itself(action: Action, failure: Finding) -> bool:
+    """Return whether a task is what a failure consists of, such as a deletion or the starts that failed at a boot."""
+    if action.has_succeeded:
+        return any(line in action.evidence for line in failure.evidence[:1])
+    return action.actor == START_AT_BOOT and is_failed_start(failure) and action.at.us <= start_us(failure) + MINUTE
 
 
 def _without_coincidences(results: dict[Disruption, list[JudgedAction]]) -> dict[Disruption, list[JudgedAction]]:
@@ -353,7 +360,7 @@ def _is_refusal_of(failure: Finding, resource: Resource) -> bool:
         return (is_failed_start(failure) or bool(full_storage_of(failure))) and resource.name in failure.guests
     was_killed = any(cause.cause in _KILLS and cause.confidence >= LIKELY for cause in failure.causes)
     return (
-        not was_killed
+        not (was_killed or is_only_observed(failure))
         and bool(failure.headline.because)
         and any(seen.resource == resource for seen in failure.observations)
     )
@@ -365,12 +372,13 @@ def _needed_change(own: Sequence[JudgedAction], refusal: Finding | None) -> bool
     ending = own[-1]
     # If only something else had been tried before, the last attempt can itself have been the repair.
     alike = (action for action in vain if action.resource in (ending.action.resource, ending.disruption.resource))
-    return refusal is not None or not all(map(_can_be_ignored, alike))
+    return refusal is not None or not all(_was_wrong_request(action, ending.action) for action in alike)
 
 
-def _can_be_ignored(action: Action) -> bool:
-    """Return whether a request needs the cooperation of a guest, which a forced stop does not."""
-    return bool(action.guest) and action.verb in (Verb.SHUT_DOWN, Verb.REBOOT)
+def _was_wrong_request(vain: Action, ending: Action) -> bool:
+    """Return whether a request mistook a paused guest for a stopped one or the reverse, or needs its cooperation."""
+    is_mix_up = {vain.verb, ending.verb} == {Verb.START, Verb.RESUME}
+    return bool(vain.guest) and (is_mix_up or vain.verb in (Verb.SHUT_DOWN, Verb.REBOOT))
 
 
 def has_changed_something(judged: JudgedAction) -> bool:

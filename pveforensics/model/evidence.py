@@ -54,6 +54,12 @@ NOT_COLLECTED = f"{REMARK}--max-size was reached, so "
 """This begins the remark on a manifest of `collect` that lists shortened or omitted logs."""
 
 
+def is_unfinished_query(path: str, reason: str) -> bool:
+    """Return whether a file is incomplete only because a command, other than one that prints a log, was too slow."""
+    folder, _, name = path.rpartition("/")
+    return reason == TIME_LIMIT and folder.endswith("commands") and not name.startswith("journal")
+
+
 class NotRead(Struct, frozen=True):
     """A file that was skipped or read only in part, and the reason. `damage` is False for a file of unknown type."""
 

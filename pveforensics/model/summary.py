@@ -201,6 +201,8 @@ class IncidentCause(Struct, frozen=True, gc=False):
     basis: CauseBasis = CauseBasis.UNKNOWN
     confidence: float | None = None
     finding: str = ""
+    conclusion: str = ""
+    """The cause for a reader who already has the narrative. It is empty if nothing is known."""
 
 
 class Lead(Struct, frozen=True, gc=False):

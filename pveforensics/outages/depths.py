@@ -1,7 +1,7 @@
 """Decides which outages stopped something, and how much depends on each."""
 
 from pveforensics.model.outages import Aspect, Capability, Depth, Outage
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import MINUTE, SECOND
 
 _OF_ASPECTS = {
     Aspect.PRESENT: Depth.NODE,
@@ -25,6 +25,8 @@ _OF_ASPECTS = {
 _ALWAYS_COUNT = (Aspect.PRESENT, Aspect.RUNNING, Aspect.SPACE, Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB)
 """One failure of these has done its harm. The others bridge a short interruption."""
 _SHORTEST_US = MINUTE
+_SHORTEST_ISOLATION_US = 30 * SECOND
+"""A node that is without its network or without quorum for this long has not merely waited for a new membership."""
 
 
 def depth_of(capability: Capability) -> Depth | None:
@@ -45,4 +47,5 @@ def has_stopped_something(outage: Outage) -> bool:
         return True
     proof = outage.worked_again
     known_until_us = proof.at.us if proof and proof.dates_recovery else outage.last_sign_us
-    return known_until_us - outage.start_us >= _SHORTEST_US
+    is_isolation = depth_of(outage.capability) in (Depth.UPLINK, Depth.QUORUM)
+    return known_until_us - outage.start_us >= (_SHORTEST_ISOLATION_US if is_isolation else _SHORTEST_US)

@@ -140,7 +140,8 @@ def _cells(kind: str, outages: Sequence[schema.OutageRow]) -> UnavailableCells:
     first = min(outages, key=lambda outage: time_us(outage.start) or FOREVER_US)
     last = max(outages, key=lambda outage: time_us(outage.end) or 0)
     is_inferred = first.basis == "inferred"
-    remarks = [word for word, applies in (("planned", first.planned), ("inferred", is_inferred)) if applies]
+    planned = "planned" if first.effect in ("down", "paused") else "expected"
+    remarks = [word for word, applies in ((planned, first.planned), ("inferred", is_inferred)) if applies]
     effect = _EFFECTS.get(kind) or first.effect.capitalize()
     return UnavailableCells(
         what=_label(kind, outages),

@@ -34,6 +34,7 @@ class ServiceRole(StrEnum):
     CLUSTER = "cluster"  # Stopping it can cost the node its quorum or its HA lock.
     HA = "ha"
     PERL = "perl"
+    REPORTS = "reports"  # It only reports on storages and guests, so its errors are signs of their failure.
     STARTS_GUESTS = "starts_guests"  # Guests may not be started while it is down.
 
 

@@ -1,23 +1,37 @@
 """Words the cause of an incident, in a long and a short form."""
 
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from pveforensics.incidents.causes.certainty import claimed_causes, doubt_about
+from pveforensics.incidents.causes.common_parts import CommonPart
 from pveforensics.incidents.causes.fences import describe_earlier_fault, describe_mechanism
 from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.incidents.failures import REQUIREMENT_RULE, confidence_word, failure_time, is_risk
-from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact
 from pveforensics.model.wording import repeats_error, without_parentheses
-from pveforensics.summary.clauses import as_sentence, describe, title_of
+from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.recent_changes import name_candidate_cause, name_cause_briefly, name_revealed_cause
+from pveforensics.summary.stories.general import stated_reason
+from pveforensics.summary.stories.plot import with_equals
+from pveforensics.summary.triggers import describe_aggravation, describe_trigger, told_trigger
 
 _UNDETERMINED_REASON = "The underlying reason was not determined."
 _AS_CAUSE = {"likely": "the likely cause", "possible": "a possible cause"}
+_COMMON_PARTS = {
+    CommonPart.POWER: "The nodes stopped at the same time, which points to something that they share, such as power.",
+    CommonPart.NETWORK: (
+        "The nodes lost their connections at the same time, which points to something that they share, such as a switch."
+    ),
+    CommonPart.STORAGE_SERVER: (
+        "The nodes lost the storage at the same time and stayed in the cluster, which points to its server or to the "
+        "connection of that server."
+    ),
+}
 
 
 class CauseWords(NamedTuple):
@@ -35,7 +49,8 @@ def summarize_cause(logs: LogContext, incident: AssessedIncident) -> IncidentCau
         return IncidentCause(finding=cause.finding.id)
     wording = word_cause(logs, incident)
     text = f"{wording.answer} {wording.detail}".strip()
-    return IncidentCause(text, wording.brief, cause.basis, cause.confidence, cause.finding.id)
+    conclusion = " ".join(filter(None, (*_conclude(logs, incident), *_explain_added_harm(logs, incident))))
+    return IncidentCause(text, wording.brief, cause.basis, cause.confidence, cause.finding.id, conclusion)
 
 
 def describe_root_cause(logs: LogContext, incident: AssessedIncident) -> KeyFact:
@@ -47,30 +62,68 @@ def describe_root_cause(logs: LogContext, incident: AssessedIncident) -> KeyFact
 
 def word_cause(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     """Return the first failure in the chain, what is known about its reason, and how it led to a fence."""
-    reason = incident.cause.reason
-    if reason and reason.finding and reason.finding.rule == REQUIREMENT_RULE:
-        wording = _own_reason(incident)
-    elif incident.cause.basis is CauseBasis.LINKED:
-        wording = _earlier_fault(logs, incident)
-    elif incident.cause.basis is CauseBasis.UNKNOWN:
-        wording = _unexplained_failure(incident.view.head)
-    else:
-        wording = _own_reason(incident)
-    candidate = "" if incident.cause.finding.headline.because else name_candidate_cause(logs, incident)
-    if revealed := name_revealed_cause(logs, incident):
-        candidate = revealed
+    wording = _word_findings(logs, incident)
+    if name_revealed_cause(logs, incident):
         wording = wording._replace(detail=" ".join(wording.detail.replace(_UNDETERMINED_REASON, "").split()))
     missing_vote = describe_earlier_fault(incident.fence.lost_votes)
     mechanism = describe_mechanism(incident.fence.last_minutes, logs.nodes)
-    detail = " ".join(filter(None, (wording.detail, candidate, missing_vote, mechanism)))
+    detail = " ".join(filter(None, (wording.detail, _name_origin(logs, incident), missing_vote, mechanism)))
     return CauseWords(wording.answer, detail, wording.brief or name_cause_briefly(incident))
+
+
+def _word_findings(logs: LogContext, incident: AssessedIncident) -> CauseWords:
+    """Word what the findings show of the cause, without what people did."""
+    if _is_earlier_fault(incident):
+        return _earlier_fault(logs, incident)
+    if incident.cause.basis is CauseBasis.UNKNOWN:
+        return _unexplained_failure(incident.view.head)
+    return _own_reason(incident)
+
+
+def _is_earlier_fault(incident: AssessedIncident) -> bool:
+    """Return whether another failure led to the main one. An unmet requirement is rather its reason."""
+    reason = incident.cause.reason
+    is_requirement = reason is not None and reason.finding is not None and reason.finding.rule == REQUIREMENT_RULE
+    return incident.cause.basis is CauseBasis.LINKED and not is_requirement
+
+
+def _name_origin(logs: LogContext, incident: AssessedIncident) -> str:
+    """Return a sentence on the change behind the first fault, or on the part to which it points."""
+    candidate = "" if incident.cause.finding.headline.because else name_candidate_cause(logs, incident)
+    common_part = _COMMON_PARTS[incident.common_part] if incident.common_part else ""
+    return name_revealed_cause(logs, incident) or candidate or common_part
+
+
+def _conclude(logs: LogContext, incident: AssessedIncident) -> tuple[str, ...]:
+    """Return the sentences on the cause without the steps from there to the outage, which the narrative has."""
+    cause, trigger = incident.cause, incident.trigger
+    wording = _word_findings(logs, incident)
+    action = told_trigger(incident)
+    if action and trigger and (cause.basis is not CauseBasis.STATED or trigger.is_interruption):
+        deed = f"{describe_trigger(action)} at {action.at.utc_words()}"
+        return f"{deed}." if trigger.is_certain else _qualify(deed, LIKELY), _quote(incident.view.head)
+    origin = _name_origin(logs, incident)
+    if _is_earlier_fault(incident):
+        clause = in_mid_sentence(_name_earlier_fault(logs, incident), logs.nodes)
+        return _qualify(clause, cause.confidence or 0), cause.finding.headline.lead, origin
+    if cause.basis is CauseBasis.UNKNOWN:
+        return wording.brief, origin, _quote(incident.view.head)
+    return wording.answer, origin or wording.detail
+
+
+def _explain_added_harm(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:
+    """Yield why something worse followed the main failure. That can be known even if the cause of that failure is not."""
+    effects = incident.graver_effects
+    if effects and effects[0].headline.because and not doubt_about(effects[0]):
+        yield as_sentence(describe(effects, logs) + stated_reason(effects[0]))
+    yield from (describe_aggravation(known) for known in incident.aggravations[:1] if known.harm.is_about_data)
 
 
 def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     """Word the finding that led to the main failure. A logged event is stated as a fact, and only its role is hedged."""
     root = incident.cause.finding
     certainty = incident.cause.confidence or 0
-    group = [finding for finding in incident.view.findings if is_same_failure(root, finding)]
+    group = with_equals(incident.view, root)
     clause = describe(group, logs)
     at = min(filter(None, map(failure_time, group)), default=None)
     statement = f"{clause} at {at.utc_words()}" if at and logs.is_from_logs(root) else title_of(root)
@@ -79,10 +132,17 @@ def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     # The headline gives the reason that the main failure states, so the cause has to name it too.
     if incident.view.head.headline.because not in ("", root.headline.because):
         detail = f"{detail} The immediate reason was that {incident.view.head.headline.because}.".strip()
-    # The hedge is in parentheses too, and two such remarks in a row are hard to read.
-    has_two_remarks = certainty < CONFIRMED and root.class_ == "unclean_boot"
-    brief = _brief_reason(root, incident.view.head) or (without_parentheses(clause) if has_two_remarks else clause)
-    return CauseWords(as_sentence(doubt_about(root) + statement), detail, _hedge(brief, certainty))
+    brief = _hedge(_name_earlier_fault(logs, incident), certainty)
+    return CauseWords(as_sentence(doubt_about(root) + statement), detail, brief)
+
+
+def _name_earlier_fault(logs: LogContext, incident: AssessedIncident) -> str:
+    """Return the finding that led to the main failure, or the reason that it states, as a clause."""
+    root = incident.cause.finding
+    clause = describe(with_equals(incident.view, root), logs)
+    # A hedge is in parentheses too, and two such remarks in a row are hard to read.
+    has_two_remarks = (incident.cause.confidence or 0) < CONFIRMED and root.class_ == "unclean_boot"
+    return _brief_reason(root, incident.view.head) or (without_parentheses(clause) if has_two_remarks else clause)
 
 
 def _brief_reason(root: Finding, head: Finding) -> str:

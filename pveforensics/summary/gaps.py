@@ -22,7 +22,7 @@ from pveforensics.model import (
     Status,
     join_names,
 )
-from pveforensics.model.evidence import TIME_LIMIT
+from pveforensics.model.evidence import is_unfinished_query
 from pveforensics.model.wording import count_words, list_nodes, sort_names
 
 _STORAGE_COMMANDS = ("storage", "pvesm", "df", "zpool", "zfs", "lvs", "pvs", "lsblk", "ceph", "iscsi", "multipath")
@@ -58,12 +58,12 @@ def describe_gaps(index: CaseIndex, incident: AssessedIncident | None = None) ->
 
 def _can_matter(entry: NotRead, node: str, incident: AssessedIncident) -> bool:
     """Return False for a command that timed out, unless it could have answered an open question of the incident."""
-    folder, _, name = entry.path.rpartition("/")
-    if entry.reason != TIME_LIMIT or not folder.endswith("commands") or name.startswith("journal"):
+    if not is_unfinished_query(entry.path, entry.reason):
         return True
     has_open_cause = incident.status is Status.ONGOING and incident.cause.basis is CauseBasis.UNKNOWN
     if incident.status is not Status.UNKNOWN and not has_open_cause:
         return False
+    name = entry.path.rpartition("/")[2]
     failures = (failure for failure in incident.view.problems if node in failure.nodes)
     return any(name.startswith(_DECIDING_COMMANDS.get(failure.class_, ())) for failure in failures)
 

@@ -79,7 +79,7 @@ def write_headline(
     further = ([full], list(further_remarks(logs, incident, repeats, spare)))
     # A known bug explains more than a guest that the first sentence already names.
     choices.insert(0 if incident.view.head.headline.known else len(choices), further)
-    choices.append(([without_duration], list(downtime_in_brief(incident.impact))))
+    choices.append(([without_duration], list(downtime_in_brief(incident))))
     return fit_headline(forms, choices, most_words)
 
 
@@ -103,7 +103,7 @@ def _after_interrupted_fault(logs: LogContext, incident: AssessedIncident, times
     second = HeadlinePart(
         (Phrase(f" Then {node_end}", strong=True), *date_failure(logs, view.group, times), Phrase("."))
     )
-    on_guests = [*remarks_on_guests(logs, incident), *downtime_in_brief(incident.impact)]
+    on_guests = [*remarks_on_guests(logs, incident), *downtime_in_brief(incident)]
     endings = [second + remark for remark in on_guests] or [second]
     options = (beginning + ending for beginning in beginnings for ending in endings)
     return next((option for option in options if count_headline_words(option.sentence) <= MOST_WORDS), None)

@@ -71,13 +71,22 @@ def describe_recent_changes(logs: LogContext, incident: AssessedIncident) -> Key
 
 def describe_last_changes(index: CaseIndex) -> KeyFact | None:
     """Return the newest changes that could matter although nothing has failed."""
-    since_us = index.end.us - _RECENT_US if index.end else 0
+    since_us = _start_of_untried_us(index)
     changes = filter(_could_matter, reversed(index.case.history.changes))
     recent = [(change.at, change) for change in changes if change.at and (change.is_pending or change.at.us > since_us)]
     shown = _group_equal(recent)[:_MOST_SHOWN]
     if not shown:
         return None
     return _as_fact(index, shown, _PENDING if recent[0][1].is_pending else "")
+
+
+def _start_of_untried_us(index: CaseIndex) -> int:
+    """Return since when a change can still matter. One from before the last day is cleared once all nodes have booted."""
+    if index.end is None:
+        return 0
+    last_boots_us = {boot.node: boot.start.us for boot in index.case.history.boots if boot.start}
+    booted_us = min((last_boots_us.get(node, 0) for node in index.nodes), default=0)
+    return max(index.end.us - _RECENT_US, min(booted_us, index.end.us - DAY))
 
 
 def _could_matter(change: Change) -> bool:

@@ -81,7 +81,7 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     yield from _ha_failure(logs, incident)
     yield from _sibling_daemons(view)
     if not repeats:
-        yield from downtime_in_brief(incident.impact)
+        yield from downtime_in_brief(incident)
     yield from _explanations(view, incident.cause.reason, spare)
     if repeats:
         yield remark(f"This happened {repeats} in these logs.", strong=False)
@@ -110,8 +110,11 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[H
         yield remark(f"{list_guests(row.guest for row in rows)} restarted from {source}.")
 
 
-def downtime_in_brief(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
-    """Yield the number of guests that were down, if all are back with their data."""
+def downtime_in_brief(incident: AssessedIncident) -> Iterator[HeadlinePart]:
+    """Yield the number of guests that were down, if all are back with their data and the failure has not named them."""
+    rows = incident.impact
+    if is_failed_start(incident.view.head):
+        return
     if len(rows) > 1 and all(row.effect == "down" and row.end and not row.data_age_s for row in rows):
         yield remark(f"{len(rows):,} guests were down.")
 

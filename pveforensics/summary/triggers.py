@@ -45,10 +45,13 @@ def suspected_deed(incident: AssessedIncident) -> str:
 
 
 def deed_as_reason(incident: AssessedIncident) -> str:
-    """Return the trigger as the reason of a failure that a planned stop explains, such as `kofi stopped corosync`."""
-    action, reason = told_trigger(incident), incident.cause.reason
-    is_stop = reason is not None and reason.finding is not None and reason.finding.class_ == "planned_shutdown"
-    return describe_deed(action, names_node=False) if action and action.author and is_stop else ""
+    """Return the trigger as the reason of a failure that a stop explains, such as `kofi stopped corosync`."""
+    action, trigger, reason = told_trigger(incident), incident.trigger, incident.cause.reason
+    if action is None or trigger is None or reason is None or not action.author:
+        return ""
+    is_planned_stop = reason.finding is not None and reason.finding.class_ == "planned_shutdown"
+    is_stop = is_planned_stop or (trigger.is_interruption and trigger.is_certain)
+    return describe_deed(action, names_node=False) if is_stop else ""
 
 
 def describe_trigger(action: Action) -> str:

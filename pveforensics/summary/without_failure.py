@@ -427,12 +427,12 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
 
 
 def _with_remark(index: CaseIndex, times: TimePhrases, headline: Sentence) -> Opening:
-    """Add the first of these: a rollback, failed units, tasks without a result, a logged risk, a slow HA start, stops."""
+    """Add the first of these: a rollback, failed units, tasks without a result, a logged risk, stops, a slow HA start."""
     case = index.case
     opening = _with_rollback(index, times, headline)
     if opening.timeline:
         return opening
-    remark = _failed_units(case) or _tasks_without_end(case) or _logged_risk(case) or _slow_ha_start(index)
+    remark = _failed_units(case) or _tasks_without_end(case) or _logged_risk(case)
     return Opening((*headline, *remark), Status.NO_FAILURE) if remark else _with_planned_stops(index, times, headline)
 
 
@@ -440,7 +440,7 @@ def _with_planned_stops(index: CaseIndex, times: TimePhrases, headline: Sentence
     """Return an all-clear with any planned stops of guests, which matter more than the extent of the logs."""
     stops = find_planned_stops(index)
     if not stops:
-        return Opening(headline, Status.NO_FAILURE)
+        return Opening((*headline, *_slow_ha_start(index)), Status.NO_FAILURE)
     beginnings = (headline, (_NO_FAILURE, Phrase(".")))
     endings = describe_planned_stops(times, stops)
     options = [HeadlinePart((*beginning, *ending)) for ending in endings for beginning in beginnings]

@@ -75,7 +75,7 @@ _DOWN_REASONS = {DownCause.NOT_HA: "no HA recovery", DownCause.FROZEN: "frozen",
 def describe_failure(failure: Failure) -> str:
     """Return a clause such as `pve2 fails` or `corosync link 0 fails on pve1`."""
     clause = _FAILURE_CLAUSES[failure.kind].format(node=failure.node, link=failure.link, storage=failure.storage)
-    return f"{clause} on {failure.node}" if failure.kind is FailureKind.LINK and failure.node else clause
+    return f"{clause} on {failure.node or 'all nodes'}" if failure.kind is FailureKind.LINK else clause
 
 
 def label_guests(state: ClusterState, sids: Collection[str], most: int = _MOST_NAMED_GUESTS) -> str:

@@ -453,7 +453,7 @@
   tagged: true
   says: A Proxmox VE daemon failed to start, failed to stop or exited with an error.
   program: [pvestatd, pvedaemon, pveproxy, spiceproxy, pvescheduler, pve-firewall, pve-ha-crm, pve-ha-lrm, pvefw-logger, pve-guests]
-  match: '^(?:start failed - (?P<reason>.+)|error stopping workers \(will kill them now\) - (?P<reason2>.+)|server still running - send KILL|ERROR: (?P<error>.+))'
+  match: '^(?:start failed - (?P<reason>.+)|error stopping workers \(will kill them now\) - (?P<reason2>.+)|server still running - send (?P<signal>KILL)|ERROR: (?P<error>.+))'
   versions: PVE 3-9
   source: 'proxmox/pve-common:src/PVE/Daemon.pm'
   severity: err

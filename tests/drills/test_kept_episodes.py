@@ -4,20 +4,23 @@ import json
 from pathlib import Path
 
 import pytest
-from case_facts import cause_rule, leading_incident, leading_rows, rules_of
+from case_facts import cause_rule, leading_incident, leading_rows, missing_from, rules_of, topics
 from drill.scoring.verdicts import COMBINED, judge_reports
 from drill.truth import Truth, read_json
 from invariants import find_contradictions
 from shared_cases import shared_case
 
 from pveforensics.case.document import document_json, make_document
+from pveforensics.report.brief.html import brief_html
 
 FOLDER = Path(__file__).parents[1] / "fixtures" / "batches"
 NAMES = sorted(path.name.removesuffix(".truth.json") for path in FOLDER.glob("*.truth.json"))
 
 UNMET_CHECKS = {
-    # The report names the option, and not the account that had disabled it.
-    "autostart-dropped": {"trigger"},
+    # Only the storages of the unreachable node logged errors, and one server explains them as well.
+    "address-edit-reverted": {"outages"},
+    # A link that loses packets shows nothing about the guests behind it.
+    "packet-loss": {"guests", "outages"},
     # The unreachable node and its storages have no rows.
     "networking-disabled": {"outages"},
     # The report names the account of the task, and not the user who ran sudo.
@@ -97,9 +100,9 @@ def test_the_error_of_most_guests_explains_their_failed_starts():
     assert "vmbr0" in leading_incident(case_of("networking-disabled")).cause.brief
 
 
-def test_the_deletion_of_a_guest_is_the_trigger_and_no_step_of_the_repair():
+def test_the_deletion_of_a_guest_is_the_cause_and_no_step_of_the_repair():
     case = case_of("wrong-guest-destroyed")
-    assert cause_rule(case) == "guest-down-by-mistake"
+    assert cause_rule(case) == "guest-deleted-and-restored"
     assert "tegan" not in {step.actor for step in leading_incident(case).response}
 
 
@@ -125,3 +128,69 @@ def test_an_announced_shutdown_leaves_no_question_about_a_loss_of_quorum():
 def test_a_link_that_was_back_long_before_does_not_explain_a_dead_nas():
     offline = [finding for finding in case_of("nas-dies").findings if finding.rule == "storage-offline"]
     assert {finding.causes[0].cause for finding in offline} == {"storage_stall"}
+
+
+def test_the_edit_that_disabled_the_start_at_boot_is_the_cause():
+    causes = [change for change in case_of("autostart-dropped").history.changes if change.role == "cause"]
+    assert [(change.key, change.new, change.actor) for change in causes] == [("onboot", "0", "priya@pve")]
+
+
+def test_a_deleted_guest_has_one_downtime_and_has_lost_data():
+    case = case_of("wrong-guest-destroyed")
+    assert [(row.subject, row.planned) for row in leading_rows(case)] == [("ct:251", False)]
+    assert leading_incident(case).impact_level == "major"
+    assert "tegan" in leading_incident(case).cause.conclusion
+
+
+def test_a_start_that_hung_is_an_outage_and_ends_with_the_change_that_it_waited_for():
+    case = case_of("zvol-link-missing")
+    assert cause_rule(case) == "guest-start-stalled"
+    assert [step.actor for step in leading_incident(case).response if step.result == "ended"] == ["farah"]
+
+
+def test_the_stop_of_a_container_saves_its_configuration_and_is_no_step():
+    steps = leading_incident(case_of("installer-stops-containers")).response
+    assert [step for step in steps if step.basis == "inferred"] == []
+
+
+def test_a_storage_is_back_only_after_the_poll_that_waited_for_it():
+    case = case_of("address-edit-reverted")
+    (edit,) = [step for step in leading_incident(case).response if step.result == "ended"]
+    ends = {row.subject: row.end for row in leading_rows(case) if row.subject.startswith("storage:")}
+    assert ends.keys() == {"storage:nas@banksia", "storage:backup@banksia"}
+    assert all(0 < end.seconds_since(edit.at) < 20 for end in ends.values())
+
+
+def test_a_flapping_link_leads_with_the_quorum_that_it_cost():
+    case = case_of("packet-loss")
+    assert (leading_incident(case).kind, cause_rule(case)) == ("lost-quorum", "flapping-link")
+
+
+def test_a_proxy_that_had_to_be_killed_had_hung():
+    case = case_of("pveproxy-hangs")
+    assert leading_incident(case).cause.basis == "stated"
+    assert "daemon-reports-error" in rules_of(
+        case, {key for role in leading_incident(case).roles for key in role.findings}
+    )
+
+
+def test_nodes_that_lose_one_server_together_point_to_it():
+    assert "server" in leading_incident(case_of("nas-dies")).cause.conclusion
+    assert leading_incident(case_of("interface-taken-down")).cause.conclusion == ""
+
+
+def test_the_stop_of_a_needed_service_just_before_a_failure_is_its_cause():
+    incident = leading_incident(case_of("installer-stops-containers"))
+    assert missing_from(incident.cause.conclusion, "minh", "systemctl restart lxc") == []
+    assert missing_from(incident.headline, "minh", "lxc") == []
+
+
+def test_a_brief_has_the_lead_of_an_unknown_cause_and_no_advice_about_this_tool():
+    assert "ip route add" in brief_html(make_document(case_of("vpn-route-covers-lan")))
+    document = make_document(case_of("interface-taken-down"))
+    assert any("pveforensics-recorder" in step.remedy.command for step in document.steps)
+    assert "recorder" not in brief_html(document)
+
+
+def test_an_edit_from_before_the_last_boot_is_no_recent_change():
+    assert "changes" not in topics(case_of("ordinary-night"))

@@ -110,15 +110,15 @@ def test_a_guest_is_unreachable_while_its_port_is_out_of_the_bridge(tmp_path):
     assert all(map(is_near, (row.start, row.end), (START, END)))
 
 
-def test_the_uplink_leads_the_storage_behind_it_in_an_outage_of_less_than_a_minute(tmp_path):
-    end = START + timedelta(seconds=55)
+def test_the_uplink_leads_the_storage_behind_it_in_an_outage_that_is_too_short_to_count(tmp_path):
+    end = START + timedelta(seconds=25)
     node = (
         alpha()
         .lose(START, end)
         .during(START, end, "nic", "eno1", "no-carrier")
         .during(START, end, "storage", "nas", "hung")
     )
-    errors = (logged(START + timedelta(seconds=each), "pvestatd[5]: storage 'nas' is not online") for each in (9, 39))
+    errors = (logged(START + timedelta(seconds=each), "pvestatd[5]: storage 'nas' is not online") for each in (9, 19))
     folder = bundle(tmp_path, node.lines(BOOT, LAST) + "".join(errors))
     (folder / "alpha/etc/pve/storage.cfg").write_text(STORAGES.replace("backup", "images"))
     (folder / "alpha/etc/pve/nodes/alpha/qemu-server/100.conf").write_text("scsi0: nas:100/vm-100-disk-0.raw\n")

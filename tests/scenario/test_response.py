@@ -4,7 +4,7 @@ import json
 import random
 
 import pytest
-from case_facts import leading_incident, missing_from
+from case_facts import fields_of, leading_incident, missing_from
 from cluster_simulation import write_tree
 from command_line import run
 from repair_logs import START, TOO_MANY_CORES, UNEXPLAINED_RETRY, RepairLog, failed_start
@@ -196,3 +196,36 @@ def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
 def test_the_fleet_counts_both_times_once_for_an_incident():
     rows = rows_of_document(make_document(failed_start().analyze())).findings
     assert [(row.first_action_s, row.recovery_s) for row in rows if row.recovery_s] == [(700, 761)]
+
+
+def test_a_command_that_started_no_task_has_failed():
+    log = failed_start()
+    log.sudo(500, "qm resume 100")
+    (step,) = [step for step in leading_incident(log.analyze()).response if step.actor == "kim"]
+    assert step.result == "no_effect"
+    assert [action.has_succeeded for action in log.analyze().history.actions if action.actor == "kim"] == [False]
+
+
+def test_a_command_may_have_worked_if_the_log_has_no_tasks():
+    log = RepairLog()
+    log.sudo(500, "qm resume 100")
+    assert [action.has_succeeded for action in log.analyze().history.actions] == [None]
+
+
+@pytest.mark.parametrize(("command", "requester"), [("qm delsnapshot 100 old", "kim"), ("qm status 100", "root@pam")])
+def test_the_task_that_left_a_lock_belongs_to_the_user_who_ran_sudo(command, requester):
+    log = RepairLog()
+    log.sudo(99, command)
+    log.task(100, "qmdelsnapshot", 100, "root@pam", "zfs error: dataset is busy", "qm")
+    log.task(120, "qmstart", 100, status="VM is locked (snapshot-delete)")
+    log.task(400, "qmstart", 100)
+    assert [fields["user"] for fields in fields_of(log.analyze(), "held")] == [requester]
+
+
+@pytest.mark.parametrize(("storage", "incidents"), [("tank", 1), ("other", 2)])
+def test_operations_that_miss_the_same_thing_are_one_incident(storage, incidents):
+    log = RepairLog()
+    log.task(200, "qmstart", 100, status="storage 'tank' does not exist")
+    log.say(260, f"pvescheduler[950]: 101-0: got unexpected replication job error - storage '{storage}' does not exist")
+    log.task(400, "qmstart", 100)
+    assert len(log.analyze().incidents) == incidents

@@ -63,8 +63,6 @@ _IMPLIED_VERBS = {
 _HA_REQUESTS = (Verb.DISABLE, Verb.START, Verb.STOP)
 """What a change of the HA resource of a guest can turn out to be."""
 _MOST_OPEN_CHAINS = 3
-_CLEANUP_US = 3 * SECOND
-"""The hook that cleans up after the failed start of a container saves its file within this time of the task."""
 _WRITTEN_WITH = {
     ResourceKind.ACCOUNT: ("file:/etc/pve/user.cfg", "file:/etc/passwd", "file:/etc/shadow", "file:/etc/group"),
     ResourceKind.BACKUP_JOB: ("file:/etc/pve/jobs.cfg",),
@@ -85,7 +83,8 @@ def find_actions(view: TimelineIndex, changes: Sequence[Change]) -> tuple[Action
     traces = tasks.with_bulk_requesters(view, [_with_origin(view, trace) for trace in traces])
     traces += edits.actions_of_changes(changes)
     traces.sort(key=lambda trace: (_latest_us(trace), trace.trace))
-    actions = sorted(_without_side_effects(list(_join_traces(traces))), key=lambda action: action.at.us)
+    joined = [tasks.with_refusal(view, action) for action in _join_traces(traces)]
+    actions = sorted(_without_side_effects(joined), key=lambda action: action.at.us)
     return tuple(_with_inferred_actor(view, action) for action in mark_scheduled(view, actions))
 
 
@@ -150,8 +149,7 @@ def _has_saved(last: Action, file: Action) -> bool:
     if last.trace is ActionTrace.FILE_TIME:
         return file.at.us // SECOND == last.at.us // SECOND and not (file.change and file.change.key)
     # A task saves its file before it ends, so a later time is the next attempt at a repair.
-    is_cleaned_up = last.verb is Verb.START and last.has_succeeded is False and last.guest.startswith("ct:")
-    return last.end is None or file.at.us <= last.end.us + (_CLEANUP_US if is_cleaned_up else 0)
+    return last.end is None or file.at.us <= last.end.us
 
 
 def _as_one_action(chain: Sequence[Action]) -> Action:

@@ -9,6 +9,7 @@ from pveforensics.common.marks import WITHHELD
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
 from pveforensics.history.changes.edits import LABEL_KEYS
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
@@ -18,8 +19,9 @@ from pveforensics.model.change_wording import word_edit
 from pveforensics.model.changes import REWRITTEN_FILES, SECTION_KEY
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.versions.file_times import manifests_with_times
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import HOUR, SECOND, Instant
 
+_CLEANUP_US = 3 * SECOND
 _OPTION = LazyPattern(r"(?:^| )-([a-z][\w-]*) ")
 _BOOKKEEPING_KEYS = frozenset({"digest", "background_delay", "skiplock"})
 _LONGEST_VALUE = 60
@@ -62,7 +64,7 @@ def _with_options(update: Action, options: str) -> Action:
 
 
 def find_saved_guest_files(view: TimelineIndex) -> Iterator[Action]:
-    """Yield the last write of each guest's configuration, unless a backup job or an HA recovery can have made it."""
+    """Yield the last write of each guest's configuration, unless a backup, a recovery or a stop can have made it."""
     backups = _backup_jobs(view)
     seen = set()
     for manifest in manifests_with_times(view):
@@ -76,7 +78,7 @@ def find_saved_guest_files(view: TimelineIndex) -> Iterator[Action]:
             is_original = manifest.at is not None and at.us < manifest.at.us
             if guest.kind is not ResourceKind.GUEST or not is_original or backups.around(at, SECOND):
                 continue
-            if not _was_moved_then(view, guest.name, at):
+            if not _was_moved_then(view, guest.name, at) and not _was_cleaned_up_then(view, guest.name, at):
                 lines = lines_of_rows(manifest, row)
                 yield Action(
                     at, "", Verb.CHANGE, guest, ActionTrace.FILE_TIME, lines, part=CONFIGURATION, is_inferred=True
@@ -87,6 +89,15 @@ def _backup_jobs(view: TimelineIndex) -> SpanIndex[NodeTask]:
     """Return the backups of several guests, each of which they lock and unlock."""
     jobs = (task for task in all_tasks(view) if task.type == "vzdump" and not task.tid)
     return SpanIndex(jobs, lambda job: span_of_times(job.start, job.end or view.last_sign(job.node)))
+
+
+def _was_cleaned_up_then(view: TimelineIndex, guest: str, at: Instant) -> bool:
+    """Return whether a container had just ended or failed to start. Its hook then saves the configuration."""
+    unit = f"pve-container@{guest.partition(':')[2]}.service"
+    stops = (ended for ended, _ in view.events_of_all_with("unit", unit, "noise.unit_done"))
+    starts = (task for task in requests_between(view, guest, at.us - HOUR, at.us) if task.type == "vzstart")
+    failures = (start.end for start in starts if start.end and not start.has_succeeded)
+    return any(abs(ended.us - at.us) <= _CLEANUP_US for ended in (*stops, *failures))
 
 
 def _was_moved_then(view: TimelineIndex, guest: str, at: Instant) -> bool:

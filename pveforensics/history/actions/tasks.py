@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.history.actions.resources import actor_of, guest_resource, resource_on
 from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.guests.guest_changes import name_guest
-from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
+from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
 from pveforensics.history.guests.lock_holders import TASK_NOUNS
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.index.timeline_index import TimelineIndex
@@ -18,10 +18,13 @@ from pveforensics.model.actions import START_AT_BOOT, SYSTEMD, Action, ActionTra
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.resources import read_table
 from pveforensics.sources.task_types import ABORTED
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import DAY, SECOND, Instant
 
 _ABORT_TAKES_US = 30 * SECOND
 _BULK_COMMANDS = ("pvenode startall", "pvenode stopall")
+_COMMANDS_WITH_TASKS = tuple(
+    f"{tool} {verb} " for tool in ("qm", "pct") for verb in ("start", "stop", "shutdown", "reboot", "resume")
+)
 _LAUNCH_US = 5 * SECOND
 
 
@@ -78,6 +81,16 @@ def _run_by_bulk_command(view: TimelineIndex, command: Action, traces: list[Acti
         return set()
     during = (trace for trace in traces if command.at.us - SECOND <= trace.at.us <= end.us)
     return {trace for trace in during if trace.guest and (trace.node, trace.actor) == (command.node, "root@pam")}
+
+
+def with_refusal(view: TimelineIndex, action: Action) -> Action:
+    """Return a command as failed if it always starts a task, and a log that has the tasks of its node shows none."""
+    is_bare_command = action.end is None and action.command.startswith(_COMMANDS_WITH_TASKS)
+    if not is_bare_command or requests_between(view, action.guest, action.at.us - SECOND, action.at.us + _LAUNCH_US):
+        return action
+    is_observed = view.times_of(action.node, "task.start").any_between(action.at.us - DAY, action.at.us + DAY)
+    is_covered = view.covered(action.node, action.at, action.at.plus(_LAUNCH_US / SECOND))
+    return replace(action, has_succeeded=False) if is_observed and is_covered else action
 
 
 def find_aborts(view: TimelineIndex) -> Iterator[Action]:

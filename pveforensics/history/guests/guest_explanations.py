@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 from itertools import pairwise, takewhile
-from typing import NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -18,6 +17,7 @@ from pveforensics.history.guests.guest_requests import (
     is_stop_for_unlogged_reboot,
     requests_between,
 )
+from pveforensics.history.guests.missed_guests import find_missed_boot, find_stalled_start, find_undone_deletion
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
@@ -46,8 +46,6 @@ _SCHEDULE_STEP_US = 5 * MINUTE
 _JITTER_US = 10 * SECOND
 _LONGEST_SCHEDULE_US = 8 * DAY
 _COMPARED_TASKS = 4
-_CORRECTION_S = 3600.0
-"""A setting that is changed this soon after a guest was started by hand belongs to the repair."""
 
 
 class GuestSetup(Struct, frozen=True):
@@ -61,12 +59,6 @@ class GuestSetup(Struct, frozen=True):
     def should_run(self) -> bool:
         """Whether the guest is set up to run all the time."""
         return self.has_ha or bool(self.starts_at_boot)
-
-
-class _Mistake(NamedTuple):
-    kind: str
-    since: Instant
-    evidence: tuple[Evidence, ...]
 
 
 def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Interval:
@@ -262,7 +254,7 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     """Yield `guest:<sid>@<n>` exited for a process that ended unrequested, or left_stopped after a user's recent stop.
 
     The state is stayed_off if the guest recently stopped with its node or from inside, and nothing starts it again.
-    It is started_again if somebody has since undone such a stop, and missed if that took the correction of a mistake.
+    It is started_again if somebody has since undone such a stop, and missed if the stop was not meant to last so long.
     """
     node = down.fields["node_before"]
     subject = f"{down.subject}@{node}"
@@ -271,11 +263,8 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         fields |= {"type": setup.guest.partition(":")[0], "closed_by": down.fields["closed_by"]}
         yield replace(down, subject=subject, state="exited", fields=fields)
         return
-    if mistake := _find_mistake(view, down, setup):
-        # A rule words each field once, so the reason has three.
-        fields |= dict.fromkeys(("why", "how", "sign"), mistake.kind) | {"closed_by": ClosedBy.BACK.value}
-        lines = distinct_lines(*mistake.evidence, *down.evidence)
-        yield Interval(subject, "missed", mistake.since, down.end, fields, lines)
+    if missed := _as_missed(view, down, setup):
+        yield replace(missed, subject=subject, state="missed", fields=fields | dict(missed.fields))
         return
     actor = down.fields.get("actor", "")
     is_stopped_by_user = down.fields.get("stays_down") == "stopped_on_request" and "@" in actor
@@ -289,27 +278,13 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         yield replace(down, subject=subject, state="started_again", fields=fields)
 
 
-def _find_mistake(view: TimelineIndex, down: Interval, setup: GuestSetup) -> _Mistake | None:
-    """Return what kept a guest down after a planned stop, if its repair shows that nobody meant that."""
-    since, until = down.start, down.end
-    if since is None or until is None or not down.is_planned:
+def _as_missed(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Interval | None:
+    """Return the part of a planned downtime that nobody can have meant, with the reason in `why`."""
+    if not down.is_planned:
         return None
-    if setup.should_run:
-        return _find_undone_deletion(view, setup.guest, since, until)
-    node = down.fields["node_before"]
-    boot = view.starts_of_boots(node).after(since.us)
-    if boot is None or _why_started_again(view, down, setup) != "no_onboot":
-        return None
-    is_corrected = starts_at_boot(view, setup.guest, node, until.plus(_CORRECTION_S))
-    return _Mistake("no_onboot", boot, ()) if is_corrected else None
-
-
-def _find_undone_deletion(view: TimelineIndex, guest: str, since: Instant, until: Instant) -> _Mistake | None:
-    done = [task for task in requests_between(view, guest, since.us, until.us) if task.has_succeeded]
-    for removal, following in pairwise(done):
-        if removal.type in REMOVING_TASKS and following.type in REPLACING_TASKS:
-            return _Mistake("deleted", removal.at, (*removal.evidence, *following.evidence))
-    return None
+    if _why_started_again(view, down, setup) == "no_onboot":
+        return find_missed_boot(view, down)
+    return (find_undone_deletion(view, down) if setup.should_run else None) or find_stalled_start(view, down)
 
 
 def _why_started_again(view: TimelineIndex, down: Interval, setup: GuestSetup) -> str:

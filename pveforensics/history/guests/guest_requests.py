@@ -6,6 +6,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, name_guest
 from pveforensics.history.jobs.tasks import tasks_of_node, upid_of
@@ -15,6 +16,9 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Evidence
 from pveforensics.sources.task_types import CONSOLE_TASKS, STARTING_TASKS, STOPPING_TASKS, is_task_success
 from pveforensics.timebase import SECOND, Instant
+
+_LAUNCH_US = 5 * SECOND
+_GUEST_COMMAND = LazyPattern(r"COMMAND=\S*/(?:(?:qm|pct) (?!status|config)\S+|vzdump) (?P<vmid>\d+)\b")
 
 
 class GuestRequest(Struct, frozen=True):
@@ -49,6 +53,16 @@ def requests_between(view: TimelineIndex, guest: str, first_us: int, last_us: in
     """Return the tasks of a guest that began in a period on any node, by time."""
     requests = _requests_by_guest(view).get(guest)
     return requests.between(first_us, last_us) if requests else []
+
+
+def requester_of(view: TimelineIndex, node: str, guest: str, started: Instant, account: str) -> str:
+    """Return who asked for a task that ran under an account. A tool that is run with sudo logs its task as root@pam."""
+    if account != "root@pam":
+        return account
+    vmid = guest.partition(":")[2]
+    recent = view.events_between(node, started.us - _LAUNCH_US, started.us + SECOND, "sudo.command")
+    commands = ((command, _GUEST_COMMAND.search(command.text)) for _, command in reversed(recent))
+    return next((command.fields["user"] for command, found in commands if found and found["vmid"] == vmid), account)
 
 
 def is_stop_for_unlogged_reboot(view: TimelineIndex, request: GuestRequest) -> bool:

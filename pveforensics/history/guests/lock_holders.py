@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, index_intervals
-from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.guest_requests import requester_of, requests_between
 from pveforensics.history.jobs.backup_runs import BackupRun, interrupted_vmid, runs_of_node
 from pveforensics.history.jobs.tasks import SETTERS, NodeTask, tasks_of_node, why_ended
 from pveforensics.index.by_node import first_lines, remembered
@@ -120,7 +120,7 @@ def _describe_hold(
         "task": TASK_NOUNS.get(holder.type, holder.type),
         "type": holder.type,
         "upid": f"UPID:{holder.upid}:{holder.user}:" if holder.user else "",
-        "user": holder.user,
+        "user": requester_of(view, holder.node, guest, holder.start, holder.user) if holder.start else holder.user,
         "began": holder.start.utc_words() if holder.start else "",
         "error": holder.stated_error if why == "failed" else "",
         "refused": " or ".join(refused),

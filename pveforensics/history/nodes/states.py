@@ -445,7 +445,7 @@ def is_off_on_purpose(view: TimelineIndex, node: str, at: Instant | None, least_
     """Return whether a node was down for a planned shutdown at that time, by its own logs or those of its peers.
 
     This lasts from the shutdown request until the node is back, and at least `least_us` past the shutdown, because HA
-    may log the consequences ten minutes late. A failure after its return ends it sooner.
+    may log the consequences ten minutes late. A reset, or a failure after its return, ends it sooner.
     """
     return at is not None and (is_stopping(view, node, at) or bool(_planned_downtimes(view, node, least_us).around(at)))
 
@@ -458,14 +458,16 @@ def _planned_downtimes(view: TimelineIndex, node: str, least_us: int) -> SpanInd
     # `find_node_deaths` depends on these periods, so its result cannot be used here.
     vanished = (loss for loss in losses_of_node(view, node) if loss.fields["manner"] == "vanished")
     last_contacts = (_last_contact(view, loss, loss.start)[0] for loss in vanished if loss.start)
-    failures = SortedTimes.build((*last_contacts, *view.ends_of_boots(node, BootManner.UNCLEAN).at))
+    resets = view.ends_of_boots(node, BootManner.UNCLEAN)
+    failures = SortedTimes.build((*last_contacts, *resets.at))
     spans = []
     for end, back in downtimes:
         if end is None:
             continue
         last_us = FOREVER_US if back is None else max(back.us, end.us + least_us)
-        next_failure = failures.after(back.us) if back else None
-        spans.append((end.us, min(last_us, next_failure.us - 1) if next_failure else last_us))
+        # A node that only left the cluster can be reset before it is back.
+        later = filter(None, (resets.after(end.us), failures.after(back.us) if back else None))
+        spans.append((end.us, min([last_us, *(failure.us - 1 for failure in later)])))
     return SpanIndex(spans, lambda span: span)
 
 

@@ -33,6 +33,7 @@ from pveforensics.index.command_outputs import is_unmounted, mount_table
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage
@@ -208,6 +209,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     _end_outages_when_responding(view, node, episodes)
     _end_outages_when_mounted(view, node, episodes)
     _note_lapsed_shares(view, node, episodes)
+    _note_measured_storages(view, node, episodes)
     troubles = _resolve_multipath_sessions(view, node, episodes.close())
     return [_start_with_first_storage(each, troubles) for each in troubles]
 
@@ -282,6 +284,16 @@ def _note_lapsed_shares(view: TimelineIndex, node: str, episodes: NodeEpisodes) 
     for episode in episodes.going_on.values():
         if episode.fields["kind"] == "nfs" and episode.last is not None and end.us - episode.last.us > QUIET_US:
             episode.note_lapse()
+
+
+def _note_measured_storages(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:
+    """Mark the open outages that pvestatd reported as over, if it has since measured the usage of their storages."""
+    for episode in episodes.going_on.values():
+        is_polled = episode.state == "offline" and all("pvestatd" in line.text for line in episode.evidence[:1])
+        if is_polled and episode.last is not None:
+            runs = view.timeline.metric_store.runs(MetricSubject("storage", episode.fields["storage"], node))
+            if runs and runs[-1].last.start > episode.last:
+                episode.note_lapse()
 
 
 def _start_with_first_storage(outage: Interval, troubles: list[Interval]) -> Interval:

@@ -264,11 +264,16 @@ class ChangeIndex:
         self, faults: Sequence[Finding], outages: Iterable[GuestOutage]
     ) -> Iterator[CandidateChange]:
         """Yield the changes that turned off "Start at boot" for the guests that stayed down for that reason."""
-        for outage in outages if faults else ():
-            changes = self._made_before([outage.guest], start_us(faults[0])) if outage.stays_down == "no_onboot" else ()
-            for at, change in changes:
-                if change.key == "onboot" and change.new in ("", "0") and not change.reverted_at:
-                    yield CandidateChange(at, change, faults[0], ChangeRole.KEEPS_DOWN)
+        left_off = [outage.guest for outage in outages if outage.stays_down == "no_onboot"]
+        for fault in faults[:1]:
+            is_the_fault = any(match.first.fields.get("why") == "no_onboot" for match in fault.facts)
+            role = ChangeRole.CAUSE if is_the_fault and fault.end else ChangeRole.KEEPS_DOWN
+            for at, change in self._made_before(
+                fault.guests if role is ChangeRole.CAUSE else left_off, start_us(fault)
+            ):
+                was_in_effect = change.reverted_at is None or change.reverted_at.us > start_us(fault)
+                if change.key == "onboot" and change.new in ("", "0") and was_in_effect:
+                    yield CandidateChange(at, change, fault, role)
 
 
 def _significant(changes: Iterable[Change]) -> list[_Dated]:

@@ -39,7 +39,12 @@ _LEAD_UP_US = 30 * MINUTE
 _REACTION_US = 30 * SECOND
 """What fails this shortly before a node goes down is more likely a part of its crash."""
 
-_EXCLUDING_RULES = ("corosync-address-missing", "corosync-setup-broken", "corosync-traffic-blocked")
+_EXCLUDING_RULES = (
+    "corosync-address-missing",
+    "corosync-packets-refused",
+    "corosync-setup-broken",
+    "corosync-traffic-blocked",
+)
 """A node cannot be a member in these states, so they explain its lack of quorum without further evidence."""
 
 
@@ -209,17 +214,17 @@ def find_ancestors(view: IncidentView) -> list[Finding]:
 def find_graver_effects(view: IncidentView, ongoing: Sequence[Finding]) -> list[Finding]:
     """Return the worst kind of failure that HA made of the main one, or that persists and harms guests more."""
     lasting = (failure for failure in ongoing if failure.course is not Course.EVENT and view.is_headed_by_depth)
-    graver = [failure for failure in lasting if _does_more_harm(failure, view.head)]
+    graver = [failure for failure in lasting if _can_harm_guests(failure) and is_more_harmful(failure, view.head)]
     graver += (problem for problem in view.problems if _is_failed_recovery(problem, view))
     worst = max(graver, key=gravity_of, default=None)
     return [problem for problem in view.problems if is_same_failure(worst, problem)] if worst else []
 
 
-def _does_more_harm(failure: Finding, head: Finding) -> bool:
-    """Return whether a failure is worse for guests than the main one. Those of a lost storage are often not known."""
-    if failure.class_ == "storage_failure" and failure.criticality.rank > head.criticality.rank:
-        return True
-    return bool(failure.guests) and is_more_harmful(failure, head)
+def _can_harm_guests(failure: Finding) -> bool:
+    """Return whether a failure concerns guests, and not only their jobs. Those of a storage are often not known."""
+    if failure.jobs:
+        return failure.impact.effect == "data_lost"
+    return bool(failure.guests) or failure.class_ == "storage_failure"
 
 
 def _is_failed_recovery(problem: Finding, view: IncidentView) -> bool:

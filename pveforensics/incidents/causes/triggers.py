@@ -7,7 +7,6 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.incidents.action_results import is_deletion_behind
 from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
@@ -29,6 +28,8 @@ _SETTLING_US = 10 * MINUTE
 """A guest that starts with a harmful setting can take this long to fail."""
 _NOTICED_US = 90 * SECOND
 """What was interrupted is missed within this time. A watchdog takes a minute."""
+_IMMEDIATE_US = 10 * SECOND
+"""If a failure follows the stop of something that it needs within this time, that is no coincidence."""
 _LONGEST_DELAY_US = 30 * DAY
 _VOLUME = LazyPattern(r" [a-zA-Z][\w.-]*:\w")
 
@@ -38,6 +39,8 @@ class Trigger(NamedTuple):
 
     action: Action
     is_certain: bool = False
+    is_interruption: bool = False
+    """Whether it stopped something that was needed, so that it says more than the errors that followed."""
 
 
 class Origin(NamedTuple):
@@ -58,7 +61,7 @@ def find_origin(
     search = _TriggerSearch(index, root, failed.us)
     candidates = [known for known in candidates if not search.is_bystander(known)]
     correction, undone = search.find_correction(response)
-    found = [*search.find_explanations(), *search.find_deletions(), *undone]
+    found = [*search.find_explanations(), *undone]
     trigger = max(found, key=lambda one: (one.is_certain, one.action.at.us), default=None)
     causes = (known for known in candidates if known.role is ChangeRole.CAUSE and known.failure.id == root.id)
     cause = next(causes, None)
@@ -118,13 +121,6 @@ class _TriggerSearch:
         for *_, last in by_target.values():
             yield from self._as_trigger(last)
 
-    def find_deletions(self) -> list[Trigger]:
-        """Return the deletion of a guest that the failure quotes."""
-        guests = (Resource(ResourceKind.GUEST, guest) for guest in self._root.guests[:1])
-        period = (self._failed_us - SECOND, self._failed_us + SECOND)
-        actions = (action for guest in guests for action in self._index.actions.on_resource(guest, *period))
-        return [Trigger(action, is_certain=True) for action in actions if is_deletion_behind(action, self._root)]
-
     def _as_trigger(self, action: Action) -> Iterator[Trigger]:
         bearing = self._test.bearing_of(action)
         if bearing < Bearing.NEEDED:
@@ -134,7 +130,9 @@ class _TriggerSearch:
         if is_untried and self._has_taken_away(action):
             yield Trigger(action, is_certain=True)
         elif self._has_interrupted(action, bearing):
-            yield Trigger(action, is_certain=bearing is Bearing.DIRECT or self._is_subject(action))
+            is_immediate = self._failed_us - action.at.us <= _IMMEDIATE_US
+            is_certain = bearing is Bearing.DIRECT or self._is_subject(action) or is_immediate
+            yield Trigger(action, is_certain, is_interruption=bearing is Bearing.NEEDED)
         elif is_edit_before_start and self._test.has_value_in_error(action):
             yield Trigger(action)
 

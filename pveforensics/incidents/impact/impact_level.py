@@ -41,7 +41,7 @@ def rate_impact(
     if not outages and _is_brief_backup_status_error(index, failures):
         reason = "Backups cannot reach this server while it is unavailable. No failed backup is logged."
         return ImpactRating(ImpactLevel.MINOR, reason)
-    if reason := _lost_writes(rows) or _large_outage(outages):
+    if reason := _lost_writes(failures, rows) or _large_outage(outages):
         return ImpactRating(ImpactLevel.MAJOR, reason)
     if service := _interrupted_service(index, ongoing):
         return ImpactRating(ImpactLevel.MAJOR, f"The failure is still disrupting {service}.")
@@ -131,11 +131,13 @@ def _is_quorum_lost_everywhere(index: CaseIndex) -> bool:
     return 2 * unknown + bool(has_deciding_vote) <= index.size.nodes
 
 
-def _lost_writes(rows: Sequence[ImpactRow]) -> str:
-    """Return a sentence on the guests that were started from an older replica, or nothing."""
+def _lost_writes(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
+    """Return a sentence on the guests that were started from an older replica or backup, or nothing."""
     if aged := [row for row in rows if row.data_age_s]:
         return f"{_count_guests(aged, 'was', 'were')} restarted with data that was {joint_data_age(aged)} old."
-    if lost := [row for row in rows if row.effect == "data_lost"]:
+    downtimes = (failure for failure in failures if failure.impact.effect == "down")
+    replaced = {guest for down in downtimes if _does_harm(down, FailureHarm.OVERWRITES_DATA) for guest in down.guests}
+    if lost := [row for row in rows if row.effect == "data_lost" or row.guest in replaced]:
         return f"{_count_guests(lost, 'lost', 'lost')} data."
     return ""
 
@@ -205,13 +207,20 @@ def _rate_without_downtime(
     harmful = [failure for failure in failures if not _does_harm(failure, FailureHarm.NONE)]
     if failures and not harmful and status is Status.RECOVERED and _are_fully_logged(index, failures):
         return ImpactRating(ImpactLevel.NONE, "The logs cover the failure and show no guest downtime.")
-    if harmful and all(_has_limited_effect(index, failure, status) for failure in harmful):
+    if _have_limited_effect(index, harmful, status):
         if not_started := {row.guest for row in rows if row.observed == "not_started"}:
             return ImpactRating(ImpactLevel.MINOR, f"{count_words(len(not_started), 'guest')} could not be started.")
         service = _interrupted_service(index, harmful)
         effect = f"The failure disrupted {service}." if service else "An operation failed."
         return ImpactRating(ImpactLevel.MINOR, f"{effect} No guest downtime is logged for this incident.")
     return ImpactRating(ImpactLevel.UNKNOWN, "The logs do not show the effect on guests.")
+
+
+def _have_limited_effect(index: CaseIndex, failures: Sequence[Finding], status: Status) -> bool:
+    """Return whether failures only stopped operations or services. The minor errors of daemons add nothing to that."""
+    others = [failure for failure in failures if not _has_limited_effect(index, failure, status)]
+    are_minor = all(other.class_ == "service_failure" and other.criticality is Criticality.LOW for other in others)
+    return len(others) < len(failures) and (not others or (are_minor and status is Status.RECOVERED))
 
 
 def _has_limited_effect(index: CaseIndex, failure: Finding, status: Status) -> bool:

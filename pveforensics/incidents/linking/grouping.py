@@ -51,6 +51,7 @@ def group_findings(
         *_statuses_of_guests(failures, periods),
         *_statuses_of_jobs(failures),
         *_of_moved_jobs(failures),
+        *_with_same_error(failures),
         *_on_same_disk(failures),
         *_of_sibling_daemons(failures),
         *_of_daemons_of_one_node(failures),
@@ -160,6 +161,17 @@ def _of_moved_jobs(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
         for before, after in pairwise(of_job):
             if before.ending is Ending.INTERRUPTED and before.nodes != after.nodes:
                 yield before.id, after.id
+
+
+def _with_same_error(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids of different operations that failed in close succession because they missed the same thing."""
+    errors = ((match.first.fields.get("error", ""), failure) for failure in failures for match in failure.facts[:1])
+    # An error without a quoted name, such as a timeout, can have any number of causes.
+    specific = ((error, failure) for error, failure in errors if "'" in error and failure.start)
+    for alike in group_by_key(specific).values():
+        for earlier, later in pairwise(alike):
+            if earlier.class_ != later.class_ and start_us(later) - start_us(earlier) <= OUTAGE_S * SECOND:
+                yield earlier.id, later.id
 
 
 def _on_same_disk(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:

@@ -92,7 +92,16 @@ def _while_samples_stopped(view: TimelineIndex, storage: Capability, last_error:
             until_us=first.at.plus(-_POLL_S).us,
             node=storage.node,
         )
-        yield Observation(storage, first.at, None, (cite_sample(first, Quantity.DISK_USED),))
+        measured = _end_of_poll(view, storage.node, first.at)
+        yield Observation(storage, measured, None, (cite_sample(first, Quantity.DISK_USED),))
+
+
+def _end_of_poll(view: TimelineIndex, node: str, began: Instant) -> Instant:
+    """Return by when a poll had measured a storage. Its samples have an earlier time, even if it waited for one."""
+    for ended, slow in view.events_between(node, began.us, began.plus(_STARTUP_S).us, "pvestatd_slow")[:1]:
+        if ended.seconds_since(began) <= float(slow.fields["seconds"]):
+            return ended
+    return began
 
 
 def _next_mount(view: TimelineIndex, storage: Capability, last_error: Instant) -> Iterator[Observation]:

@@ -26,6 +26,7 @@ _TOGETHER_US = MINUTE
 """Each peer has a timeout of its own, so their losses are logged up to this far apart."""
 _RETRY_US = 30 * SECOND
 """A peer that is polled fails for the last time up to this long before it answers again."""
+_JITTER_US = 10 * SECOND
 _CLIENTS = "clients"
 _POLLED_TYPES = ("nfs", "cifs", "pbs", "iscsi")
 """pvestatd contacts the servers of these storages in each round, so it would log their loss."""
@@ -180,10 +181,17 @@ def _end_of(losses: Sequence[_LostPeer]) -> Instant | None:
     return None if is_still_lost and answer is None else last_error.meant_as(Meaning.LAST_LINE)
 
 
+def _start_of(losses: Sequence[_LostPeer]) -> Instant:
+    """Return the first loss. A client can be late with its poll, so a logged loss soon after that is the better bound."""
+    first = min(losses, key=lambda loss: loss.start)
+    logged = (loss.start for loss in losses if loss.kind != _CLIENTS and loss.start.us - first.start.us <= _JITTER_US)
+    return min(logged, default=first.start)
+
+
 def _of_dead_uplink(
     reachable: Capability, uplink: str, losses: Sequence[_LostPeer], guests: GuestsBehindPorts
 ) -> Iterator[Observation]:
-    start = min(loss.start for loss in losses)
+    start = _start_of(losses)
     end = _end_of(losses)
     if end and end.us <= max(loss.start.us for loss in losses):
         return  # The losses did not overlap.

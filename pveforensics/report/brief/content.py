@@ -6,8 +6,10 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.model import CauseBasis, IncidentCategory, NarrativeRole, Purpose, Status, join_names
+from pveforensics.model import IncidentCategory, NarrativeRole, Purpose, Status, join_names
+from pveforensics.model.evidence import is_unfinished_query
 from pveforensics.model.wording import count_words, guest_label
+from pveforensics.report.brief.log_lines import select_lines
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
 from pveforensics.report.brief.rows import select_rows
 from pveforensics.report.clock import timestamp
@@ -18,7 +20,6 @@ from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import times_in
 from pveforensics.report.response import quote_note, response_section, step_text
-from pveforensics.report.safe_text import shorten
 from pveforensics.report.what_to_do import AdvisedAction
 
 _MOST_SENTENCES = 14
@@ -27,10 +28,6 @@ _MOST_STEPS = 8
 _MOST_FOLLOW_UPS = 6
 _MOST_NAMED_GUESTS = 6
 _MOST_NOTES = 20
-_MOST_LINES = 4
-_LONGEST_LINE = 320
-_END_OF_MESSAGE = 24
-"""Lines that end in this many equal characters are one message, as several logs or repeats have it."""
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 _STATUS_NAMES = {**STATUSES, Status.UNKNOWN.value: "Recovery not confirmed"}
 
@@ -121,6 +118,13 @@ class Brief:
         return " ".join(self._texts(split_sentences(report.status_text)))
 
     @property
+    def may_lack_events(self) -> bool:
+        """Whether a log may be among what could not be read. A query that was too slow shows only a state."""
+        damaged = [entry for entry in self._report.doc.not_read if entry.damage]
+        are_only_queries = bool(damaged) and all(is_unfinished_query(entry.path, entry.reason) for entry in damaged)
+        return not self._report.doc.complete and not are_only_queries
+
+    @property
     def alerts(self) -> Iterator[LabeledText]:
         """Yield what the brief must always state: guests that are still affected, and data that is lost or at risk."""
         lasting = [row for row in self._impact if row.ongoing and row.effect not in ("data_lost", "unknown")]
@@ -177,21 +181,27 @@ class Brief:
 
     @property
     def logged_cause(self) -> list[str]:
-        """What the logs show about the cause. A lead is not a cause, so the brief has none."""
+        """What the logs show about the cause. A report of an earlier release has only its short form."""
         cause = self._incident.cause
         if not self._is_failure or self.stated_cause:
             return []
-        if cause.basis == CauseBasis.UNKNOWN:
-            # No rule explains the failure, but the repair can have revealed the change behind it.
-            return split_sentences(self._private.prose(cause.brief)) if cause.brief else []
-        # The long form of an earlier fault repeats the story.
-        text = cause.brief if cause.basis == CauseBasis.LINKED else cause.text
-        return split_sentences(self._private.prose(text or cause.text))
+        return split_sentences(self._private.prose(cause.brief if cause.conclusion is None else cause.conclusion))
+
+    @property
+    def leads(self) -> list[str]:
+        """What preceded a failure whose cause is unknown."""
+        if self.logged_cause:
+            return []
+        own = (lead.text for lead in self._incident.leads if self._concerns_reader(lead.text, lead.evidence))
+        return self._texts(own)
 
     @property
     def open_question(self) -> str:
         """The first thing that is unknown. The sentences after it say where to search."""
-        return next(iter(self._narrative(NarrativeRole.UNKNOWN)), "") if self._is_failure else ""
+        if not self._is_failure:
+            return ""
+        is_answered = self.stated_cause or self.logged_cause
+        return next(iter(self._narrative(NarrativeRole.UNKNOWN)), "" if is_answered else "Why this happened.")
 
     @property
     def needs_search(self) -> bool:
@@ -243,8 +253,8 @@ class Brief:
 
     def _is_follow_up(self, action: AdvisedAction) -> bool:
         """Return whether a step is a goal for this incident. Only the leading one has steps on the first screen."""
-        has_code = "`" in _as_goal(action)
-        is_goal = not action.is_caution and action.purpose != Purpose.DIAGNOSE and not has_code
+        is_for_team = "`" in _as_goal(action) or "pveforensics" in action.command
+        is_goal = not action.is_caution and action.purpose != Purpose.DIAGNOSE and not is_for_team
         is_prominent = action.is_immediate or not (self._is_lead or action.is_check)
         return is_goal and is_prominent and self._is_own(action.finding_ids)
 
@@ -255,17 +265,10 @@ class Brief:
     def lines(self) -> list[LabeledText]:
         """The log lines that prove the incident, in order of time. One that does not name its node is labeled."""
         cited = self._report.key_evidence(self._incident) if self._is_failure else []
-        quoted = [line for line in cited if not line.derived]
-        # A row of a command's output means little without its heading.
-        logged = [line for line in quoted if line.written] or quoted
-        by_message = {line.text[-_END_OF_MESSAGE:]: line for line in reversed(logged)}
-        lines = [line for line in logged if line in by_message.values() and self._private.log_line(line.text)]
-        in_order = sorted(lines[:_MOST_LINES], key=lambda line: (line.at is None, line.at or ""))
-        return list(map(self._quote, in_order))
-
-    def _quote(self, line: schema.Evidence) -> LabeledText:
-        text = self._private.log_line(line.text)
-        return LabeledText("" if line.node in text else line.node, shorten(text, _LONGEST_LINE))
+        main = {key for head in self._report.look_up([self._incident.head]) for key in self._report.proof_of(head)}
+        has_timestamp = any(self._report.doc.evidence[key].written for key in main)
+        quoted = select_lines(cited, self._private, needs_first=not has_timestamp)
+        return [LabeledText("" if line.node in line.text else line.node, line.text) for line in quoted]
 
 
 def _as_goal(action: AdvisedAction) -> str:

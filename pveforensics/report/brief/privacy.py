@@ -10,7 +10,7 @@ from pveforensics.redaction.people import find_addresses, replace_accounts
 from pveforensics.summary.one_guest.mentions import number_of, numbers_in_text
 
 PERSON = "an administrator"
-_ADDRESS, _OTHER_GUEST = "[address]", "[another guest]"
+_ACCOUNT, _ADDRESS, _OTHER_GUEST = "[account]", "[address]", "[another guest]"
 _ROLE_NAMES = frozenset(
     {"root", "admin", "administrator", "backup", "nobody", "operator", "service", "support", "user"}
 )
@@ -109,8 +109,8 @@ class Anonymizer:
         """Return a log line with the addresses of nodes alone, or nothing if it names another guest."""
         if self._names_other_guest(text) or self._other_name.search(text):
             return ""
-        text = self._account.sub(f"[{PERSON}]", replace_accounts(text, "\0", is_log_line=True))
-        return _without_addresses(text.replace("\0", f"[{PERSON}]"), find_addresses(text) - self._node_addresses)
+        text = self._account.sub(_ACCOUNT, replace_accounts(text, "\0", is_log_line=True))
+        return _without_addresses(text.replace("\0", _ACCOUNT), find_addresses(text) - self._node_addresses)
 
     def is_about_others(self, text: str, lines: Sequence[str] = ()) -> bool:
         """Return whether a text is only about other guests, going by its first sentence or else by all of its lines."""
@@ -132,13 +132,14 @@ class Anonymizer:
 
     def _own_words(self, text: str) -> str:
         text = self._without_people(_LOGIN_ORIGIN.sub("", text), PERSON)
+        text = text.replace(f"user {PERSON}", PERSON)
         text = _LOGINS.sub("administrators were logged in", _PEOPLE.sub("administrators", text))
         if not self._own_number:
             return text
         return self._without_other_numbers(_GUEST_LIST.sub(self._shorten_list, text))
 
     def _quotation(self, text: str) -> str:
-        text = self._without_people(text, f"[{PERSON}]")
+        text = self._without_people(text, _ACCOUNT)
         if not self._own_number:
             return text
         text = _GUEST_LABEL.sub(lambda found: found[0] if found[1] == self._own_number else _OTHER_GUEST, text)

@@ -5,8 +5,10 @@ from typing import NamedTuple
 
 from pveforensics.report.impact_table import ONGOING, UNKNOWN
 from pveforensics.report.unavailable import UnavailableCells
+from pveforensics.timebase import SECOND
 
 _MOST_ROWS = 12
+_SHORTEST_US = 3 * SECOND
 
 
 class BriefRow(NamedTuple):
@@ -29,11 +31,20 @@ class BriefRow(NamedTuple):
 
 
 def select_rows(table: Sequence[UnavailableCells], end_of_logs: int | None) -> list[BriefRow]:
-    """Return the guests first. Of too many rows, those that have ended and are not about guests are left out."""
+    """Return the guests first. Of too many rows, those that have ended and are not about guests are left out.
+
+    So is an interruption that nobody can have noticed beside the others.
+    """
+    table = [cells for cells in table if not _is_momentary(cells)] or table
     by_need = sorted(table, key=lambda cells: (cells.until != ONGOING, not cells.is_of_guests))
     shown = [cells for cells in table if cells in by_need[:_MOST_ROWS]]
-    shown.sort(key=lambda cells: not cells.is_of_guests)
+    shown.sort(key=lambda cells: (not cells.is_of_guests, cells.is_planned))
     return [BriefRow(cells, _span(cells, end_of_logs)) for cells in shown]
+
+
+def _is_momentary(cells: UnavailableCells) -> bool:
+    has_ended = len(cells.times) == 2 and cells.duration != UNKNOWN
+    return has_ended and cells.times[1] - cells.times[0] < _SHORTEST_US
 
 
 def _span(cells: UnavailableCells, end_of_logs: int | None) -> tuple[int, int] | None:

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterator, Sequence
 
-from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.fences import describe_earlier_fault
 from pveforensics.incidents.causes.root_cause import cause_name, find_lead_up
@@ -113,8 +112,7 @@ def tell_trigger(incident: AssessedIncident) -> Iterator[Statement]:
 def tell_aggravations(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield the earlier actions that made the outage worse, or that explain a loss of data."""
     for aggravation in incident.aggravations[:_MOST_AGGRAVATIONS]:
-        is_about_data = aggravation.harm in (AddedHarm.OLD_REPLICA, AddedHarm.SECOND_COPY)
-        role = NarrativeRole.EFFECT if is_about_data else NarrativeRole.CONTRIBUTING
+        role = NarrativeRole.EFFECT if aggravation.harm.is_about_data else NarrativeRole.CONTRIBUTING
         yield Statement(role, describe_aggravation(aggravation), aggravation.action.evidence, aggravation.action.author)
 
 

@@ -10,6 +10,7 @@ headline:
   since: "has been rejecting packets that it cannot authenticate"
   now: "is rejecting packets that it cannot authenticate"
   consequence: "The sender likely uses a different key."
+  lead: "The sender likely uses a different key."
   reason: "corosync[[ on {elsewhere}]] rejected packets that failed authentication"
 criticality: medium
 severity_reason: "a node with a different key cannot join the cluster"

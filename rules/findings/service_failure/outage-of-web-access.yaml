@@ -11,6 +11,7 @@ headline:
   since: "has been unreachable"
   now: "is unreachable"
   recovered: "was reachable again"
+  because: "[[{kill.fields.program} hung]]"
   lead: "All clients that poll the API stopped and resumed together."
 criticality: medium
 severity_reason: "the node could not be managed through the web interface or the API"
@@ -18,6 +19,7 @@ confidence: 0.9
 breaks: "{capability}"
 find:
   - {as: outage, state: outage.service, where: {aspect: web, effect: unreachable}}
+  - {as: kill, event: service.daemon_error, where: {program: pveproxy, signal: KILL}, on: same, between: [outage.end - 30s, outage.end], optional: true}
 diagnose:
   - text: "Check what was done to pveproxy and the firewall at the start of the outage"
     on: "{node}"

@@ -14,6 +14,7 @@ headline:
 criticality: medium
 severity_reason: "the web interface and the API of the node were unavailable"
 confidence: 0.97
+impact: {interrupts: cluster}
 breaks: "web@{node}"
 find:
   - {as: hang, state: recorded.service, where: {name: pveproxy}}

@@ -14,7 +14,9 @@ from small_cases import several_outages
 import pveforensics
 from pveforensics.case import schema
 from pveforensics.case.document import case_document, make_document
+from pveforensics.model.evidence import TIME_LIMIT, NotRead
 from pveforensics.report.brief.html import brief_html
+from pveforensics.report.brief.log_lines import select_lines
 from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
@@ -40,10 +42,10 @@ def text_of(page):
         ("It was set by jo@corp!deploy.", "It was set by an administrator."),
         ("It ended while root was logged in from 2001:db8::7.", "It ended while an administrator was logged in."),
         ("Then, kofi and root stopped it.", "Then, administrators stopped it."),
-        ("backup ran `chown kofi /x`.", "An administrator ran `chown [an administrator] /x`."),
+        ("backup ran `chown kofi /x`.", "An administrator ran `chown [account] /x`."),
         (
             "“Ines mailed raj@example.com from 10.0.0.90”",
-            "“[an administrator] mailed [an administrator] from [address]”",
+            "“[account] mailed [account] from [address]”",
         ),
         ("The root file system and storage backup on 10.0.0.20 were full.", None),
         ("HA started pve-container@201.service. The backup failed.", None),
@@ -66,7 +68,7 @@ def test_people_are_an_administrator_and_words_stay_words(sentence, expected):
 def test_a_log_line_has_no_account_or_client_that_the_report_does_not_even_list(line):
     shown = Anonymizer(REPORT).log_line(f"{line} on 10.0.0.1")
     assert re.findall(r"dana|raj|root|@|!ci|192\.0", shown) == []
-    assert "[an administrator]" in shown
+    assert "[account]" in shown
     assert shown.endswith("on 10.0.0.1")
 
 
@@ -154,3 +156,30 @@ def test_every_kind_of_report_has_a_brief(name):
     page = brief_html(case_document(cases.ALL[name]()))
     assert page.count("<h1>") == 1
     assert re.findall(r"<(?:script|img|iframe)", page) == []
+
+
+def test_a_long_command_keeps_its_result_and_a_task_loses_its_numbers():
+    texts = (
+        f"hv1 pvescheduler[7]: 100-0: command '/usr/bin/ssh {'-o Option=yes ' * 40}' failed: exit code 255",
+        "hv1 qm[8]: <root@pam> end task UPID:hv1:000004F0:00008A21:6B3447A6:qmstart:100:root@pam: timeout",
+        "hv1 vzdump[9]: <root@pam> end task UPID:hv1:000004F1:00008A22:6B3447A7:vzdump::root@pam: job errors",
+    )
+    cited = [schema.Evidence(path="syslog", text=text, written="Mar 14 02:00:00") for text in texts]
+    command, task = (line.text for line in select_lines(cited, Anonymizer(REPORT), needs_first=False))
+    assert command.endswith("failed: exit code 255")
+    assert task.endswith("UPID:…:qmstart:100:[account]: timeout")
+
+
+@pytest.mark.parametrize(("path", "is_warned"), [("a/commands/lsblk.txt", False), ("a/commands/journal.txt", True)])
+def test_only_an_incomplete_log_casts_doubt_on_the_events(path, is_warned):
+    document = replace(make_document(cases.fenced()), complete=False, not_read=[NotRead(path, TIME_LIMIT)])
+    assert ("events may be missing" in brief_html(document)) is is_warned
+
+
+def test_a_report_of_an_earlier_release_has_the_short_form_of_its_cause():
+    document = make_document(several_outages())
+    stored = [
+        replace(incident, cause=replace(incident.cause, brief="The cable was cut.", conclusion=None))
+        for incident in document.summary.incidents
+    ]
+    assert "The cable was cut." in brief_html(replace(document, summary=replace(document.summary, incidents=stored)))

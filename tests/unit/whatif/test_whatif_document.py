@@ -24,7 +24,7 @@ GUESTS = (
 )
 REPLICATED = SampleGuest("vm:100", "pve2", "db", storage="local-zfs", replicas={"pve1": 540, "pve3": 540})
 WITHOUT_NAS = "zfspool: local-zfs\n\tpool rpool/data\n\tcontent images,rootdir\n"
-LINE = "If corosync link 0 fails, the cluster loses quorum"
+LINE = "If corosync link 0 fails on all nodes, the cluster loses quorum"
 
 
 @pytest.fixture(scope="module")

@@ -1,45 +1,35 @@
-id: guest-down-by-mistake
+id: guest-deleted-and-restored
 class: service_failure
-title: "{guests} was down[[ on {node}]] {miss.fields.how}"
-summary: "{guests} was down[[ on {node}]] from {miss.start} to {miss.end} because {miss.fields.why}. {miss.fields.sign}"
-phrases:
-  miss.fields.how: {deleted: "after it was deleted", no_onboot: "after a reboot"}
-  miss.fields.why: {deleted: "it had been deleted", no_onboot: "“Start at boot” was disabled when the node booted"}
-  miss.fields.sign:
-    deleted: "It was restored from a backup, so its changes since that backup are lost."
-    no_onboot: "That option has since been enabled."
+title: "{guests} was deleted and restored[[ on {node}]]"
+summary: "{guests} was down[[ on {node}]] from {miss.start} to {miss.end} because {miss.fields.actor} deleted it. It was restored from a backup."
 headline:
   subject: "{guests}"
-  says: "was down"
-  many: "were down"
+  says: "went down"
   since: "has been down"
   since_many: "have been down"
   now: "is down"
   now_many: "are down"
   recovered: "started again"
-  because: "{miss.fields.why}"
-  lead: "{miss.fields.sign}"
-  consequence: "{miss.fields.sign}"
-check: {name: "Stops that turned out to be mistakes", fallback: true}
+  because: "{miss.fields.actor} deleted it"
+  lead: "It was restored from a backup, so its changes since that backup are lost."
+  consequence: "Its changes since the restored backup are lost."
+check: {name: "Deletions that were undone", fallback: true}
 course: outage
-impact: {effect: down, text: "Down until the mistake was corrected"}
-criticality: medium
-severity_reason: "a guest that should have been running was down"
+impact: {effect: down, text: "Deleted, and restored from a backup", harm: overwrites_data}
+criticality: high
+severity_reason: "a guest was down, and lost its changes since the last backup"
 confidence: 0.97
 per: node
 find:
-  - {as: miss, state: guest.missed, on: same}
+  - {as: miss, state: guest.missed, where: {why: deleted}, on: same}
 guests: "{miss.fields.guest}"
 fix:
   - text: "Check {guests} for missing data from the time since the restored backup"
-    where: {why: deleted}
     urgency: doubtful
 prevent:
   - text: "Enable the Protection option of {guests}, which prevents its deletion"
-    where: {why: deleted}
 why: |
-  A stop or a reboot is planned work, unless what was done afterward shows that the guest was missed. That is the case if a
-  deleted guest is restored, or if “Start at boot” is enabled after somebody had to start the guest.
+  The deletion of a guest is planned work, unless the guest is restored afterward.
 not_to_confuse:
   - "A guest that was deleted in order to restore it."
 references:

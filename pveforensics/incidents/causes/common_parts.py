@@ -1,0 +1,38 @@
+"""Finds what several nodes have in common, if they failed in the same way at the same time for an unknown reason."""
+
+from enum import Enum, auto
+
+from pveforensics.findings.time_order import start_us
+from pveforensics.incidents.causes.root_cause import RootCause, has_disrupted_cluster
+from pveforensics.incidents.causes.triggers import Origin
+from pveforensics.incidents.failures import nodes_of
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.model import CauseBasis
+from pveforensics.model.outages import Depth
+from pveforensics.timebase import MINUTE
+
+_REMOTE_STORAGES = ("nfs", "cifs", "pbs")
+
+
+class CommonPart(Enum):
+    """Where the fault most likely was. The logs of the nodes cannot show more."""
+
+    POWER = auto()
+    NETWORK = auto()
+    STORAGE_SERVER = auto()
+
+
+def find_common_part(view: IncidentView, cause: RootCause, origin: Origin) -> CommonPart | None:
+    """Return the part outside the nodes to which their simultaneous failure points."""
+    head = view.head
+    if cause.basis is not CauseBasis.UNKNOWN or origin.trigger or origin.correction or head.start is None:
+        return None
+    together = [failure for failure in view.group if abs(start_us(failure) - head.start.us) <= MINUTE]
+    if len(nodes_of(together)) < 2:
+        return None
+    if head.class_ == "unclean_boot":
+        return CommonPart.POWER
+    if view.depth is Depth.UPLINK:
+        return CommonPart.NETWORK
+    is_remote = any(match.first.fields.get("kind") in _REMOTE_STORAGES for match in head.facts)
+    return CommonPart.STORAGE_SERVER if is_remote and not has_disrupted_cluster(view) else None

@@ -1,0 +1,75 @@
+id: guest-missed-boot
+class: service_failure
+title: "{guests} stayed down after a reboot[[ of {node}]]"
+summary: "{guests} stayed down[[ on {node}]] from the boot at {miss.start} to {miss.end} because “Start at boot” was disabled. That option has since been enabled."
+headline:
+  subject: "{guests}"
+  says: "stayed down after a reboot"
+  since: "has been down"
+  since_many: "have been down"
+  now: "is down"
+  now_many: "are down"
+  recovered: "started again"
+  because: "“Start at boot” was disabled"
+  lead: "That option has since been enabled."
+check: {name: "Guests that were missed after a reboot", fallback: true}
+course: outage
+impact: {effect: down, text: "Down"}
+criticality: medium
+severity_reason: "a guest that should have been running was down"
+confidence: 0.97
+per: node
+find:
+  - {as: miss, state: guest.missed, where: {why: no_onboot}, on: same}
+guests: "{miss.fields.guest}"
+why: |
+  A guest without “Start at boot” is meant to stay off, unless that option is enabled after somebody had to start the guest.
+not_to_confuse:
+  - "A guest that is always started manually."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-qm.html#qm_startup_and_shutdown
+examples:
+  - name: the option is enabled after a manual start
+    lines:
+      alpha: |
+        Mar 14 02:00:01 alpha pvedaemon[731]: <ops@pve> update VM 103: -onboot 0
+        Mar 14 02:09:55 alpha systemd-logind[512]: System is rebooting.
+        Mar 14 02:09:58 alpha pve-guests[4750]: <root@pam> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmshutdown:103:root@pam:
+        Mar 14 02:10:02 alpha qmeventd[4760]: Starting cleanup for 103
+        Mar 14 02:10:03 alpha pve-guests[4750]: end task UPID:alpha:0000128F:000BE618:69B4C376:qmshutdown:103:root@pam:
+        Mar 14 02:10:08 alpha systemd[1]: Reached target reboot.target - System Reboot.
+        Mar 14 02:10:09 alpha systemd-journald[301]: Journal stopped
+        Mar 14 02:11:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.8.12-4
+        Mar 14 02:14:58 alpha pvedaemon[731]: <ops@pve> starting task UPID:alpha:0000138F:000BE618:69B4C4A2:qmstart:103:ops@pve:
+        Mar 14 02:15:02 alpha pvedaemon[731]: <ops@pve> end task UPID:alpha:0000138F:000BE618:69B4C4A2:qmstart:103:ops@pve: OK
+        Mar 14 02:15:30 alpha pvedaemon[731]: <ops@pve> update VM 103: -onboot 1
+        Mar 14 02:17:01 alpha CRON[2302]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |
+        cores: 2
+        memory: 2048
+        onboot: 1
+    expect: {fires: {nodes: [alpha], count: 1}}
+  - name: the option stays disabled
+    lines:
+      alpha: |
+        Mar 14 02:00:01 alpha pvedaemon[731]: <ops@pve> update VM 103: -onboot 0
+        Mar 14 02:09:55 alpha systemd-logind[512]: System is rebooting.
+        Mar 14 02:09:58 alpha pve-guests[4750]: <root@pam> starting task UPID:alpha:0000128F:000BE618:69B4C376:qmshutdown:103:root@pam:
+        Mar 14 02:10:02 alpha qmeventd[4760]: Starting cleanup for 103
+        Mar 14 02:10:03 alpha pve-guests[4750]: end task UPID:alpha:0000128F:000BE618:69B4C376:qmshutdown:103:root@pam:
+        Mar 14 02:10:08 alpha systemd[1]: Reached target reboot.target - System Reboot.
+        Mar 14 02:10:09 alpha systemd-journald[301]: Journal stopped
+        Mar 14 02:11:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.8.12-4
+        Mar 14 02:14:58 alpha pvedaemon[731]: <ops@pve> starting task UPID:alpha:0000138F:000BE618:69B4C4A2:qmstart:103:ops@pve:
+        Mar 14 02:15:02 alpha pvedaemon[731]: <ops@pve> end task UPID:alpha:0000138F:000BE618:69B4C4A2:qmstart:103:ops@pve: OK
+        Mar 14 02:17:01 alpha CRON[2302]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: |
+        cores: 2
+        memory: 2048
+        onboot: 0
+    expect: {fires: false}
+  - name: no logs
+    base: three-nodes
+    expect: {could_not_check: true}
