@@ -51,6 +51,11 @@ def test_a_node_without_the_marker_is_refused_and_ends_the_batch(unmarked, tmp_p
     assert list(tmp_path.rglob("truth.json")) == []
 
 
+def test_the_recorder_runs_in_a_whole_batch_or_in_single_episodes():
+    assert all(assignment.recorder for assignment in BATCH)
+    assert sum(assignment.recorder for assignment in read_batch(HERE / "batches/release.toml")) == 14
+
+
 def test_no_way_leads_to_a_node_before_its_marker_was_seen():
     lab = Lab(read_toml(HERE / "settings.example.toml", LabSettings), "red", SITE)
     for reach in (lambda: lab.console("ash", "true"), lambda: lab.ssh("ash", "root", "true")):

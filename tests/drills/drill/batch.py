@@ -13,16 +13,17 @@ from .truth import HEALTHY
 
 
 class BatchEntry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """One episode in the file."""
+    """One episode in the file. With `recorder`, it turns the flight recorder on."""
 
     scenario: str
     base: str
     seed: int
     prelude: str | None = None
+    recorder: bool = False
 
 
 class BatchFile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """The content of the file. With `recorder`, each episode turns the flight recorder on."""
+    """The content of the file. Its `recorder` applies to all episodes."""
 
     episodes: list[BatchEntry]
     recorder: bool = False
@@ -41,7 +42,9 @@ def read_batch(path: Path) -> list[Assignment]:
     """Return the episodes of a batch. Every second one has no collection during the fault."""
     batch = read_toml(path, BatchFile)
     return [
-        Assignment(f"{number:02}-{entry.scenario}", entry, batch.recorder, collects_during=number % 2 == 0)
+        Assignment(
+            f"{number:02}-{entry.scenario}", entry, batch.recorder or entry.recorder, collects_during=number % 2 == 0
+        )
         for number, entry in enumerate(batch.episodes, 1)
     ]
 
