@@ -24,6 +24,7 @@ headline:
 criticality: high
 severity_reason: "corosync needs at least one stable link to every node"
 criticality_when:
+  - {to: info, because: "the link was back before corosync missed its token", when: {state: node.network_trouble, where: {closed_by: up, token_losses: "0", token_warnings: "0", memberships: "0", flaps: "1"}, max: 5s, on: same, between: [trouble.start, trouble.start]}}
   - {to: medium, because: "no corosync token loss was detected at that time", when: {state: node.network_trouble, where: {redundancy: held}, on: same, between: [trouble.start, trouble.start]}}
 confidence: 0.92
 course: outage
@@ -55,7 +56,7 @@ diagnose:
 avoid:
   - text: "Do not start maintenance on another corosync link while this one is unstable"
 fix:
-  - text: "Replace the cable, transceiver and switch port of the affected link one at a time until the link is stable"
+  - text: "If the link keeps failing, replace its cable, transceiver and switch port one at a time. If the node has no other link, first stop pve-ha-lrm and then pve-ha-crm on it, or it is fenced"
 why: |
   While a corosync link is down, the cluster depends on any remaining links. A node that loses all its links drops out
   of the cluster.
@@ -77,6 +78,15 @@ examples:
         Mar 14 02:13:50 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: true}
+  - name: one node misses a link for a second
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] host: host: 2 (passive) best link: 1 (pri: 1)
+        Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {criticality: info}}
   - name: links come up at the start
     lines:
       alpha: |
