@@ -110,6 +110,17 @@ class BearingTest:
             resource.kind in _KINDS_WITH_PATHS and self._is_quoted(resource.name)
         )
 
+    def has_deleted_named_volume(self, action: Action) -> bool:
+        """Return whether an action deleted a guest, and with it a volume that the errors name."""
+        return action.has_freed_space and not action.part and action.resource in self.owners_of_volumes
+
+    @cached_property
+    def owners_of_volumes(self) -> list[Resource]:
+        """The guests that own the volumes in the errors, other than those that failed."""
+        vmids = vmids_in([name for path in self._quoted_paths for name in path[-1:]])
+        owners = (Resource(ResourceKind.GUEST, f"{type_}:{vmid}") for vmid in sorted(vmids) for type_ in ("vm", "ct"))
+        return [owner for owner in owners if owner not in self.failed]
+
     def has_value_in_error(self, action: Action) -> bool:
         """Return whether the errors name an option that a command set, or its value."""
         _, _, options = action.command.partition(" -")
@@ -170,7 +181,8 @@ class BearingTest:
         if action.verb is Verb.BOOT and not (disruption and disruption.resource.kind is ResourceKind.NODE):
             return disruption is not None and _has_remounted(disruption, action)
         if action.guest:
-            return action.has_freed_space and not self._full_storages.isdisjoint(self._storages_before(action))
+            has_freed = action.has_freed_space and not self._full_storages.isdisjoint(self._storages_before(action))
+            return has_freed or self.has_deleted_named_volume(action)
         operands = (name for name in action.operands if self._is_within_reach(name, action.node))
         is_quoted = self.is_in_error(action) or any(map(self._is_quoted, operands))
         is_needed = is_quoted or self.is_named(action) or self._sets_up(action, disruption)

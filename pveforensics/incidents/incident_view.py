@@ -7,7 +7,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import interrupts_web_interface, is_failed_start, is_only_observed, is_problem
-from pveforensics.incidents.gravity import gravity_of
+from pveforensics.incidents.gravity import Gravity, gravity_of
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.model import Course, Criticality, Ending, Finding, Incident
 from pveforensics.model.outages import Depth
@@ -46,7 +46,7 @@ class IncidentView:
         self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
         self.depth = min(depths.values(), default=None)
         deepest = self._deepest(depths) if depths else self._without_shallow_outages(brief_depths)
-        gravest = max(deepest, key=lambda each: (gravity_of(each), each.confidence, -start_us(each)))
+        gravest = max(deepest, key=_precedence_as_head)
         self.head = self._explained_run(gravest) or self._first_failed_start(gravest) or gravest
         self.group = [each for each in self.problems if is_same_failure(self.head, each)]
         self.start = min(filter(None, (each.start for each in self.problems)), default=None)
@@ -235,3 +235,9 @@ def is_mirror(one: Finding, other: Finding) -> bool:
         return False
     is_same_line = bool(set(one.proof) & set(other.proof))
     return is_same_line and not is_same_failure(one, other)
+
+
+def _precedence_as_head(problem: Finding) -> tuple[Gravity, float, bool, int]:
+    """Return the sort key of equally deep problems. Of jobs that fail together, one may log only an exit code."""
+    is_explained_job = bool(problem.jobs and problem.headline.because)
+    return gravity_of(problem), problem.confidence, is_explained_job, -start_us(problem)

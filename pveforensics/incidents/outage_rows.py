@@ -79,7 +79,7 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
             incident = next(filter(None, (owners.get(finding.id) for finding in related)), None)
             is_ongoing = outage.worked_again is None and any(finding.id in index.ongoing for finding in reporters)
             row = _row_of_outage(index, outage, subject, is_ongoing=is_ongoing)
-            row = replace(row, incident=incident, planned=reported.is_expected(outage))
+            row = replace(row, incident=incident, planned=reported.is_expected(outage) and not of_group)
             yield row
             if down := outage.time_down:
                 yield replace(_row_of_outage(index, down, subject, is_ongoing=down.is_open), incident=incident)

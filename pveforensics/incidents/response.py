@@ -34,6 +34,7 @@ from pveforensics.model import LIKELY, FailureHarm, Finding, ImpactRow, Status
 from pveforensics.model.actions import (
     AUTOMATIC_ACTORS,
     START_AT_BOOT,
+    SYSTEMD,
     Action,
     ActionTrace,
     Delivery,
@@ -85,7 +86,11 @@ class IncidentResponse(Struct, frozen=True):
         restarts = [action for action in credited if action.verb in (Verb.START, Verb.RESTART)]
         needed = [disruption for disruption in self.disruptions if disruption.is_downtime] or self.disruptions
         is_complete = {restart.resource for restart in restarts} >= {disruption.resource for disruption in needed}
-        return restarts if is_complete and self._is_unaided(credited) else []
+        # A service that systemd tried to start in vain had a fault that no restart removes.
+        was_refused = any(
+            judged.action.actor == SYSTEMD and judged.action.has_succeeded is False for judged in self.actions
+        )
+        return restarts if is_complete and not was_refused and self._is_unaided(credited) else []
 
     def _is_unaided(self, credited: Sequence[Action]) -> bool:
         """Return whether nobody had a part in these actions, or in a change that the logs do not show."""
@@ -113,6 +118,7 @@ def find_response(
     every = chain.from_iterable(by_disruption.values())
     bound_us = _bound_of_recovery_us(failures, disruptions) if status is Status.RECOVERED else 0
     actions = _one_result_each([judged for judged in every if _is_worth_listing(judged, status, bound_us)])
+    actions = [judged for judged in actions if not _has_begun_downtime(judged, disruptions)]
     actions = _with_unlocks(actions, failures)
     notification = find_notification(index, failures, first_sign)
     return IncidentResponse(
@@ -172,6 +178,15 @@ def _is_worth_listing(judged: JudgedAction, status: Status, bound_us: int) -> bo
     if action.at.us < bound_us and judged.is_by_person and not action.guest:
         return True
     return status is Status.UNKNOWN and judged.bearing >= Bearing.NEEDED
+
+
+def _has_begun_downtime(judged: JudgedAction, disruptions: Sequence[Disruption]) -> bool:
+    """Return whether a stop that repaired nothing is merely how its guest came to be down."""
+    action = judged.action
+    if action.verb not in STOPS or judged.result.is_credited or action.has_succeeded is not None:
+        return False
+    stops_us = (disruption.down_from_us for disruption in disruptions if disruption.guest == action.guest)
+    return any(stop_us and -ROUNDING_US <= stop_us - action.at.us <= _POLLING_US for stop_us in stops_us)
 
 
 def _without_causes(actions: Sequence[JudgedAction], view: IncidentView) -> list[JudgedAction]:

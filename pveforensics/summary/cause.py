@@ -6,9 +6,8 @@ from typing import NamedTuple
 from pveforensics.incidents.causes.certainty import claimed_causes, doubt_about
 from pveforensics.incidents.causes.common_parts import CommonPart
 from pveforensics.incidents.causes.fences import describe_earlier_fault, describe_mechanism
-from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.incidents.causes.root_cause import cause_name
-from pveforensics.incidents.failures import REQUIREMENT_RULE, confidence_word, failure_time, is_risk
+from pveforensics.incidents.failures import REQUIREMENT_RULE, confidence_word, failure_time, is_only_observed, is_risk
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact
@@ -67,7 +66,9 @@ def word_cause(logs: LogContext, incident: AssessedIncident) -> CauseWords:
         wording = wording._replace(detail=" ".join(wording.detail.replace(_UNDETERMINED_REASON, "").split()))
     missing_vote = describe_earlier_fault(incident.fence.lost_votes)
     mechanism = describe_mechanism(incident.fence.last_minutes, logs.nodes)
-    detail = " ".join(filter(None, (wording.detail, _name_origin(logs, incident), missing_vote, mechanism)))
+    candidate = "" if incident.cause.finding.headline.because else name_candidate_cause(logs, incident)
+    origin = _name_origin(logs, incident) or candidate
+    detail = " ".join(filter(None, (wording.detail, origin, missing_vote, mechanism)))
     return CauseWords(wording.answer, detail, wording.brief or name_cause_briefly(incident))
 
 
@@ -76,7 +77,7 @@ def _word_findings(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     if _is_earlier_fault(incident):
         return _earlier_fault(logs, incident)
     if incident.cause.basis is CauseBasis.UNKNOWN:
-        return _unexplained_failure(incident.view.head)
+        return _unexplained_failure(incident)
     return _own_reason(incident)
 
 
@@ -88,10 +89,9 @@ def _is_earlier_fault(incident: AssessedIncident) -> bool:
 
 
 def _name_origin(logs: LogContext, incident: AssessedIncident) -> str:
-    """Return a sentence on the change behind the first fault, or on the part to which it points."""
-    candidate = "" if incident.cause.finding.headline.because else name_candidate_cause(logs, incident)
+    """Return a sentence on the change that caused the first fault, or on the part to which that fault points."""
     common_part = _COMMON_PARTS[incident.common_part] if incident.common_part else ""
-    return name_revealed_cause(logs, incident) or candidate or common_part
+    return name_revealed_cause(logs, incident) or common_part
 
 
 def _conclude(logs: LogContext, incident: AssessedIncident) -> tuple[str, ...]:
@@ -107,7 +107,9 @@ def _conclude(logs: LogContext, incident: AssessedIncident) -> tuple[str, ...]:
         clause = in_mid_sentence(_name_earlier_fault(logs, incident), logs.nodes)
         return _qualify(clause, cause.confidence or 0), cause.finding.headline.lead, origin
     if cause.basis is CauseBasis.UNKNOWN:
-        return wording.brief, origin, _quote(incident.view.head)
+        # The finding of a bare outage only says how that was observed.
+        hint = "" if origin or is_only_observed(cause.finding) else cause.finding.headline.lead
+        return wording.brief, origin or name_cause_briefly(incident), _quote(cause.finding) or hint
     return wording.answer, origin or wording.detail
 
 
@@ -168,10 +170,11 @@ def _own_reason(incident: AssessedIncident) -> CauseWords:
     return CauseWords(answer, detail, _hedge(names[0].upper() + names[1:], certainty))
 
 
-def _unexplained_failure(head: Finding) -> CauseWords:
+def _unexplained_failure(incident: AssessedIncident) -> CauseWords:
     """Word a failure that nothing explains, with the log's own words unless they would only repeat its title."""
-    if (storage := full_storage_of(head)) and not head.headline.detail:
-        clause = f"storage {storage} was full"
+    head = incident.view.head
+    if incident.full_storage and not head.headline.detail:
+        clause = f"storage {incident.full_storage} was full"
         return CauseWords(_qualify(clause, LIKELY), brief=_hedge(clause, LIKELY))
     title = title_of(head)
     statement = as_sentence(doubt_about(head) + title)

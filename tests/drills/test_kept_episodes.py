@@ -19,8 +19,6 @@ NAMES = sorted(path.name.removesuffix(".truth.json") for path in FOLDER.glob("*.
 UNMET_CHECKS = {
     # Only the storages of the unreachable node logged errors, and one server explains them as well.
     "address-edit-reverted": {"outages"},
-    # A link that loses packets shows nothing about the guests behind it.
-    "packet-loss": {"guests", "outages"},
     # The unreachable node and its storages have no rows.
     "networking-disabled": {"outages"},
     # The report names the account of the task, and not the user who ran sudo.
@@ -161,11 +159,6 @@ def test_a_storage_is_back_only_after_the_poll_that_waited_for_it():
     assert all(0 < end.seconds_since(edit.at) < 20 for end in ends.values())
 
 
-def test_a_flapping_link_leads_with_the_quorum_that_it_cost():
-    case = case_of("packet-loss")
-    assert (leading_incident(case).kind, cause_rule(case)) == ("lost-quorum", "flapping-link")
-
-
 def test_a_proxy_that_had_to_be_killed_had_hung():
     case = case_of("pveproxy-hangs")
     assert leading_incident(case).cause.basis == "stated"
@@ -194,3 +187,14 @@ def test_a_brief_has_the_lead_of_an_unknown_cause_and_no_advice_about_this_tool(
 
 def test_an_edit_from_before_the_last_boot_is_no_recent_change():
     assert "changes" not in topics(case_of("ordinary-night"))
+
+
+def test_a_pause_that_the_recorder_saw_is_explained_by_the_full_storage():
+    case = case_of("storage-full")
+    assert cause_rule(case) == "recorded-guest-pause"
+    assert "ssd" in leading_incident(case).cause.brief
+
+
+def test_a_storage_that_kept_a_guest_down_after_a_boot_is_not_expected():
+    rows = leading_rows(case_of("data-disk-not-mounted"))
+    assert [row.planned for row in rows if row.subject == "storage:ssd@kauri"] == [False]

@@ -4,7 +4,7 @@ import json
 import random
 
 import pytest
-from case_facts import fields_of, leading_incident, missing_from
+from case_facts import fields_of, leading_incident, main_failure, missing_from
 from cluster_simulation import write_tree
 from command_line import run
 from repair_logs import START, TOO_MANY_CORES, UNEXPLAINED_RETRY, RepairLog, failed_start
@@ -198,6 +198,19 @@ def test_the_fleet_counts_both_times_once_for_an_incident():
     assert [(row.first_action_s, row.recovery_s) for row in rows if row.recovery_s] == [(700, 761)]
 
 
+def test_systemd_is_not_credited_if_its_earlier_restarts_had_failed():
+    log = RepairLog()
+    for count, second in enumerate((700, 730, 760), 1):
+        log.say(second, "systemd[1]: pvestatd.service: Control process exited, code=exited, status=255/EXCEPTION")
+        log.say(second, "systemd[1]: pvestatd.service: Failed with result 'exit-code'.")
+        log.say(second, "systemd[1]: Failed to start pvestatd.service - PVE Status Daemon.")
+        log.say(second + 1, f"systemd[1]: pvestatd.service: Scheduled restart job, restart counter is at {count}.")
+    log.say(764, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")
+    incident = leading_incident(log.analyze())
+    assert incident.response[-1].result == "ended"
+    assert "systemd" not in incident.resolution
+
+
 def test_a_command_that_started_no_task_has_failed():
     log = failed_start()
     log.sudo(500, "qm resume 100")
@@ -229,3 +242,45 @@ def test_operations_that_miss_the_same_thing_are_one_incident(storage, incidents
     log.say(260, f"pvescheduler[950]: 101-0: got unexpected replication job error - storage '{storage}' does not exist")
     log.task(400, "qmstart", 100)
     assert len(log.analyze().incidents) == incidents
+
+
+def test_the_deletion_of_the_guest_that_owned_a_missing_volume_is_the_trigger():
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.update(100, 100, "-scsi1 ssd:101/vm-101-disk-0.raw", "bo@pve")
+    log.task(120, "qmdestroy", 102, "cy@pve")
+    log.task(140, "qmdestroy", 101, "di@pve")
+    log.task(180, "qmshutdown", 100)
+    log.task(200, "qmstart", 100, status="volume 'ssd:101/vm-101-disk-0.raw' does not exist")
+    log.update(900, 100, "-delete scsi1")
+    log.task(960, "qmstart", 100)
+    assert [change.actor for change in log.analyze().history.changes if change.role == "cause"] == ["di@pve"]
+
+
+def test_the_shutdown_that_began_a_downtime_is_no_step_of_its_repair():
+    log = RepairLog()
+    log.task(20, "vzstart", 200)
+    backup = f"UPID:alpha:00002000:00002710:{START.us // 10**6 + 100:08X}:vzdump:200:ada@pve:"
+    log.say(100, f"pvedaemon[800]: <ada@pve> starting task {backup}")
+    log.say(101, "pvedaemon[8192]: INFO: Starting Backup of VM 200 (lxc)")
+    log.say(120, f"pvedaemon[800]: <ada@pve> end task {backup} unexpected status")
+    log.sudo(140, "pct exec 200 -- poweroff")
+    log.say(147, "systemd[1]: pve-container@200.service: Deactivated successfully.")
+    log.task(160, "vzstart", 200, status="CT is locked (backup)")
+    log.sudo(300, "pct unlock 200")
+    log.task(310, "vzstart", 200)
+    seconds = [second for second, _ in results(leading_incident(log.analyze()))]
+    assert 300 in seconds
+    assert 140 not in seconds
+
+
+def test_of_jobs_that_fail_together_the_one_with_a_reason_leads():
+    log = RepairLog()
+    failure = "pvescheduler[950]: {}: got unexpected replication job error - {}"
+    command = f"command '/usr/bin/ssh {'-o Option=yes ' * 19}pvesr prepare-local-job' failed: exit code 255"
+    for second in (200, 500):
+        log.say(second, failure.format("101-0", command))
+        log.say(second + 1, failure.format("102-0", "storage 'tank' is not available on node 'alpha'"))
+    case = log.analyze()
+    assert main_failure(case).jobs == ("102-0",)
+    assert command in [fields["error"] for fields in fields_of(case, "failed")]

@@ -71,6 +71,7 @@ _REASONS = (
     "replication.divergence",
 )
 _LONGEST_ERROR = 300
+_END_OF_ERROR = 60
 _RUN_ENDS_US = 30 * SECOND
 """A run logs its end within this time after its error."""
 _BOOT_GRACE_S = 120
@@ -200,7 +201,9 @@ def _is_more_informative(cause: str, known: str) -> bool:
 
 def _without_middle(error: str) -> str:
     """Return a long error with its beginning, which names the target, and its end, which says how a command failed."""
-    return error if len(error) <= _LONGEST_ERROR else f"{error[:_LONGEST_ERROR]}…{error[_LONGEST_ERROR:][-60:]}"
+    if len(error) <= _LONGEST_ERROR + _END_OF_ERROR:
+        return error
+    return f"{error[:_LONGEST_ERROR]}…{error[-_END_OF_ERROR:]}"
 
 
 class _RunError(NamedTuple):

@@ -112,6 +112,7 @@ class _TriggerSearch:
     def find_explanations(self) -> Iterator[Trigger]:
         """Yield the last action on each resource, if it accounts for the failure."""
         own = [Resource(ResourceKind.GUEST, guest) for guest in self._root.guests[:1]] + self._test.failed[:3]
+        own += self._test.owners_of_volumes
         recent = self._index.actions.around_resources(
             own, self._failed_us - _LONGEST_DELAY_US, self._failed_us + SECOND
         )
@@ -145,8 +146,10 @@ class _TriggerSearch:
     def _has_taken_away(self, action: Action) -> bool:
         """Return whether an action removed or disabled what the error misses. A full storage misses nothing."""
         test = self._test
-        if action.resource is None or action.guest or test.is_short_of_space:
+        if action.resource is None or test.is_short_of_space:
             return False
+        if action.guest:
+            return test.has_deleted_named_volume(action)
         if action.verb is Verb.DISABLE:
             return test.says("disabled", "masked") and (test.is_named(action) or test.is_in_error(action))
         is_denied = action.command.startswith(("chmod ", "chown ")) and test.says("denied", "executable")

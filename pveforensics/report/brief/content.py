@@ -190,8 +190,6 @@ class Brief:
     @property
     def leads(self) -> list[str]:
         """What preceded a failure whose cause is unknown."""
-        if self.logged_cause:
-            return []
         own = (lead.text for lead in self._incident.leads if self._concerns_reader(lead.text, lead.evidence))
         return self._texts(own)
 

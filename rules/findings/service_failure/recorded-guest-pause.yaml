@@ -21,6 +21,7 @@ headline:
   now_many: "are paused"
   recovered: "was running again"
   nodes_after: "on"
+  lead: "{pause.fields.how}"
   consequence: "{pause.fields.how}"
 criticality: medium
 severity_reason: "a running guest did no work"
