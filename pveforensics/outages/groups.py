@@ -9,7 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.model import History
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.model.outages import Aspect, Depth, Effect, Observation, Outage, Outages
+from pveforensics.model.outages import Aspect, Capability, Depth, Effect, Observation, Outage, Outages
 from pveforensics.outages.depths import depth_of, has_stopped_something
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
@@ -88,17 +88,18 @@ def _needs(failure: Observation, cause: Outage, history: History) -> bool:
             is_unmounted = effect.aspect is Aspect.STORAGE and failure.is_inferred
             return failure.effect is Effect.CANNOT_START or depth_of(effect) is Depth.SERVICE or is_unmounted
         case Depth.STORAGE:
-            return _uses_storage(failure, cause.capability.name, history)
+            return _uses_storage(failure, cause.capability, history)
     return cause.capability.aspect is Aspect.QDEVICE and effect.aspect is Aspect.QUORUM
 
 
-def _uses_storage(failure: Observation, storage: str, history: History) -> bool:
+def _uses_storage(failure: Observation, storage: Capability, history: History) -> bool:
     effect = failure.capability
     if effect.aspect is Aspect.BACKUP:
-        return effect.name == f"{effect.resource.name}:{storage}"
+        return effect.name == f"{effect.resource.name}:{storage.name}"
     if effect.aspect in (Aspect.RUNNING, Aspect.UNPAUSED):
-        return storage in (history.storages_at(effect.name, failure.at) or ())
-    return effect.aspect in (Aspect.WORK, Aspect.WEB)  # pvestatd and the workers of the API wait for a storage.
+        return storage.name in (history.storages_at(effect.name, failure.at) or ())
+    # pvestatd and the workers of the API wait for a storage that does not answer. A full one answers at once.
+    return effect.aspect in (Aspect.WORK, Aspect.WEB) and storage.aspect is Aspect.STORAGE
 
 
 def _simultaneous_pairs(outages: Sequence[Outage]) -> Iterator[tuple[Outage, Outage]]:

@@ -39,6 +39,7 @@ def groups_of(*outages):
         ("reachable@oak", "storage:nas@oak"),
         ("reachable@oak", "quorum@oak"),
         ("storage:nas@oak", "unpaused:vm:100"),
+        ("storage:nas@oak", "web@oak"),
         ("service:pve-cluster@oak", "service:pvestatd@oak"),
     ],
 )
@@ -50,6 +51,7 @@ def test_what_was_needed_is_the_main_outage_although_its_effect_was_noticed_firs
     ("one", "other"),
     [
         ("storage:nas@oak", "unpaused:vm:101"),
+        ("space:nas@oak", "web@oak"),
         ("service:pveproxy@oak", "running:vm:100"),
         ("running:vm:100", "running:vm:101"),
         ("running:vm:100", "backup:vm:100:nas"),
