@@ -135,7 +135,10 @@ def _with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant |
         return replace(row, duration_s=so_far_s, bound="at_least") if so_far_s > 0 else row
     row = replace(row, end_bound=bound_of(end.meaning))
     seconds = end.seconds_since(start)
-    return replace(row, duration_s=seconds, bound=bound_of_span(start, end)) if seconds > 0 else row
+    bound = bound_of_span(start, end)
+    # The lines of a single failure span some milliseconds, which say nothing about how long it lasted.
+    is_known = seconds >= 1 if bound == "at_least" else seconds > 0
+    return replace(row, duration_s=seconds, bound=bound) if is_known else row
 
 
 def _join_overlaps(rows: Iterable[OutageRow]) -> Iterator[OutageRow]:

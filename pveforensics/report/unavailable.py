@@ -103,22 +103,31 @@ def _alike(kind: str, outages: Sequence[schema.OutageRow]) -> list[list[schema.O
 def _fits(outage: schema.OutageRow, first: schema.OutageRow) -> bool:
     edges = zip((outage.start, outage.end), (first.start, first.end), strict=True)
     are_close = all(abs((time_us(own) or 0) - (time_us(other) or 0)) <= MINUTE for own, other in edges)
-    return are_close and _manner(outage) == _manner(first)
+    start_us, first_end_us = time_us(outage.start), time_us(first.end)
+    # Short outages can be close and still follow each other. A common row would cover the time between them.
+    is_later = start_us is not None and first_end_us is not None and start_us > first_end_us
+    return are_close and _manner(outage) == _manner(first) and (first.planned or not is_later)
 
 
 def _with_same_nodes(outages: Sequence[schema.OutageRow]) -> Iterator[list[schema.OutageRow]]:
     """Split a group so that each of its storages or services was out on each of its nodes."""
-    by_name = group_by_key((outage.subject.rpartition("@")[0], outage) for outage in outages).values()
+    by_name = group_by_key((_name_of(outage), outage) for outage in outages).values()
     for alike in group_by_key((frozenset(map(_node_of, own)), own) for own in by_name).values():
         yield [outage for own in alike for outage in own]
 
 
+def _split_at_node(outage: schema.OutageRow) -> tuple[str, str]:
+    """Return the subject without its node, and the node. The name of a unit can have an `@` of its own."""
+    thing, separator, node = outage.subject.rpartition("@")
+    return (thing, node) if separator else (outage.subject, "")
+
+
 def _node_of(outage: schema.OutageRow) -> str:
-    return outage.subject.partition("@")[2]
+    return _split_at_node(outage)[1]
 
 
 def _name_of(outage: schema.OutageRow) -> str:
-    name = outage.subject.partition("@")[0]
+    name = _split_at_node(outage)[0]
     if _kind_of(outage) != "guest":
         name = name.partition(":")[2]
     kind, _, node = name.partition(":")
