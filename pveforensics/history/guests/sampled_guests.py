@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from pveforensics.history.cluster.membership import losses_by_start
 from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.backup_processes import backup_at
-from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
 from pveforensics.history.nodes.states import NodeDeath, may_have_gone_down
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
@@ -219,6 +219,10 @@ class SampledGuest:
             lines = (*death.evidence[:1], *lines)
         elif gap.stopped is None:
             return None
+        elif reboot := self._reboot_at(gap.stopped.at):
+            fields |= {"state": "stopped", "start_basis": "sampled", "planned": "yes", "request": "reboot"}
+            fields |= {"node_after": node, "closed_by": ClosedBy.STARTED, "end_basis": "start_logged"}
+            return Interval(f"guest:{self._guest}", "down", reboot.at, reboot.end, fields, (*reboot.evidence, *lines))
         elif self._is_shutdown(node, gap.before.at, gap.stopped.at):
             fields |= {"state": "stopped", "start_basis": "sampled", "planned": "yes", "request": "node_shutdown"}
             start = gap.before.at.meant_as(Meaning.LAST_LINE)
@@ -227,6 +231,12 @@ class SampledGuest:
             start = gap.stopped.at.meant_as(Meaning.DETECTED)
         down = Interval(f"guest:{self._guest}", "down", start, None, fields, lines)
         return self._ended_by(down, start, gap.after) if gap.after else down
+
+    def _reboot_at(self, stopped: Instant) -> GuestRequest | None:
+        """Return the successful reboot in which a sample was taken. That of a container logs no stop of its own."""
+        tasks = requests_between(self._view, self._guest, stopped.us - _SAMPLE_HOLDS_US, stopped.us + _STAMP_US)
+        reboots = (task for task in tasks if task.type == "vzreboot" and task.has_succeeded)
+        return next((task for task in reboots if task.end and stopped.us <= task.end.us), None)
 
     def _ended_by(self, down: Interval, start: Instant, running: MetricSample) -> Interval:
         """End a downtime at the start task that precedes a sample of the running guest, or else at that sample."""

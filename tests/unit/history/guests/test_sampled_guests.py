@@ -1,6 +1,7 @@
 """Samples as a witness of guests, nodes and storages."""
 
 import pytest
+from cluster_simulation import write_tree
 from metric_files import DB, JOURNAL, journal_line, rrd_file, store_from
 
 from pveforensics.history.storage.sampled_storages import cite_storage_usage
@@ -70,6 +71,23 @@ def test_downtimes(case, vmid, expected):
     downs = [down for down in case.history.intervals if (down.subject, down.state) == (f"guest:vm:{vmid}", "down")]
     assert [(down.start.us // SECOND - START, down.end.us // SECOND - START) for down in downs] == expected
     assert all(down.evidence[-1].text.endswith(("every 10 s)", "over 1 min)", "over 60 s)")) for down in downs)
+
+
+@pytest.mark.parametrize(("stopped_s", "is_planned"), [(120, True), (200, False)])
+def test_a_container_that_is_sampled_during_its_reboot_has_not_failed(tmp_path, stopped_s, is_planned):
+    upid = f"UPID:alpha:00000AED:000045AE:{START + 118:08X}:vzreboot:130:root@pam:"
+    lines = {
+        "00:00": BOOT,
+        "01:58": f"pvedaemon[390]: <root@pam> starting task {upid}",
+        "02:04": f"pvedaemon[390]: <root@pam> end task {upid} OK",
+        "05:00": CRON,
+    }
+    stop = guest(130, 60, stopped_s - 10) + guest(130, stopped_s, stopped_s, "U") + guest(130, stopped_s + 10, 300)
+    syslog = "".join(f"2026-03-14T10:{time}+00:00 alpha {text}\n" for time, text in lines.items())
+    files = {"etc/pve/nodes/alpha/lxc/130.conf": "cores: 2\n", "syslog": syslog, JOURNAL: stop}
+    write_tree({name: text.encode() for name, text in files.items()}, tmp_path / "alpha")
+    intervals = analyze([str(tmp_path)], load_pack(examples=False)).history.intervals
+    assert [down.is_planned for down in intervals if down.qualified_state == "guest.down"] == [is_planned]
 
 
 @pytest.mark.parametrize(("before", "after", "cited"), [(22, 98, 2), (97, 98, 1), (22, 40, 0)])
