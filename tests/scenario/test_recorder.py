@@ -102,6 +102,16 @@ def test_an_outage_shortly_before_the_end_of_the_log_ends_when_the_share_respond
     assert is_near(offline.end, end)
 
 
+@pytest.mark.parametrize(("error", "rule"), [("ESTALE", "share-mount-stale"), ("EIO", "storage-offline")])
+def test_the_error_of_the_recorder_explains_a_missing_directory(tmp_path, error, rule):
+    node = alpha().during(START, END, "storage", "nas", "failing", error=error)
+    polls = (START + timedelta(seconds=seconds) for seconds in range(8, 170, 10))
+    message = "unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable"
+    errors = (logged(at, f"pvestatd[5]: {message}") for at in polls)
+    case = analyze_recording(bundle(tmp_path, node.lines(BOOT, LAST) + "".join(errors)))
+    assert {finding.rule for finding in case.findings} & {"share-mount-stale", "storage-offline"} == {rule}
+
+
 def test_a_guest_is_unreachable_while_its_port_is_out_of_the_bridge(tmp_path):
     node = alpha().during(START, END, "port", "tap100i0", "detached")
     node.healthy["port", "tap100i0"] = Reading("attached")

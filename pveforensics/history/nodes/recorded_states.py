@@ -103,6 +103,18 @@ def recorded_hangs(view: TimelineIndex, node: str, storage: str, first: Instant,
     return [hang for hang in hangs if hang.first.name == storage]
 
 
+@remembered
+def _stale_mounts(view: TimelineIndex, node: str) -> SpanIndex[RecordedPeriod]:
+    periods = recorded_periods(view, node)["storage"]
+    stale = (period for period in periods if period.first.fields.get("error") == "ESTALE")
+    return SpanIndex(stale, lambda period: (period.first.at.us, period.until_us))
+
+
+def has_recorded_stale_handle(view: TimelineIndex, node: str, storage: str, at: Instant) -> bool:
+    """Return whether the recorder found the mount of a storage stale at a time, give or take one of its rounds."""
+    return any(period.first.name == storage for period in _stale_mounts(view, node).around(at, _NEAR_US))
+
+
 def track_filter_changes(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `recorded.filter` for each change of the packet filter with which the node lost a connection.
 

@@ -215,7 +215,9 @@ def _has_stalled(view: TimelineIndex, guest: Guest, outage: Interval) -> bool:
     That check also fails if only `showmount` is blocked, in which case the guests keep working.
     """
     fields = outage.fields
-    is_unreachable = outage.state == "offline" and fields.get("kind") in _BLOCKING_KINDS and not fields.get("refused")
+    # A refused login leaves open files usable, whereas a stale mount does not.
+    can_block = not fields.get("refused") or fields["how"] == "stale"
+    is_unreachable = outage.state == "offline" and fields.get("kind") in _BLOCKING_KINDS and can_block
     if outage.start is None or not is_unreachable or _io_on_storage(outage):
         return False
     last = outage.end or (Instant(int(fields[LAPSED_AT])) if LAPSED_AT in fields else None)

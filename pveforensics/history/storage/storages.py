@@ -16,7 +16,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_due_to_shutdown
 from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.jobs.tasks import storage_of_backup_job
-from pveforensics.history.nodes.recorded_states import recorded_hangs
+from pveforensics.history.nodes.recorded_states import has_recorded_stale_handle, recorded_hangs
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
 from pveforensics.history.storage.storage_signs import (
@@ -191,6 +191,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         if sign is None or not sign.name or is_due_to_shutdown(view, node, at):
             continue
         sign = _with_smb_server(view, node, sign, at)
+        sign = _with_recorded_fault(view, node, sign, at)
         fields = dict(describe(sign, setup_of(view).storages_since(at)))
         subject = f"storage:{fields['storage']}@{node}"
         if sign.state == "full" and at is not None:
@@ -232,6 +233,14 @@ def _start_with_stated_silence(outage: Episode, event: Event) -> None:
     if silent_since.us < outage.start.us:
         outage.start = silent_since
         outage.fields["dated_by"] = "timeout"
+
+
+def _with_recorded_fault(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> StorageSign:
+    """Return a sign with the fault that the recorder saw. To pvestatd, a stale mount is only a missing directory."""
+    is_unexplained = sign.state == "offline" and not sign.how
+    if is_unexplained and at is not None and has_recorded_stale_handle(view, node, sign.name, at):
+        return sign._replace(how="stale")
+    return sign
 
 
 def _end_with_recovery(episodes: NodeEpisodes, subject: str, event: Event) -> None:
