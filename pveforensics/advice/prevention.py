@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, AdvisedStep, Finding, Purpose, Remedy
+from pveforensics.model.actions import Verb
 from pveforensics.model.advice import DoneMeasure
 from pveforensics.model.wording import list_nodes
 
@@ -47,7 +48,9 @@ def _needs_bond(lead: AssessedIncident, done: Sequence[DoneMeasure]) -> bool:
 
 
 def _has_failed_path(lead: AssessedIncident) -> bool:
-    """Return whether the network failed. A node that crashes or loses power drops off every link."""
+    """Return whether the network failed. A crash, a loss of power or a firewall rule takes a node off every link."""
+    if lead.trigger and lead.trigger.action.verb is Verb.BLOCK:
+        return False
     return lead.cause.finding.class_ not in _NODE_FAULTS and any(map(_blames_network, lead.view.findings))
 
 

@@ -108,13 +108,13 @@ def assess_incident(
         impact = find_impact(index, view)
     if status is None:
         status = status_of_incident(index, view, impact)
-    cause = decide_cause(index, view)
+    outages = outages_of_incident(index, view)
+    cause = decide_cause(index, view, outages)
     risks = find_risks(index, view)
     period = period_of_failure(index, view)
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = period.start if period and period.is_of_one_outage else first_sign
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
-    outages = outages_of_incident(index, view)
     response = find_response(index, view, outages, impact, status)
     candidates = index.changes.candidates_for(
         _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)

@@ -11,7 +11,6 @@ from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.common_parts import CommonPart
 from pveforensics.incidents.causes.fences import FenceFacts
-from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.incidents.causes.triggers import Trigger
 from pveforensics.incidents.failures import is_lasting_stop, is_orderly_shutdown, is_risk, is_undone_stop
@@ -31,7 +30,7 @@ from pveforensics.model import (
     Status,
 )
 from pveforensics.model.actions import Action
-from pveforensics.model.outages import Aspect, Depth, Outage
+from pveforensics.model.outages import Depth, Outage
 from pveforensics.timebase import Instant
 
 
@@ -173,14 +172,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         )
         faults = (self.cause.finding, *find_ancestors(view), *view.group, *self.graver_effects, *independent)
         return list({fault.id: fault for fault in faults}.values())
-
-    @property
-    def full_storage(self) -> str:
-        """The storage that was full when its first fault happened, if a guest that failed then had its disk there."""
-        if named := full_storage_of(self.cause.finding):
-            return named
-        full = (outage.capability.name for outage in self.outages if outage.capability.aspect is Aspect.SPACE)
-        return next(full, "") if self.view.depth is Depth.GUEST else ""
 
     @property
     def aftermath(self) -> Sequence[Finding]:

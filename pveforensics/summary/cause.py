@@ -77,7 +77,7 @@ def _word_findings(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     if _is_earlier_fault(incident):
         return _earlier_fault(logs, incident)
     if incident.cause.basis is CauseBasis.UNKNOWN:
-        return _unexplained_failure(incident)
+        return _unexplained_failure(incident.view.head)
     return _own_reason(incident)
 
 
@@ -101,7 +101,7 @@ def _conclude(logs: LogContext, incident: AssessedIncident) -> tuple[str, ...]:
     action = told_trigger(incident)
     if action and trigger and (cause.basis is not CauseBasis.STATED or trigger.is_interruption):
         deed = f"{describe_trigger(action)} at {action.at.utc_words()}"
-        return f"{deed}." if trigger.is_certain else _qualify(deed, LIKELY), _quote(incident.view.head)
+        return as_sentence(deed) if trigger.is_certain else _qualify(deed, LIKELY), _quote(incident.view.head)
     origin = _name_origin(logs, incident)
     if _is_earlier_fault(incident):
         clause = in_mid_sentence(_name_earlier_fault(logs, incident), logs.nodes)
@@ -170,12 +170,8 @@ def _own_reason(incident: AssessedIncident) -> CauseWords:
     return CauseWords(answer, detail, _hedge(names[0].upper() + names[1:], certainty))
 
 
-def _unexplained_failure(incident: AssessedIncident) -> CauseWords:
+def _unexplained_failure(head: Finding) -> CauseWords:
     """Word a failure that nothing explains, with the log's own words unless they would only repeat its title."""
-    head = incident.view.head
-    if incident.full_storage and not head.headline.detail:
-        clause = f"storage {incident.full_storage} was full"
-        return CauseWords(_qualify(clause, LIKELY), brief=_hedge(clause, LIKELY))
     title = title_of(head)
     statement = as_sentence(doubt_about(head) + title)
     if head.headline.detail and not repeats_error(title, head.headline.detail):

@@ -10,7 +10,9 @@ from drill.truth import Truth, read_json
 from invariants import find_contradictions
 from shared_cases import shared_case
 
+from pveforensics.advice.prevention import SECOND_LINK
 from pveforensics.case.document import document_json, make_document
+from pveforensics.model import LIKELY
 from pveforensics.report.brief.html import brief_html
 
 FOLDER = Path(__file__).parents[1] / "fixtures" / "batches"
@@ -198,3 +200,14 @@ def test_a_pause_that_the_recorder_saw_is_explained_by_the_full_storage():
 def test_a_storage_that_kept_a_guest_down_after_a_boot_is_not_expected():
     rows = leading_rows(case_of("data-disk-not-mounted"))
     assert [row.planned for row in rows if row.subject == "storage:ssd@kauri"] == [False]
+
+
+def test_a_full_storage_is_the_likely_reason_for_a_recorded_pause():
+    cause = leading_incident(case_of("storage-full")).cause
+    assert (cause.basis, cause.confidence) == ("weighed", LIKELY)
+    assert "ssd" in cause.brief
+
+
+def test_a_second_link_is_not_advised_against_a_firewall_rule():
+    steps = case_of("firewall-drops-corosync").steps
+    assert [step.immediate for step in steps if step.remedy.goal == SECOND_LINK] == [False]

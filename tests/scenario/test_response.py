@@ -284,3 +284,13 @@ def test_of_jobs_that_fail_together_the_one_with_a_reason_leads():
     case = log.analyze()
     assert main_failure(case).jobs == ("102-0",)
     assert command in [fields["error"] for fields in fields_of(case, "failed")]
+
+
+@pytest.mark.parametrize(("storage", "is_trigger"), [("ssd", True), ("nas", False)])
+def test_a_recent_edit_of_the_storage_in_an_error_is_the_trigger(storage, is_trigger):
+    log = RepairLog()
+    log.sudo(100, f"pvesm set {storage} --nodes oak")
+    error = "storage 'ssd' is not available on node 'elm'"
+    log.say(200, f"pvescheduler[950]: 100-0: got unexpected replication job error - {error}")
+    causes = [change.subject for change in log.analyze().history.changes if change.role == "cause"]
+    assert causes == ["storage:ssd"] * is_trigger

@@ -197,7 +197,9 @@ class ChangeIndex:
     def has_joined(self, fault: Finding, booted_us: int, failed_us: int) -> bool:
         """Return whether the nodes of a cluster fault worked together after a boot, which then did not cause it."""
         nodes = set(fault.nodes)
-        is_about_nodes = fault.is_about("node", "cluster", "link")
+        # A NIC that fails at a known time was working until then.
+        is_dated = fault.start is not None and not fault.start.meaning.is_latest
+        is_about_nodes = fault.is_about("node", "cluster", "link") or (fault.is_about("card") and is_dated)
         if not is_about_nodes or fault.class_ not in PARTS["cluster"].classes:
             return False
         for period in self._partitions.between(booted_us, failed_us - MINUTE):

@@ -13,6 +13,7 @@ from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.causes.certainty import claimed_causes
+from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.incidents.failed_objects import find_objects, first_of_last_burst, is_stated_by
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, nodes_of
 from pveforensics.incidents.record import AssessedIncident
@@ -64,7 +65,7 @@ def has_open_cause(incident: AssessedIncident) -> bool:
     root = incident.cause.finding
     if not incident.has_failed or any(candidate.role is ChangeRole.CAUSE for candidate in incident.changes):
         return False
-    if incident.full_storage or any(known.harm is AddedHarm.SECOND_COPY for known in incident.aggravations):
+    if full_storage_of(root) or any(known.harm is AddedHarm.SECOND_COPY for known in incident.aggravations):
         return False
     if incident.cause.basis is CauseBasis.UNKNOWN:
         return True

@@ -14,6 +14,7 @@ from pveforensics.incidents.causes.certainty import (
     doubt_about,
 )
 from pveforensics.incidents.causes.fences import mechanism_clause, missing_votes_clause
+from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failure, is_problem, is_risk, nodes_of
 from pveforensics.incidents.gravity import gravity_of, is_more_harmful
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure
@@ -31,6 +32,7 @@ from pveforensics.model import (
     Finding,
     GuestOutage,
 )
+from pveforensics.model.outages import Aspect, Depth, Outage
 from pveforensics.timebase import MINUTE, SECOND
 
 _LEAD_UP_US = 30 * MINUTE
@@ -84,7 +86,7 @@ class RootCause(Struct, frozen=True):
     reason: Explanation | None = None
 
 
-def decide_cause(index: CaseIndex, view: IncidentView) -> RootCause:
+def decide_cause(index: CaseIndex, view: IncidentView, outages: Sequence[Outage]) -> RootCause:
     """Return the cause of an incident's main failure, with how it is known and how certain it is."""
     head = view.head
     if required := _find_required_cause(index, view) or _find_closed_target(view):
@@ -102,7 +104,19 @@ def decide_cause(index: CaseIndex, view: IncidentView) -> RootCause:
         return RootCause(root, basis, _certainty_of_reason(head, reason), reason)
     if causes := claimed_causes(head):
         return RootCause(root, CauseBasis.WEIGHED, causes[0].confidence)
+    if storage := _find_full_storage(view, outages):
+        return RootCause(root, CauseBasis.WEIGHED, LIKELY, Explanation(f"storage {storage} was full", LIKELY))
     return RootCause(root, CauseBasis.UNKNOWN)
+
+
+def _find_full_storage(view: IncidentView, outages: Sequence[Outage]) -> str:
+    """Return the storage of a guest that was full when the guest failed without logging an error of its own."""
+    if view.head.headline.detail:
+        return ""
+    if named := full_storage_of(view.head):
+        return named
+    full = (outage.capability.name for outage in outages if outage.capability.aspect is Aspect.SPACE)
+    return next(full, "") if view.depth is Depth.GUEST else ""
 
 
 def _find_required_cause(index: CaseIndex, view: IncidentView) -> Finding | None:

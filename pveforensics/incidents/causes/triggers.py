@@ -127,15 +127,22 @@ class _TriggerSearch:
         if bearing < Bearing.NEEDED:
             return
         is_untried = not self._has_started_since(action)
-        is_edit_before_start = is_untried and is_failed_start(self._root) and action.verb in _EDITS
         if is_untried and self._has_taken_away(action):
             yield Trigger(action, is_certain=True)
         elif self._has_interrupted(action, bearing):
             is_immediate = self._failed_us - action.at.us <= _IMMEDIATE_US
             is_certain = bearing is Bearing.DIRECT or self._is_subject(action) or is_immediate
             yield Trigger(action, is_certain, is_interruption=bearing is Bearing.NEEDED)
-        elif is_edit_before_start and self._test.has_value_in_error(action):
+        elif is_untried and action.verb in _EDITS and self._is_edit_in_error(action):
             yield Trigger(action)
+
+    def _is_edit_in_error(self, edit: Action) -> bool:
+        """Return whether the errors name the value that an edit set, or the storage that it had just reconfigured."""
+        if is_failed_start(self._root) and self._test.has_value_in_error(edit):
+            return True
+        is_of_storage = edit.resource is not None and edit.resource.kind is ResourceKind.STORAGE
+        is_recent = self._failed_us - edit.at.us <= _SETTLING_US
+        return is_of_storage and is_recent and self._test.is_in_error(edit) and not self._test.is_short_of_space
 
     def _has_started_since(self, action: Action) -> bool:
         """Return whether a guest of the failure has started since an action. That says nothing about its replica."""

@@ -12,7 +12,6 @@ headline:
   now_many: "are paused"
   recovered: "resumed"
   nodes_after: on
-  consequence: "Storage {pause.fields.storage} had been full, which is the likely cause"
 check: {name: "Pauses that have ended", fallback: true}
 course: outage
 impact: {effect: hung, text: "Paused"}
