@@ -1,8 +1,8 @@
 """Finds the planned downtimes of guests that turned into outages, although no task failed."""
 
 from itertools import pairwise
-from statistics import median
 
+from pveforensics.clocks.drift import median
 from pveforensics.history.guests.guest_requests import GuestRequest, requester_of, requests_between
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.index.evidence import distinct_lines
