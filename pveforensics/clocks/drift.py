@@ -1,10 +1,11 @@
 """Detects unsynchronized clocks, which drift away from the other nodes at a constant rate."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from itertools import combinations, pairwise
 from typing import NamedTuple
 
 from pveforensics.clocks.anchors import AGREE_S
+from pveforensics.common.medians import median
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _FASTEST = 0.001
@@ -89,13 +90,3 @@ def _median_sample(samples: Sequence[_OffsetSample]) -> _OffsetSample:
     at_us = median(sample.at_us for sample in samples)
     ahead = median(sample.ahead for sample in samples)
     return _OffsetSample(at_us, ahead)
-
-
-def median(values: Iterable[float]) -> float:
-    """Return the median. The `statistics` module is avoided because it also imports `decimal` and `fractions`."""
-    return median_of_sorted(sorted(values))
-
-
-def median_of_sorted(ordered: Sequence[float]) -> float:
-    """Return the median of values in ascending order."""
-    return (ordered[(len(ordered) - 1) // 2] + ordered[len(ordered) // 2]) / 2

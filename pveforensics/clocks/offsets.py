@@ -11,9 +11,10 @@ from itertools import accumulate, combinations, groupby, pairwise
 from typing import NamedTuple
 
 from pveforensics.clocks.anchors import AGREE_S, SharedLine, find_shared_lines
-from pveforensics.clocks.drift import PIECE_S, find_drift, median, median_of_sorted
+from pveforensics.clocks.drift import PIECE_S, find_drift
 from pveforensics.clocks.eras import ClockEra, ClockStep
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.medians import median, median_of_sorted
 from pveforensics.model import AnchorPair, Event, Evidence
 from pveforensics.timebase import HOUR, SECOND, Instant
 

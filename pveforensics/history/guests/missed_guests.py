@@ -2,7 +2,7 @@
 
 from itertools import pairwise
 
-from pveforensics.clocks.drift import median
+from pveforensics.common.medians import median
 from pveforensics.history.guests.guest_requests import GuestRequest, requester_of, requests_between
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.index.evidence import distinct_lines

@@ -40,6 +40,7 @@ class ConfiguredPart(Struct, frozen=True, forbid_unknown_fields=True):
 
     things: tuple[str, ...] = ()
     classes: tuple[str, ...] = ()
+    rules: tuple[str, ...] = ()
     needs: tuple[str, ...] = ()
     settings: tuple[str, ...] = ()
     software: tuple[str, ...] = ()
@@ -201,6 +202,7 @@ def footing_of_fault(fault: Finding, history: History) -> Footing:
     # The files of a storage say nothing about a guest that failed alone.
     direct = own if any(subject.startswith("guest:") for subject in own) else [*own, *below]
     parts = parts_of(direct, fault.class_ if not own or fault.class_ == "ha_failure" else "")
+    parts += tuple(part for part in PARTS.values() if fault.rule in part.rules)
     things = _with_files([*own, *below])
     if PARTS["firewall"] in parts:
         things |= {f"firewall:{node}" for node in fault.nodes}

@@ -4,7 +4,7 @@ import enum
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from pveforensics.clocks.drift import median
+from pveforensics.common.medians import median
 from pveforensics.metrics.node_load import memory_usage
 from pveforensics.metrics.samples import RATES, MetricSample, Quantity
 
