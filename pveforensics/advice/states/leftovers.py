@@ -10,8 +10,10 @@ from pveforensics.advice.states.context import StateContext
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.actions.cluster import MAINTENANCE_MODE
+from pveforensics.history.actions.resources import vmids_in
 from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.history.jobs.tasks import storage_of_backup_job
+from pveforensics.incidents.causes.footing import footing_of_fault
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import ClosedBy, Finding, GuestState, NodeState, RepairStage, Status
 from pveforensics.model.actions import Action, Verb
@@ -233,6 +235,20 @@ def _disabled_autostarts(context: StateContext) -> Iterator[_Override]:
             yield _Override("leftover-autostart", guest.sid, change.at, context.guest_facts(guest.sid), [guest.sid])
 
 
+def _removed_disks(context: StateContext) -> Iterator[_Override]:
+    """Yield the missing disks that were taken out of a guest so that it could start. An ISO image has no owner."""
+    for incident in context.incidents:
+        fix = incident.correction
+        guest = context.configuration.guests.get(fix.guest) if fix else None
+        if not fix or not guest or fix.verb is not Verb.REMOVE or not guest.options.keys().isdisjoint(fix.options):
+            continue
+        volume = footing_of_fault(incident.view.head, context.case.history).missing_volume.removeprefix("volume:")
+        storage, _, name = volume.partition(":")
+        for owner in vmids_in([name]):
+            facts = {**context.guest_facts(guest.sid), "volume": volume, "storage": storage, "owner": owner}
+            yield _Override("leftover-disk", guest.sid, fix.at, facts, [guest.sid])
+
+
 def _stopped_services(context: StateContext) -> Iterator[_Override]:
     for unit, action in _last_actions(context, ResourceKind.SERVICE, Verb.STOP, Verb.DISABLE):
         state = listing_of(context.view, action.node, "unit_properties", "unit").rows.get(f"{unit}.service")
@@ -275,6 +291,7 @@ _FINDERS = (
     _disabled_replication,
     _ha_modes,
     _moved_guests,
+    _removed_disks,
     _guests_outside_ha,
     _disabled_autostarts,
 )
