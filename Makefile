@@ -122,7 +122,7 @@ fuzz: $(PROGRAM)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
 
 # List the results of the commit OLD that the checkout, or the commit NEW, no longer gives. ONLY selects runs by name.
-OLD ?= c9d5ad42
+OLD ?= c7fc4ec0
 compare-release: $(DEV)
 	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)'
 

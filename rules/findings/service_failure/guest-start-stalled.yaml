@@ -1,4 +1,5 @@
 id: guest-start-stalled
+split_from: guest-started-again
 class: service_failure
 title: "The start of {guests} hung[[ on {node}]]"
 summary: "The start of {guests}[[ on {node}]] began at {miss.start} and finished only at {miss.end}. Its earlier starts usually took {miss.fields.usual}."

@@ -1,4 +1,5 @@
 id: recorded-guest-pause
+split_from: guest-was-paused
 class: service_failure
 title: "{guests} was paused[[ on {node}]]"
 summary: "{guests} was paused[[ on {node}]][[ from {pause.start}]][[ until {pause.end}]]. {pause.fields.how}"
