@@ -362,8 +362,6 @@ def _why_threshold_fails(clause: clauses.ThresholdClause, context: RuleContext) 
 
 def _why_verdict_fails(clause: clauses.VerdictClause, context: RuleContext, run: RuleRun) -> str:
     """Describe how the question was answered instead, or why it was not evaluated."""
-    if clause.question not in run.questions:
-        return f"there is no question {clause.question}"
     asked = [answer for answer in run.answers(clause.question) if not context.node or answer[0].node == context.node]
     if not asked:
         about = run.questions[clause.question].about.clause

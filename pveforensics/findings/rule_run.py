@@ -117,9 +117,7 @@ class RuleRun:
         return result
 
     def answer_question(self, question_id: str, match: FactMatch) -> QuestionAnswer:
-        """Return the cached answer to a question about one match. An unknown question has no hypotheses."""
-        if question_id not in self.questions:
-            return ()
+        """Return the cached answer to a question about one match. Raises KeyError for an unknown question."""
         key = (question_id, match.node, match.what, match.subject, match.start, match.end)
         if key not in self._answers:
             question = self.questions[question_id]
@@ -128,9 +126,7 @@ class RuleRun:
         return self._answers[key]
 
     def _of_question(self, question_id: str) -> FirstMatches:
-        """Return the cached matches that a question is about. The pack itself reports a question that it lacks."""
-        if question_id not in self.questions:
-            return FirstMatches()
+        """Return the cached matches that a question is about."""
         if question_id not in self._subjects:
             self._subjects[question_id] = self.first_matches(self.questions[question_id].about.clause)
         return self._subjects[question_id]

@@ -52,22 +52,6 @@ def test_a_rule_tests_what_was_logged_and_shows_none_of_it(tmp_path):
     assert "eastwing" not in outputs
 
 
-def test_a_question_that_no_pack_has_leaves_its_rules_without_an_answer(tmp_path):
-    pack = shutil.copytree(PACK, tmp_path / "pack")
-    texts = "title: Title\nsummary: Summary\nwhy: Why\nclass: hardware_error\ncriticality: low\n"
-    steps = {
-        "asking": "find: [{as: it, verdict: gone, is: [heat]}]",
-        "weighing": f"find: [{{{WARNING}}}]\ncauses: gone\nconfidence: 0.9",
-    }
-    for name, lines in steps.items():
-        (pack / f"findings/hardware_error/{name}.yaml").write_text(f"id: {name}\n{texts}{lines}\n")
-
-    _, report = analyze(tmp_path, AGENT_LOG, "--rules", pack)
-
-    assert [check["outcome"] for check in report["checks"] if check["rule"] == "asking"] == ["could_not_check"]
-    assert {len(finding["causes"]) for finding in report["findings"] if finding["rule"] == "weighing"} == {0}
-
-
 def test_a_sample_may_state_the_logged_value_of_a_field(tmp_path):
     done = run("rules", "test", PACK, cwd=tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
