@@ -5,6 +5,7 @@ facts: quorum
 when: quorum_lost
 sentences:
   - text:
+      - "Between {quorum_lost.time} and {last_turn.time}, {nodes} lost quorum in turn[[, each with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)]][[{reason}]]."
       - "{quorum_lost.at}, {nodes} lost quorum with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)[[{reason}]]."
       - "{quorum_lost.at}, {nodes} lost quorum[[{reason}]]."
     link: lost quorum
@@ -33,3 +34,35 @@ examples:
         - "At 02:13:14, alpha lost quorum with 1 of 3 votes (2 needed)"
         - "/etc/pve is read-only"
       never: [disarmed]
+  - name: two nodes lose quorum in turn
+    base: three-nodes
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:25 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] host: host: 2 has no active links
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] Members[1]: 1
+        Mar 14 02:13:38 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up
+        Mar 14 02:13:40 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:40 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+        Mar 14 02:13:49 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 02:13:49 alpha corosync[1532]:   [KNET  ] host: host: 2 has no active links
+        Mar 14 02:14:28 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up
+      beta: |
+        Mar 14 02:00:21 beta corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:25 beta corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:08 beta corosync[1532]:   [KNET  ] link: host: 1 link: 0 is down
+        Mar 14 02:13:08 beta corosync[1532]:   [KNET  ] host: host: 1 has no active links
+        Mar 14 02:13:38 beta corosync[1532]:   [KNET  ] rx: host: 1 link: 0 is up
+        Mar 14 02:13:49 beta corosync[1532]:   [KNET  ] link: host: 1 link: 0 is down
+        Mar 14 02:13:49 beta corosync[1532]:   [KNET  ] host: host: 1 has no active links
+        Mar 14 02:13:55 beta corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:55 beta corosync[1532]:   [QUORUM] Members[1]: 2
+        Mar 14 02:14:28 beta corosync[1532]:   [KNET  ] rx: host: 1 link: 0 is up
+        Mar 14 02:14:30 beta corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:14:30 beta corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+    expect:
+      says: ["Between 02:13:14 and 02:13:55", "each with 1 of 3 votes"]
+      never: ["At 02:13:14, alpha and beta"]

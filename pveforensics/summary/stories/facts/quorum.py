@@ -2,12 +2,13 @@
 
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.model import LIKELY
-from pveforensics.summary.stories.context import StoryContext, StoryFacts
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.general import describe_own_reason, describe_reason
 from pveforensics.timebase import MINUTE
 
 FACTS = {
     "quorum_lost": "The loss of quorum, if corosync logged it once on each node and at about the same time.",
+    "last_turn": "The last loss, if another node had regained quorum by then.",
     "reason": "The words that give the cause, unless the preceding sentence makes it plain.",
     "is_disarmed": "HA was disarmed at that time.",
 }
@@ -22,8 +23,10 @@ def find_facts(context: StoryContext) -> StoryFacts:
         return {}
     is_link_doubtful = (context.incident.cause.confidence or 0) < LIKELY
     describe = describe_reason if is_link_doubtful else describe_own_reason
+    is_in_turns = any(loss.end and loss.end < max(starts) for loss in losses)
     return {
         "quorum_lost": context.fact_of(context.group),
+        "last_turn": StoryFact(at=max(starts)) if is_in_turns else None,
         "reason": describe(context.incident, context.group),
         "is_disarmed": bool(context.index.series("ha:cluster", "disarmed").spans.around(min(starts), 0)),
     }
