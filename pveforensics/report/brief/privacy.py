@@ -133,6 +133,8 @@ class Anonymizer:
     def _own_words(self, text: str) -> str:
         text = self._without_people(_LOGIN_ORIGIN.sub("", text), PERSON)
         text = text.replace(f"user {PERSON}", PERSON)
+        # The owner of a file is an account, and often that of a service.
+        text = text.replace(f"owner {PERSON}", f"owner {_ACCOUNT}")
         text = _LOGINS.sub("administrators were logged in", _PEOPLE.sub("administrators", text))
         if not self._own_number:
             return text

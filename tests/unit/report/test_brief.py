@@ -47,6 +47,7 @@ def text_of(page):
             "“Ines mailed raj@example.com from 10.0.0.90”",
             "“[account] mailed [account] from [address]”",
         ),
+        ("The log was changed (now owner root, mode 0600).", "The log was changed (now owner [account], mode 0600)."),
         ("The root file system and storage backup on 10.0.0.20 were full.", None),
         ("HA started pve-container@201.service. The backup failed.", None),
     ],
