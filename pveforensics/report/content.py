@@ -509,7 +509,8 @@ class ReportContent:
         """Return the table of what was unavailable in an incident. A report about one guest omits the other guests."""
         rows = self.outages.get(incident, ()) if incident else ()
         focus = self.doc.guest_story
-        return list_unavailable(row for row in rows if focus is None or is_relevant_to_guest(row, focus.guest))
+        relevant = (row for row in rows if focus is None or is_relevant_to_guest(row, focus.guest))
+        return list_unavailable(relevant, may_be_mistake=incident == self.lead_id and self._is_about_requested_stop)
 
     @property
     def is_impact_in_story(self) -> bool:

@@ -58,17 +58,21 @@ class UnavailableCells(NamedTuple):
         return " ".join((f"{self.what}: {self.effect}.", *parts))
 
 
-def list_unavailable(outages: Iterable[schema.OutageRow]) -> list[UnavailableCells]:
-    """Return the rows for these outages: those of the nodes and what they provide first, then those of the guests."""
+def list_unavailable(outages: Iterable[schema.OutageRow], *, may_be_mistake: bool = False) -> list[UnavailableCells]:
+    """Return the rows for these outages: those of the nodes and what they provide first, then those of the guests.
+
+    A stop that `may_be_mistake` is called requested instead of planned.
+    """
+    intent = "requested" if may_be_mistake else "planned"
     by_kind = group_by_key((_kind_of(outage), outage) for outage in outages)
     guests = by_kind.pop("guest", [])
-    rows = [_cells(kind, group) for kind in _LABELS for group in _alike(kind, by_kind[kind])]
+    rows = [_cells(kind, group, intent) for kind in _LABELS for group in _alike(kind, by_kind[kind])]
     guest_groups = [[outage] for outage in guests]
     if len(guests) > _MOST_GUEST_ROWS:
         guest_groups = _alike("guest", guests)
     if len(guest_groups) > _MOST_GUEST_ROWS:
         guest_groups = list(group_by_key((_manner(outage), outage) for outage in guests).values())
-    return [*rows[:_MOST_ROWS], *(_cells("guest", group) for group in guest_groups)]
+    return [*rows[:_MOST_ROWS], *(_cells("guest", group, intent) for group in guest_groups)]
 
 
 def is_relevant_to_guest(outage: schema.OutageRow, guest: str) -> bool:
@@ -145,11 +149,11 @@ def _label(kind: str, outages: Sequence[schema.OutageRow]) -> str:
     return pattern.format(names=join_names(names, _MOST_NAMED), nodes=join_names(nodes, _MOST_NAMED))
 
 
-def _cells(kind: str, outages: Sequence[schema.OutageRow]) -> UnavailableCells:
+def _cells(kind: str, outages: Sequence[schema.OutageRow], intent: str) -> UnavailableCells:
     first = min(outages, key=lambda outage: time_us(outage.start) or FOREVER_US)
     last = max(outages, key=lambda outage: time_us(outage.end) or 0)
     is_inferred = first.basis == "inferred"
-    planned = "planned" if first.effect in ("down", "paused") else "expected"
+    planned = intent if first.effect in ("down", "paused") else "expected"
     remarks = [word for word, applies in ((planned, first.planned), ("inferred", is_inferred)) if applies]
     effect = _EFFECTS.get(kind) or first.effect.capitalize()
     return UnavailableCells(

@@ -6,6 +6,7 @@ from collected_state import DAY, case_of, log, output
 from invariants import SUMMARY_CHECKS
 
 from pveforensics.case.document import make_document
+from pveforensics.report.content import ReportContent
 from pveforensics.report.terminal import terminal_answer
 from pveforensics.timebase import SECOND, parse_moment
 
@@ -99,6 +100,17 @@ def test_an_undone_stop_leads_if_nothing_failed(tmp_path, before):
     assert case.summary.other_problems == ()
     assert (case.repairs, case.summary.status) == ((), "no_failure")
     assert (case.downtimes[-1].planned, case.downtimes[-1].incident) == (True, case.summary.incident)
+
+
+def test_the_row_of_an_undone_stop_does_not_claim_that_it_was_planned(tmp_path):
+    report = ReportContent(make_document(analyzed(tmp_path, STOP_AND_START)))
+    assert [row.effect for row in report.unavailable(report.lead_id)] == ["Down (requested)"]
+
+
+def test_service_is_not_restored_before_the_start_that_ended_the_outage(tmp_path):
+    failed_reboot = task(300, "qmreboot", "VM quit/powerdown failed - got timeout")
+    case = analyzed(tmp_path, [*failed_reboot, *task(400, "qmstop"), *task(420, "qmstart")])
+    assert leading_incident(case).milestones.restored.us == START.plus(420).us
 
 
 @pytest.mark.parametrize("collected", [[], collection(-400), collection(0), collection(400)])
