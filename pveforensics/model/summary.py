@@ -131,7 +131,7 @@ class KeyFact(Struct, frozen=True):
     """One answer on the first screen, with the findings and lines that it rests on.
 
     `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence`, `scope`, `working`,
-    `not_checked`, `collect`, `latest_evidence`, `new_messages`, `later_work` or `requested_time`.
+    `not_checked`, `collect`, `latest_evidence`, `new_messages`, `later_work`, `later_shutdown` or `requested_time`.
     """
 
     topic: str

@@ -28,6 +28,7 @@ TOPICS = {
     "requested_time": "Around the requested time",
     "new_messages": "New messages",
     "later_work": "Later network work",
+    "later_shutdown": "Later downtime",
     "latest_evidence": "Latest evidence",
     "accepted": "Accepted findings",
 }

@@ -136,9 +136,8 @@ class _Postmortem(MarkupWriter):
             yield "Some files could not be read completely, so events may be missing. They are listed under Evidence."
         # A narrative states how certain each of its sentences is.
         yield from () if report.paragraphs else self._facts("confidence")
-        yield from self._facts(
-            "latest_evidence", "requested_time", "new_messages", "later_work", "collect", "scope", "accepted"
-        )
+        yield from self._facts("latest_evidence", "requested_time", "new_messages", "later_work", "later_shutdown")
+        yield from self._facts("collect", "scope", "accepted")
         if outline.other_outages:
             yield "### Other outages"
             yield self._bullets(map(self._other_outage, outline.other_outages))

@@ -322,6 +322,7 @@ def _key_facts(
         yield key_facts.describe_recurrence(lead.risks, count_times(_repeats_of(lead, incidents)))
         yield key_facts.describe_configuration_risk(index, view)
         yield describe_recent_changes(index, lead)
+        yield key_facts.describe_later_shutdown(index, lead)
     yield key_facts.describe_confidence(index, lead.view if lead else None)
     yield key_facts.describe_missing_evidence(index, lead.view if lead else None, lead.cause.finding if lead else None)
 

@@ -2,15 +2,22 @@
 
 from collections.abc import Iterator, Sequence
 
+from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import confidence_word, is_risk
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.notable import view_planned_round
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.status import is_anything_checked
 from pveforensics.model import CONFIRMED, Course, Criticality, Finding, KeyFact, Outcome, join_names
 from pveforensics.model.scope import CheckedArea, CheckedScope, NetworkModel
 from pveforensics.model.wording import count_words
 from pveforensics.summary.clauses import as_sentence, describe, title_of
+from pveforensics.summary.failure_clause import state_failure
 from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps
+from pveforensics.summary.headline_parts import plain_text
+from pveforensics.summary.times import TimePhrases
+from pveforensics.timebase import DAY
 
 _LONGEST_EXCERPT = 10
 _MOST_BENIGN = 2
@@ -40,6 +47,20 @@ def describe_recurrence(risks: Sequence[Finding], repeats: str) -> KeyFact | Non
     if not reasons:
         return None
     return KeyFact("recurrence", "High.", " ".join(reasons), tuple(risk.id for risk in risks[:1]))
+
+
+def describe_later_shutdown(index: CaseIndex, lead: AssessedIncident) -> KeyFact | None:
+    """Return the planned shutdowns of the last day, if the leading incident was over more than a day before them.
+
+    A reboot by a script or by mistake looks like planned work, and may be what the bundle was collected for.
+    """
+    stops = [stop for view in view_planned_round(index) for stop in view.group]
+    is_lead_chosen = bool(index.case.options.at) or index.case.guest_story is not None
+    if not stops or is_lead_chosen or lead.ongoing or lead.end is None or start_us(stops[0]) - lead.end.us <= DAY:
+        return None
+    times = TimePhrases(index.clock, index.start, index.end)
+    statement = plain_text(state_failure(index, stops, times).sentence)
+    return KeyFact("later_shutdown", as_sentence(statement), findings=tuple(stop.id for stop in stops))
 
 
 def describe_configuration_risk(index: CaseIndex, view: IncidentView | None = None) -> KeyFact | None:

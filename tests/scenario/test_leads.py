@@ -310,6 +310,24 @@ def test_a_restart_of_the_firewall_after_the_leading_incident_is_named():
     assert missing_from(fact.answer, "pve-firewall", "alpha") == []
 
 
+@pytest.mark.parametrize(("day_of_failure", "is_named"), [("2026-03-11", True), ("2026-03-14", False)])
+def test_a_reboot_on_the_last_day_is_named_if_the_leading_incident_is_older(day_of_failure, is_named):
+    failure = (
+        "01:00:00 systemd[1]: pve-cluster.service: Main process exited, code=killed, status=11/SEGV",
+        "01:00:00 systemd[1]: pve-cluster.service: Failed with result 'signal'.",
+        "01:12:00 systemd[1]: Started pve-cluster.service - The Proxmox VE cluster filesystem.",
+    )
+    reboot = ("06:10:00 systemd-logind[700]: System is rebooting.", "06:10:20 systemd-journald[3]: Journal stopped")
+    earlier = log(*failure)[SYSLOG].replace("2026-03-14", day_of_failure)
+    last_day = log(*reboot, f"06:11:00 {BOOT}")[SYSLOG].splitlines(keepends=True)
+    lines = {*earlier.splitlines(keepends=True), *(line for line in last_day if "T00:00:0" not in line)}
+    case = analyze({SYSLOG: "".join(sorted(lines))} | WORKING)
+    named = [key for fact in case.summary.facts if fact.topic == "later_shutdown" for key in fact.findings]
+    reboots = [finding.id for finding in case.findings if finding.class_ == "planned_shutdown"]
+    assert (leading_incident(case).start.iso()[:10], len(reboots)) == (day_of_failure, 1)
+    assert named == (reboots if is_named else [])
+
+
 def test_the_error_of_a_daemon_names_it_and_what_it_provides():
     case = analyze(log("06:20:00 pvescheduler[9]: ERROR: the queue is jammed"))
     assert leading_incident(case).kind == "daemon-reports-error"
