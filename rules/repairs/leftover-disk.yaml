@@ -9,7 +9,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 60 pvesm list {storage} --vmid {owner}
     expect: The volume is not listed.
-    otherwise: Attach it to {guest} again if it is needed, and skip the next step.
+    otherwise: It may belong to a new guest with the same ID. Attach it to {guest} again only if it is the original disk and no other guest uses it, and then skip the next step.
   - role: change
     text: If the data is needed, restore a backup that has this disk under a new ID. Do not start that copy, but move the disk from it to {guest}.
 examples:
