@@ -54,9 +54,12 @@ def describe_later_shutdown(index: CaseIndex, lead: AssessedIncident) -> KeyFact
 
     A reboot by a script or by mistake looks like planned work, and may be what the bundle was collected for.
     """
-    stops = [stop for view in view_planned_round(index) for stop in view.group]
     is_lead_chosen = bool(index.case.options.at) or index.case.guest_story is not None
-    if not stops or is_lead_chosen or lead.ongoing or lead.end is None or start_us(stops[0]) - lead.end.us <= DAY:
+    if is_lead_chosen or lead.ongoing or lead.end is None:
+        return None
+    stops = [stop for view in view_planned_round(index) for stop in view.group]
+    is_much_later = bool(stops) and start_us(stops[0]) - lead.end.us > DAY
+    if not is_much_later:
         return None
     times = TimePhrases(index.clock, index.start, index.end)
     statement = plain_text(state_failure(index, stops, times).sentence)
