@@ -16,6 +16,7 @@ _MOST_NAMED = 4
 _MOST_GUEST_ROWS = 8
 _MOST_ROWS = 24
 _GUESTS = ("vm", "ct")
+_JOBS = ("replication", "backup")
 _LABELS = {
     "node": ("Node {names}", "Nodes {names}"),
     "quorum": ("Quorum on {names}",) * 2,
@@ -67,12 +68,27 @@ def list_unavailable(outages: Iterable[schema.OutageRow], *, may_be_mistake: boo
     by_kind = group_by_key((_kind_of(outage), outage) for outage in outages)
     guests = by_kind.pop("guest", [])
     rows = [_cells(kind, group, intent) for kind in _LABELS for group in _alike(kind, by_kind[kind])]
-    guest_groups = [[outage] for outage in guests]
-    if len(guests) > _MOST_GUEST_ROWS:
-        guest_groups = _alike("guest", guests)
-    if len(guest_groups) > _MOST_GUEST_ROWS:
-        guest_groups = list(group_by_key((_manner(outage), outage) for outage in guests).values())
-    return [*rows[:_MOST_ROWS], *(_cells("guest", group, intent) for group in guest_groups)]
+    return [*rows[:_MOST_ROWS], *_rows_of_guests(guests, intent)]
+
+
+def _rows_of_guests(outages: Sequence[schema.OutageRow], intent: str) -> Iterator[UnavailableCells]:
+    """Yield a row for each outage of a guest. Many outages are grouped, with the worst group first."""
+    if len(outages) <= _MOST_GUEST_ROWS:
+        yield from (_cells("guest", [outage], intent) for outage in outages)
+        return
+    groups = _alike("guest", outages)
+    if len(groups) > _MOST_GUEST_ROWS:
+        groups = list(group_by_key((_manner(outage), outage) for outage in outages).values())
+    are_worse_unnamed = False
+    for group in sorted(groups, key=lambda group: max(map(_gravity, group)), reverse=True):
+        row = _cells("guest", group, intent)
+        # A name would single out a guest although others fared worse.
+        are_worse_unnamed = are_worse_unnamed or len(row.subjects) > _MOST_NAMED
+        yield row._replace(what=count_words(len(row.subjects), "guest")) if are_worse_unnamed else row
+
+
+def _gravity(outage: schema.OutageRow) -> tuple[bool, bool, float]:
+    return not outage.planned, outage.ongoing, outage.duration_s or 0
 
 
 def is_relevant_to_guest(outage: schema.OutageRow, guest: str) -> bool:
@@ -110,7 +126,9 @@ def _fits(outage: schema.OutageRow, first: schema.OutageRow) -> bool:
     start_us, first_end_us = time_us(outage.start), time_us(first.end)
     # Short outages can be close and still follow each other. A common row would cover the time between them.
     is_later = start_us is not None and first_end_us is not None and start_us > first_end_us
-    return are_close and _manner(outage) == _manner(first) and (first.planned or not is_later)
+    # A node runs its jobs in turn, so one fault fails them one after another.
+    is_next_job = _kind_of(outage) in _JOBS and outage.subject != first.subject
+    return are_close and _manner(outage) == _manner(first) and (first.planned or is_next_job or not is_later)
 
 
 def _with_same_nodes(outages: Sequence[schema.OutageRow]) -> Iterator[list[schema.OutageRow]]:
@@ -143,7 +161,7 @@ def _name_of(outage: schema.OutageRow) -> str:
 def _label(kind: str, outages: Sequence[schema.OutageRow]) -> str:
     names = sort_names({_name_of(outage) for outage in outages})
     if kind == "guest":
-        return join_names(names, None) if len(names) <= _MOST_NAMED else count_words(len(names), "guest")
+        return join_names(names, None)
     nodes = sort_names({_node_of(outage) for outage in outages})
     pattern = _LABELS[kind][len(names) > 1]
     return pattern.format(names=join_names(names, _MOST_NAMED), nodes=join_names(nodes, _MOST_NAMED))

@@ -132,7 +132,7 @@ def test_hundreds_of_guests_are_grouped_and_lost_data_and_lasting_outages_are_st
     ]
     page = brief_html(replace(report, outages=outages))
     assert len(page) < 30_000
-    assert re.findall(r'scope="row">.*?(\d+) guests', page) == ["300", "100"]
+    assert re.findall(r'scope="row">.*?(\d+) guests', page) == ["100", "300"]
     assert "100 guests lost data" in text_of(page)
     assert re.search(r"Still affected: VM \d+", text_of(page))
 
