@@ -31,7 +31,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.actions import Action
 from pveforensics.model.outages import Depth, Outage
-from pveforensics.timebase import Instant
+from pveforensics.timebase import Instant, Meaning
 
 
 class Standing(enum.IntEnum):
@@ -161,7 +161,10 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
             *(row.end for row in self.impact),
             *(down.down_to for down in self.guests if down.is_repair),
         )
-        return max(filter(None, ends), default=None)
+        restored: Instant | None = max(filter(None, ends), default=None)
+        if restored is None or restored.meaning is Meaning.OUTPUT or self.response is None:
+            return restored
+        return max([restored, *self.response.returns_of_guests(restored)])
 
     @property
     def faults(self) -> list[Finding]:

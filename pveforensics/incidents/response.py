@@ -1,6 +1,6 @@
 """The response to an incident: its notification, its actions with their results, its milestones, and what is unknown."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 
 from msgspec import Struct
@@ -91,6 +91,14 @@ class IncidentResponse(Struct, frozen=True):
             judged.action.actor == SYSTEMD and judged.action.has_succeeded is False for judged in self.actions
         )
         return restarts if is_complete and not was_refused and self._is_unaided(credited) else []
+
+    def returns_of_guests(self, restored: Instant) -> Iterator[Instant]:
+        """Yield when each repaired guest was back. One that was cut off, or off unnoticed, has no downtime to show it."""
+        for judged in self.actions:
+            disruption = judged.disruption
+            is_of_guest = judged.result is ActionResult.ENDED and bool(disruption.guest)
+            if is_of_guest and disruption.end and (disruption.is_watched or judged.action.at > restored):
+                yield disruption.end
 
     def _is_unaided(self, credited: Sequence[Action]) -> bool:
         """Return whether nobody had a part in these actions, or in a change that the logs do not show."""

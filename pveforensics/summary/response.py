@@ -59,7 +59,6 @@ _Group = list[JudgedAction]
 def add_response(summary: IncidentSummary, response: IncidentResponse, restored: Instant | None) -> IncidentSummary:
     """Return the summary of an incident with its response. The time of a collection is no time of recovery."""
     if restored and restored.meaning is not Meaning.OUTPUT:
-        restored = max([restored, *_returns_of_guests(response, restored)])
         response = replace(response, milestones=replace(response.milestones, restored=restored))
     return replace(
         summary,
@@ -68,15 +67,6 @@ def add_response(summary: IncidentSummary, response: IncidentResponse, restored:
         detection=_describe_detection(response),
         resolution=_describe_resolution(response),
     )
-
-
-def _returns_of_guests(response: IncidentResponse, restored: Instant) -> Iterator[Instant]:
-    """Yield when each repaired guest was back. One that was cut off, or off unnoticed, has no downtime to show that."""
-    for judged in response.actions:
-        disruption = judged.disruption
-        is_of_guest = judged.result is ActionResult.ENDED and bool(disruption.guest)
-        if is_of_guest and disruption.end and (disruption.is_watched or judged.action.at > restored):
-            yield disruption.end
 
 
 def _write_steps(response: IncidentResponse) -> tuple[ResponseStep, ...]:

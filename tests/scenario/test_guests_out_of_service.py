@@ -110,7 +110,8 @@ def test_the_row_of_an_undone_stop_does_not_claim_that_it_was_planned(tmp_path):
 def test_service_is_not_restored_before_the_start_that_ended_the_outage(tmp_path):
     failed_reboot = task(300, "qmreboot", "VM quit/powerdown failed - got timeout")
     case = analyzed(tmp_path, [*failed_reboot, *task(400, "qmstop"), *task(420, "qmstart")])
-    assert leading_incident(case).milestones.restored.us == START.plus(420).us
+    incident = leading_incident(case)
+    assert incident.milestones.restored.us == incident.end.us == START.plus(420).us
 
 
 @pytest.mark.parametrize("collected", [[], collection(-400), collection(0), collection(400)])
