@@ -15,6 +15,12 @@ MOVING_TASKS = frozenset({"qmigrate", "vzmigrate"})
 REPLACING_TASKS = frozenset({"qmrestore", "vzrestore", "qmrollback", "vzrollback"})
 """These replace the disks of a guest, which cannot run until they are done."""
 
+_SNAPSHOT_TASKS = frozenset(
+    f"{tool}{verb}" for tool in ("qm", "vz") for verb in ("snapshot", "delsnapshot", "rollback")
+)
+LOCK_CHECKING_TASKS = STARTING_TASKS | MOVING_TASKS | _SNAPSHOT_TASKS | {"vzdump"}
+"""These are refused for a locked guest, and remove any lock of their own when they succeed."""
+
 REMOVING_TASKS = frozenset({"qmdestroy", "vzdestroy"})
 """A guest no longer exists after these tasks."""
 

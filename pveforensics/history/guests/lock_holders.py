@@ -14,7 +14,8 @@ from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.rulepack.errors import look_up_error
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.sources.task_types import LOCK_CHECKING_TASKS
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _POWER_ACTIONS = {
     "start": "started",
@@ -95,10 +96,10 @@ def _was_refused(task: NodeTask) -> bool:
 
 
 def _next_success(view: TimelineIndex, guest: str, after: Instant) -> Instant | None:
-    """Return when a guest was next started, stopped or backed up, which proves that its lock was gone."""
+    """Return by when the lock of a guest was gone. `qm unlock` logs nothing, so only the next success shows that."""
     later = requests_between(view, guest, after.us + 1, FOREVER_US)
-    proofs = (task for task in later if task.has_succeeded and task.type in (*_PARTICIPLES, "vzdump"))
-    return next((task.at for task in proofs), None)
+    proofs = (task for task in later if task.has_succeeded and task.type in (*_PARTICIPLES, *LOCK_CHECKING_TASKS))
+    return next((task.at.meant_as(Meaning.DETECTED) for task in proofs), None)
 
 
 def _describe_hold(

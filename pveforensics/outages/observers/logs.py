@@ -14,6 +14,7 @@ from pveforensics.model import Interval
 from pveforensics.model.outages import PREPARATION_US, Aspect, Capability, Effect, Observation, SeenIn
 from pveforensics.setup.service_table import PROXY, unit_of
 from pveforensics.sources.task_types import (
+    LOCK_CHECKING_TASKS,
     MOVING_TASKS,
     REBOOTING_TASKS,
     REPLACING_TASKS,
@@ -22,12 +23,10 @@ from pveforensics.sources.task_types import (
 )
 from pveforensics.timebase import SECOND
 
-_LOCKING_TASKS = frozenset({"vzdump", "qmsnapshot", "vzsnapshot", "qmrollback", "vzrollback"})
-"""These are refused for a locked guest, and remove their own lock when they succeed."""
 _SHOWN_BY_TASKS = {
     Aspect.RUNNING: STARTING_TASKS,
     Aspect.MIGRATION: MOVING_TASKS,
-    Aspect.UNLOCKED: STARTING_TASKS | MOVING_TASKS | _LOCKING_TASKS,
+    Aspect.UNLOCKED: LOCK_CHECKING_TASKS,
     Aspect.OPERABLE: STARTING_TASKS | MOVING_TASKS | STOPPING_TASKS | REBOOTING_TASKS | {"qmreset"},
 }
 _SHOWN_BY_HA = {
