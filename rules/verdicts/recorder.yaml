@@ -7,10 +7,10 @@
   diagnose: [interfaces, nic-errors]
   rules: [recorded-no-carrier, recorded-switch-lost, recorded-interface-down, recorded-packet-loss, recorded-large-packets-lost, recorded-peers-silent, recorded-server-silent]
 - kinds: [recorder.line]
-  where: {state: [hung, failing, flapping, full, lost, overdue, endangered, paused, frozen, signaled, io-error, internal-error, guest-panicked]}
+  where: {state: [hung, failing, flapping, full, lost, overdue, endangered, paused, frozen, signaled, io-error, internal-error, guest-panicked, shutdown]}
   verdict: depends
   when: It is harmless if it was planned, or if the next line about the same subject follows within seconds.
   diagnose: [journal]
-  rules: [recorded-web-hang, recorded-pmxcfs-hang, recorded-storage-hang, recorded-guest-pause]
+  rules: [recorded-web-hang, recorded-pmxcfs-hang, recorded-storage-hang, recorded-guest-pause, recorded-guest-power-off]
 - kinds: [recorder.line]
   verdict: harmless

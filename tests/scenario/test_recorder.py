@@ -2,9 +2,10 @@
 
 import json
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import pytest
-from case_facts import cause_rule
+from case_facts import cause_rule, leading_incident, missing_from
 from command_line import run
 from invariants import find_contradictions
 from journal_files import entry, export, written
@@ -12,11 +13,14 @@ from measured_recordings import episode_archive
 from outage_properties import analyze_recording, unpack
 from recorded_node import RecordedNode
 
+from pveforensics import pipeline
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import view_incidents
-from pveforensics.model import Ending, Status
+from pveforensics.model import Ending, NarrativeRole, Status
 from pveforensics.recorder.logbook import Reading
+from pveforensics.rulepack import load_pack
 
+RULES = Path(__file__).parents[2] / "rules"
 BOOT = datetime(2026, 3, 14, 2, tzinfo=UTC)
 START, END, LAST = (BOOT + timedelta(minutes=minutes) for minutes in (13, 16, 25))
 LAN = {"via": "vmbr0", "below": "eno1"}
@@ -149,6 +153,54 @@ def test_the_hourly_state_ends_a_fault_whose_last_line_was_lost(tmp_path):
     (finding,) = recorded_findings(case)
     assert case.summary.status is Status.RECOVERED
     assert finding.end.meaning.is_latest
+
+
+def task(at, kind):
+    upid = f"UPID:alpha:{at.second:08X}:00000001:{int(at.timestamp()):08X}:{kind}:100:ops@pve:"
+    end = logged(at + timedelta(seconds=2), f"pvedaemon[7]: <ops@pve> end task {upid} OK")
+    return logged(at, f"pvedaemon[7]: <ops@pve> starting task {upid}") + end
+
+
+def halted_until_restart(state):
+    """Return the lines of a VM that is in a state until it is stopped, and the time at which it is running again."""
+    stopped, running = END + timedelta(seconds=2), END + timedelta(seconds=32)
+    node = (
+        alpha().during(START, stopped, "guest", "vm:100", state).during(stopped, running, "guest", "vm:100", "stopped")
+    )
+    return node.lines(BOOT, LAST) + task(END, "qmstop") + task(END + timedelta(seconds=30), "qmstart"), running
+
+
+@pytest.mark.parametrize(
+    ("state", "rule"), [("internal-error", "recorded-guest-pause"), ("shutdown", "recorded-guest-power-off")]
+)
+def test_a_stop_and_a_start_end_the_halt_of_a_vm(tmp_path, state, rule):
+    lines, running = halted_until_restart(state)
+    case = analyze_recording(bundle(tmp_path, lines))
+    assert (cause_rule(case), case.summary.status) == (rule, Status.RECOVERED)
+    (row,) = case.impact
+    assert is_near(row.start, START)
+    assert row.end.as_datetime() == running
+    assert find_contradictions(case) == []
+
+
+def test_the_stop_of_qmeventd_is_the_trigger_of_a_vm_that_stays_powered_off(tmp_path):
+    command = "sudo[8]:      ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl stop qmeventd"
+    lines = logged(START - timedelta(seconds=30), command) + halted_until_restart("shutdown")[0]
+    opening = leading_incident(analyze_recording(bundle(tmp_path, lines))).narrative[0]
+    assert opening.role == NarrativeRole.TRIGGER
+    assert missing_from(opening.text, "ann", "qmeventd") == []
+
+
+def test_the_last_sign_of_a_downtime_is_not_taken_for_a_start(tmp_path):
+    rule = (RULES / "findings/service_failure/recorded-guest-pause.yaml").read_text()
+    own = tmp_path / "rules/findings/service_failure/recorded-guest-pause.yaml"
+    own.parent.mkdir(parents=True)
+    own.write_text(rule.replace("effect: hung", "effect: down"))
+    node = alpha().during(START, LAST, "guest", "vm:100", "paused")
+    folder = bundle(tmp_path / "bundle", node.lines(BOOT, END, is_stopped=True))
+    case = pipeline.analyze([str(folder)], load_pack([str(tmp_path / "rules")], examples=False))
+    assert [(row.effect, row.end_bound) for row in case.impact] == [("down", "earliest")]
+    assert NarrativeRole.RECOVERY not in {sentence.role for sentence in leading_incident(case).narrative}
 
 
 def test_a_fault_that_lasts_is_ongoing(tmp_path):

@@ -21,6 +21,8 @@ _NEAR_US = 30 * SECOND
 _FAULTY_GUESTS = ("io-error", "internal-error", "guest-panicked", "signaled")
 _HALTED_GUESTS = ("paused", "frozen")
 """Backups, snapshots and migrations halt a guest on purpose, and hold its lock meanwhile."""
+_POWERED_OFF = "shutdown"
+"""QEMU keeps running after its guest has powered off, until qmeventd ends it."""
 _WORKING_STATES = ("responding", "running", "attached", "loaded")
 _GUEST_PORT = LazyPattern(r"(?:tap|veth|fwpr)(\d+)[ip]\d+")
 _PAUSING_TASKS = ("qmpause", "qmsuspend", "vzsuspend")
@@ -69,6 +71,8 @@ def _is_failure(view: TimelineIndex, period: RecordedPeriod) -> bool:
     if line.kind != "guest":
         # The log of a unit shows better why it refuses connections, and whether that was planned.
         return line.state == "hung" or (line.kind == "storage" and line.state == "failing")
+    if line.state == _POWERED_OFF:
+        return "lock" not in line.fields  # qmeventd keeps the process of a VM until its backup is complete.
     if line.state not in _HALTED_GUESTS:
         return line.state in _FAULTY_GUESTS
     requests = requests_between(view, line.name, line.at.us - _NEAR_US, line.at.us + _NEAR_US)

@@ -36,7 +36,8 @@ def _failed_capabilities(state: Interval, guests: Sequence[str]) -> Iterator[tup
             effect = Effect.HUNG if state.fields["how"] == "hung" else Effect.FAILING
             yield Capability(Aspect.STORAGE, name, state.node), effect
         case "guest":
-            yield Capability(Aspect.UNPAUSED, name), Effect.PAUSED
+            effect = Effect.HUNG if state.fields["how"] == "shutdown" else Effect.PAUSED
+            yield Capability(Aspect.UNPAUSED, name), effect
         case "port":
             yield Capability(Aspect.REACHABLE, name), Effect.UNREACHABLE
         case "path" if state.fields.get("uplink") == "yes":

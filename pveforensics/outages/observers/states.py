@@ -87,7 +87,7 @@ def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterato
     lapsed_us = int(state.fields[LAPSED_AT]) if LAPSED_AT in state.fields else None
     ending = ending_of_state(state.subject, state.state, closed_by, has_length=state.start != state.end)
     recovery = state.end if ending is Ending.RECOVERY else None
-    is_noticed_late = capability.aspect in (Aspect.STORAGE, Aspect.SPACE)
+    is_noticed_late = capability.aspect in (Aspect.STORAGE, Aspect.SPACE, Aspect.UNLOCKED)
     failure = failed(
         capability, effect, state.start.meant_as(Meaning.DETECTED) if is_noticed_late else state.start, recovery
     )
@@ -124,7 +124,10 @@ def _of_downtime(running: Capability, down: Interval) -> Iterator[Observation]:
     if down.end:
         basis = down.fields.get("end_basis")
         end = down.end.meant_as(Meaning.DETECTED) if basis == "seen_running" else down.end
-        yield worked(running, end, () if basis == "handed_to_lrm" else down.evidence[-1:])
+        start = worked(running, end, () if basis == "handed_to_lrm" else down.evidence[-1:])
+        yield start
+        # The new process has none of the pauses and hangs of the old one.
+        yield replace(start, capability=Capability(Aspect.UNPAUSED, running.name))
 
 
 def of_lost_contact(capability: Capability, loss: Interval) -> Iterator[Observation]:

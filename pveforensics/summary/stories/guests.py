@@ -68,9 +68,14 @@ class GuestPart:
         self._settings = settings
         self._outages = {outage.guest: outage for outage in incident.guests}
         known = [row for row in incident.impact if row.has_known_effect]
-        self._restarted = sorted(filter(_is_restarted, known), key=_end_us)
-        self._others = [row for row in known if not _is_restarted(row)]
+        self._restarted = sorted(filter(self._is_restarted, known), key=_end_us)
+        self._others = [row for row in known if not self._is_restarted(row)]
         self.failed_starts = _find_failed_starts(incident, self._restarted, covered)
+
+    def _is_restarted(self, row: ImpactRow) -> bool:
+        """Return whether a row ends with a start. Without a downtime, an earliest end is only the last sign of a failure."""
+        is_last_sign = row.end_bound == "earliest" and row.guest not in self._outages
+        return row.effect == "down" and row.end is not None and not is_last_sign
 
     def tell_restarts(self) -> list[Statement]:
         """Return when and where the guests were started again, and with which data."""
@@ -183,10 +188,6 @@ def _find_failed_starts(incident: AssessedIncident, rows: _Rows, covered: Collec
 def _is_during(failure: Finding, row: ImpactRow) -> bool:
     at = failure_time(failure)
     return at is not None and row.start is not None and row.start.us <= at.us < _end_us(row)
-
-
-def _is_restarted(row: ImpactRow) -> bool:
-    return row.effect == "down" and row.end is not None
 
 
 def _end_us(row: ImpactRow) -> int:

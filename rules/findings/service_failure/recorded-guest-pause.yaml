@@ -29,7 +29,7 @@ severity_reason: "a running guest did no work"
 confidence: 0.97
 breaks: "unpaused:{name}"
 find:
-  - {as: pause, state: recorded.guest}
+  - {as: pause, state: recorded.guest, where: {how: [paused, frozen, signaled, io-error, internal-error, guest-panicked]}}
 guests: "{pause.fields.name}"
 impact: {effect: hung, text: "Paused"}
 diagnose:
