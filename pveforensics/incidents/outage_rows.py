@@ -124,7 +124,9 @@ def _row_of_outage(index: CaseIndex, outage: Outage, subject: str, *, is_ongoing
         name=index.name_of_guest(resource.name) if resource.kind is ResourceKind.GUEST else "",
     )
     end = None if is_ongoing else outage.end or Instant(outage.last_sign_us, meaning=Meaning.LAST_LINE)
-    return _with_times(index, row, first.at, end)
+    # A lock shows only when it refuses a task, which can be long after it was set.
+    is_noticed_late = outage.capability.aspect is Aspect.UNLOCKED and first.at.meaning is Meaning.ITSELF
+    return _with_times(index, row, first.at.meant_as(Meaning.DETECTED) if is_noticed_late else first.at, end)
 
 
 def _with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant | None) -> OutageRow:

@@ -147,3 +147,13 @@ def test_the_edit_that_named_a_missing_bridge_is_the_cause(tmp_path):
     lines += [*task(5, "qmstart", "bridge 'vmbr7' does not exist"), *task(100, "qmstart")]
     case = analyzed(tmp_path, lines)
     assert [(change.key, change.role) for change in case.history.changes if change.incident] == [("net1", "cause")]
+
+
+def test_both_edges_of_a_lock_that_was_left_behind_are_bounds(tmp_path):
+    failed = task(100, "qmdelsnapshot", "zfs error: cannot destroy snapshot tank/vm-100-disk-0@a: dataset is busy")
+    refused = task(300, "qmstart", "VM is locked (snapshot-delete)")
+    repair = [*task(400, "qmdelsnapshot"), *task(500, "qmstart")]
+    case = analyzed(tmp_path, [*task(50, "qmstop"), *failed, *refused, *repair])
+    (lock,) = (row for row in case.outages if row.subject == "lock:vm:100")
+    assert (lock.start.us, lock.end.us) == (START.plus(300).us, START.plus(400).us)
+    assert (lock.start_bound, lock.end_bound, lock.bound) == ("latest", "latest", "about")

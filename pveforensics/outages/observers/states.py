@@ -87,7 +87,7 @@ def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterato
     lapsed_us = int(state.fields[LAPSED_AT]) if LAPSED_AT in state.fields else None
     ending = ending_of_state(state.subject, state.state, closed_by, has_length=state.start != state.end)
     recovery = state.end if ending is Ending.RECOVERY else None
-    is_noticed_late = capability.aspect in (Aspect.STORAGE, Aspect.SPACE, Aspect.UNLOCKED)
+    is_noticed_late = capability.aspect in (Aspect.STORAGE, Aspect.SPACE)
     failure = failed(
         capability, effect, state.start.meant_as(Meaning.DETECTED) if is_noticed_late else state.start, recovery
     )
