@@ -329,7 +329,10 @@ class ReportContent:
 
     @property
     def status_name(self) -> str:
-        """Return the display name of the status. It does not deny a failure that was accepted."""
+        """Return the display name of the status. It does not deny a failure that was accepted.
+
+        `is_own_output` recognizes a saved summary by these names, so it needs each new one.
+        """
         if self._is_about_requested_stop:
             is_lasting = any(map(is_lasting_stop, self.look_up(self.summary.findings)))
             return "Still stopped" if is_lasting else "Running again"

@@ -22,7 +22,8 @@ _BEGINNINGS = LazyPattern(
 and the terminal output and Markdown of `whatif`."""
 
 _STATUS = LazyPattern(
-    r"\n\n\*{0,2}(?:Status: )?(?:Ongoing|Recovered|Unknown|Recovery not confirmed|Status unknown|No (?:other )?failure)"
+    r"\n\n\*{0,2}(?:Status: )?(?:Ongoing|Recovered(?: from this incident)?|Unknown|Recovery not confirmed|Status unknown"
+    r"|No (?:other |new )?failure|Still stopped|Running again)"
     r"(?:\s(?:at|as\sof)\s[^.]{5,40})?(?:\s\(incomplete\sanalysis\))?\."
 )
 _ACTIONS = LazyPattern(r"\n(?:WHAT TO DO|(?:###|h3\.) What to do)\n")

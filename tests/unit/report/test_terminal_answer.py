@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.case.document import document_json, make_document
 from pveforensics.cli import main
-from pveforensics.report.content import read_report
+from pveforensics.report.content import ReportContent, read_report
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
 from pveforensics.sources.saved_text.own_outputs import is_own_output
@@ -41,6 +41,15 @@ def test_a_shortened_list_of_guests_keeps_the_one_that_is_still_down(write):
 def test_a_saved_summary_is_not_evidence(name):
     document = make_document(cases.ALL[name]())
     for text in (terminal_answer(document, 40), terminal_summary(document), markdown_summary(document)):
+        assert is_own_output(text.encode())
+
+
+@pytest.mark.parametrize("status", ["No new failure", "Recovered from this incident", "Running again", "Still stopped"])
+def test_a_saved_summary_is_recognized_with_a_rare_status(monkeypatch, status):
+    monkeypatch.setattr(ReportContent, "status_name", status)
+    document = make_document(cases.fenced())
+    for text in (terminal_summary(document), markdown_summary(document)):
+        assert status in text
         assert is_own_output(text.encode())
 
 
