@@ -24,6 +24,7 @@ from pveforensics.report.repairs import (
     DisplayedRepair,
     RepairSelection,
     display_repairs,
+    find_other_faults,
     find_preceding_steps,
     select_repairs,
 )
@@ -136,7 +137,7 @@ class ReportContent:
         first_actions = {repair: list(map(self._action, steps)) for repair, steps in preceding.items()}
         in_repairs = [step for steps in preceding.values() for step in steps]
         others = [self._action(step) for step in self.doc.steps if not step.repair and step not in in_repairs]
-        return display_repairs(self.doc.repairs or (), first_actions), others
+        return display_repairs(self.doc.repairs or (), first_actions, find_other_faults(self.doc, preceding)), others
 
     @property
     def immediate(self) -> list[AdvisedAction]:

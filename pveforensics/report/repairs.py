@@ -153,12 +153,39 @@ def find_preceding_steps(steps: Iterable[schema.AdvisedStep]) -> dict[str, list[
     return preceding
 
 
+def find_other_faults(
+    doc: schema.Document, preceding: Mapping[str, Sequence[schema.AdvisedStep]]
+) -> dict[str, schema.Finding]:
+    """Return the fault that the `preceding` steps of a repair are for, if it belongs to another incident."""
+    faults = {}
+    for repair in (repair for repair in doc.repairs or () if repair.id in preceding):
+        own = {key for incident in doc.incidents if incident.id == repair.incident for key in incident.findings}
+        asking = [key for step in preceding[repair.id] for key in step.findings]
+        fault = next((finding for finding in doc.findings if finding.id in asking[:1]), None)
+        if fault and own.isdisjoint(asking):
+            faults[repair.id] = fault
+    return faults
+
+
 def display_repairs(
-    repairs: Sequence[schema.Repair], preceding: Mapping[str, Sequence[AdvisedAction]] | None = None
+    repairs: Sequence[schema.Repair],
+    preceding: Mapping[str, Sequence[AdvisedAction]] | None = None,
+    other_faults: Mapping[str, schema.Finding] | None = None,
 ) -> list[DisplayedRepair]:
-    """Return the repairs in their order, those of the first screen first. Each begins with its `preceding` actions."""
-    ordered = sorted(repairs, key=lambda repair: not repair.immediate)
-    return [_display(repair, number, (preceding or {}).get(repair.id, ())) for number, repair in enumerate(ordered, 1)]
+    """Return the repairs in their order, those of the first screen first.
+
+    Each begins with its `preceding` actions. Those for one of the `other_faults` get a heading of their own.
+    """
+    displayed: list[DisplayedRepair] = []
+    for repair in sorted(repairs, key=lambda repair: not repair.immediate):
+        actions = (preceding or {}).get(repair.id, ())
+        if fault := (other_faults or {}).get(repair.id):
+            goal = f"Fix this fault first. {as_sentence(fault.title)}"
+            own = schema.Repair(id=fault.id, goal=goal, findings=[fault.id], immediate=True)
+            displayed.append(_display(own, len(displayed) + 1, actions))
+            actions = ()
+        displayed.append(_display(repair, len(displayed) + 1, actions))
+    return displayed
 
 
 def select_repairs(
