@@ -32,7 +32,7 @@ merge: 60s  # Occurrences within this interval are merged into one finding.
 diagnose:
   - {on: "{node}", text: "TODO Describe what to check first", command: "pvecm status", expect: "TODO Describe the expected output"}
 fix:
-  - {text: "TODO Describe the fix"}
+  - {text: "TODO Describe the fix", aim: restore}  # The other aims are `protect_data`, `prevent` and `diagnose`.
   # Add `follows_check: true` if the fix depends on the result of the check.
   # Add `reaches: "{node}"` if the command connects to that node, for example through SSH.
 examples:  # Each example is a small bundle that consists of logs by node, files by path, or the files of a `base`.

@@ -11,6 +11,7 @@ from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import fill_shell
 from pveforensics.incidents.health import is_shown_working
 from pveforensics.model import AdvisedStep, AtEnd, Course, Ending, Finding, GuestState, NodeState, Remedy, RepairStage
+from pveforensics.model.advice import FixAim
 from pveforensics.model.outages import LONGEST_RETRY_US, Aspect, Capability, Health, Outages
 from pveforensics.rulepack.procedures import Procedure
 from pveforensics.timebase import Instant
@@ -108,10 +109,19 @@ class RepairGate:
         """Yield the steps of the rules except the fixes of what works again. The findings keep those as remedies."""
         for step in steps:
             reasons = [findings[key] for key in step.findings if key in findings]
-            # The return of a node does not show that the reason for its loss is gone.
-            may_recur = any(reason.is_node_end or may_return_by_itself(reason) for reason in reasons)
-            if not _is_fix(step) or not reasons or may_recur or any(map(self.is_open, reasons)):
+            if not reasons or any(self._needs_step(reason, step) for reason in reasons):
                 yield step
+
+    def _needs_step(self, finding: Finding, step: AdvisedStep) -> bool:
+        """Return whether a finding still calls for a step. The class decides for a fix that declares no aim."""
+        if step.remedy.aim is None:
+            # The return of a node does not show that the reason for its loss is gone.
+            may_recur = finding.is_node_end or may_return_by_itself(finding)
+            return not _is_fix(step) or may_recur or self.is_open(finding)
+        if step.remedy.aim is not FixAim.RESTORE or step.remedy.while_same_boot:
+            return True
+        health = self.health(finding)
+        return health is Health.FAILING or (health is Health.UNKNOWN and not _is_settled_by_check(finding))
 
 
 def protects_data(need: Need, procedure: Procedure) -> bool:
@@ -131,6 +141,13 @@ def outlasts_failure(step: AdvisedStep) -> bool:
 
 def _is_fix(step: AdvisedStep) -> bool:
     return step.remedy.step == "press" and not outlasts_failure(step) and "retry backup" not in step.remedy.acts
+
+
+def _is_settled_by_check(finding: Finding) -> bool:
+    """Return whether what a finding broke can have come back unnoticed, and its rule has a command that shows it."""
+    aspects = {seen.capability.aspect for seen in finding.observations}
+    has_check = any(remedy.step == "look" and remedy.command and not remedy.aim for remedy in finding.remedies)
+    return has_check and bool(aspects) and aspects.issubset(_CHECKED_ASPECTS)
 
 
 def _last_sign(finding: Finding) -> Instant | None:

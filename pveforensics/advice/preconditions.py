@@ -81,7 +81,7 @@ class PreconditionEvidence:
         if precondition.id == "replica-unchanged":
             check = replace(check, node=self._targets_of(finding) or check.node)
         haste = "again" if remedy.step == "later" else ""
-        return replace(check, haste=remedy.haste or haste, requires=precondition)
+        return replace(check, haste=remedy.haste or haste, requires=precondition, aim=remedy.aim)
 
     def _jobs_of(self, finding: Finding) -> list[str]:
         """Return the replication jobs that a finding names, or else those of its guests."""

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from msgspec import Struct
 
-from pveforensics.authoring.remedy_lint import remedy_problems, safety_problems, why_dangerous
+from pveforensics.authoring.remedy_lint import aim_problems, remedy_problems, safety_problems, why_dangerous
 from pveforensics.authoring.repair_trials import trial_problems
 from pveforensics.authoring.risky_steps import find_unchecked_steps
 from pveforensics.authoring.template_lint import procedure_problems, step_fact_problems, story_problems
@@ -375,6 +375,14 @@ def _check_remedies(pack: LintedPack) -> Iterator[LintProblem]:
                 yield LintProblem(rule.path, rule.line, problem, advice=True)
 
 
+def _check_aims(pack: LintedPack) -> Iterator[LintProblem]:
+    """Check that each fix of a built-in rule declares what it is for, so that the gate can leave it out."""
+    for rule in pack.rules:
+        if Path(rule.path).is_relative_to(pack.builtin):
+            problems = (problem for remedy in rule.remedies for problem in aim_problems(remedy))
+            yield from (LintProblem(rule.path, rule.line, problem, advice=True) for problem in problems)
+
+
 def _is_empty(between: clauses.ClauseWindow) -> bool:
     """Return whether a window always ends before it begins."""
     low, high = between.start, between.end
@@ -503,6 +511,7 @@ CHECKS: tuple[Check, ...] = (
     _check_names,
     _check_conditions,
     _check_remedies,
+    _check_aims,
     _check_todo,
     _check_verdicts,
 )

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 import msgspec
 from msgspec import Struct
 
+from pveforensics.model.advice import FixAim
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack.clauses import STEP_KEYS, RemedyTemplate, placeholders
 from pveforensics.rulepack.yamlfile import load_yaml
@@ -74,6 +75,15 @@ def safety_problems(remedy: RemedyTemplate) -> Iterator[str]:
     is_limited = any(limits) or "passed" in remedy.allow
     if remedy.step == "press" and not is_limited and re.search(known_commands().changing, command):
         yield f"fix: `{remedy.command}` needs `while`, so that it is not recommended after the problem has passed"
+
+
+def aim_problems(remedy: RemedyTemplate) -> Iterator[str]:
+    """Yield a message if a step that changes something has no aim, or one with which a recovery would cost data."""
+    is_change = remedy.step == "press" or (remedy.step == "hold" and bool(remedy.command))
+    if is_change and remedy.aim is None:
+        yield f"{remedy.key}: `{remedy.text}` needs an `aim`, which is one of {', '.join(FixAim)}"
+    if remedy.aim is FixAim.RESTORE and remedy.haste in ("overwritten", "doubtful"):
+        yield f"{remedy.key}: `{remedy.text}` concerns data at risk, so its aim must be `protect_data`"
 
 
 def remedy_problems(remedy: RemedyTemplate) -> Iterator[str]:

@@ -86,6 +86,7 @@ def _write(template: Remedy, wording: SentenceWords) -> Remedy:
         lasting=template.lasting,
         goal=wording.value(template.goal) or "",
         cause=template.cause,
+        aim=template.aim,
         requires=_write_precondition(template.requires, wording) if template.requires else None,
     )
 

@@ -6,6 +6,16 @@ from collections.abc import Iterable
 from msgspec import Struct
 
 
+class FixAim(enum.StrEnum):
+    """What a rule declares its fix to be for. Only one that restores something becomes needless with a recovery."""
+
+    RESTORE = "restore"
+    """It restores what the finding broke."""
+    PROTECT_DATA = "protect_data"
+    PREVENT = "prevent"
+    DIAGNOSE = "diagnose"
+
+
 class Remedy(Struct, frozen=True, gc=False):
     """A check (`look`), an action to avoid (`hold`), a fix (`press`) or a follow-up (`later`).
 
@@ -51,6 +61,8 @@ class Remedy(Struct, frozen=True, gc=False):
     """The text that replaces `text` on a node that belongs to no cluster."""
     repair: str = ""
     """In the remedies of a finding, the ID of the repair that the step was copied from."""
+    aim: FixAim | None = None
+    """What a fix is for. The check of its precondition has this too. A user's rule need not declare it."""
 
 
 class Precondition(Struct, frozen=True):

@@ -20,6 +20,7 @@ from pveforensics.model import (
     Remedy,
     RuleTraits,
 )
+from pveforensics.model.advice import FixAim
 from pveforensics.model.scope import NetworkModel
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import fields, yamlfile
@@ -269,6 +270,7 @@ _REMEDY: Table = {
     "text": Required(fields.parse_sentence),
     "on": fields.parse_sentence,
     **dict.fromkeys(("command", "caution", "expect"), fields.parse_text_or_empty),
+    "aim": fields.parse_member(FixAim),
     "while": fields.parse_one_of(("lasting", "down", "offline", "same_boot")),
     "pve": fields.parse_text,
     **dict.fromkeys(("acts", "forbids"), fields.parse_list(fields.parse_text)),
@@ -300,6 +302,9 @@ def load_error_meanings(folders: Sequence[Path]) -> tuple[ErrorMeaning, ...]:
         values = fields.parse_mapping(_ERROR_MEANING, data, replace(origin, names=("error",)))
         if not re.search(values["match"], values["sample"]):
             raise replace(origin, line=data.lines["sample"], key="sample").error("the expression does not match it")
+        if Path(origin.path) == folders[0] / ERRORS_FILE:
+            # The fix of an error restores what failed with it. Those of other packs declare that themselves.
+            values["fix"] = tuple(replace(fix, aim=fix.aim or FixAim.RESTORE) for fix in values.get("fix", ()))
         return ErrorMeaning(path=origin.path, line=origin.line, **values)
 
     return load_entries(folders, ERRORS_FILE, parse)

@@ -44,7 +44,11 @@ def _check_includes(procedure: Procedure, by_id: Mapping[str, Procedure], includ
 
 
 def _parse_procedure(data: Any, origin: YamlPlace) -> Procedure:
-    return Procedure(path=origin.path, line=origin.line, **fields.parse_mapping(_PROCEDURE, data, origin))
+    values = fields.parse_mapping(_PROCEDURE, data, origin)
+    has_change = any(step.role is StepRole.CHANGE for step in values["steps"])
+    if has_change and "goal" in values and "stage" not in values:
+        raise origin.error("a repair that changes something needs a `stage`, which says what it restores or protects")
+    return Procedure(path=origin.path, line=origin.line, **values)
 
 
 def _parse_step(data: Any, origin: YamlPlace) -> StepTemplate:

@@ -26,6 +26,7 @@ avoid:
     while: offline
 fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"
+    aim: diagnose
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"

@@ -69,9 +69,12 @@ avoid:
     caution: "Run `ha-manager status` to see the recovery state of each guest."
 fix:
   - text: "[[Reduce the memory assigned to the guests of {node}, which ran short of memory from {memory.start}, before you start them there again]]"
+    aim: prevent
   - text: "[[Make sure that the network fault cannot recur before you migrate guests back to {linked.node}]]"
+    aim: prevent
     cause: network
   - text: "[[Find out what stalled the cluster services on {hang.node}, such as a slow root disk, swapping or a stopped process, before you migrate guests back]]"
+    aim: prevent
     follows_check: true
 prevent:
   - text: "[[Stop pve-ha-lrm and then pve-ha-crm before you stop corosync on {stopped.node}, because active HA resets a node after a minute without corosync]]"

@@ -32,11 +32,13 @@ diagnose:
 avoid: []
 fix:
   - text: "Remove the empty `crs:` line from datacenter.cfg"
+    aim: restore
     on: "any node"
     command: "grep -qx 'crs: *' /etc/pve/datacenter.cfg && pvesh set /cluster/options --delete crs"
     caution: "HA then carries out all pending requests, including the recovery of guests from offline nodes."
     while: lasting
   - text: "After you have removed the line, start the cluster resource manager, which has exited"
+    aim: restore
     on: "{node}"
     command: "systemctl start pve-ha-crm"
     where: {message: {not: ""}}

@@ -26,6 +26,7 @@ avoid:
   - text: "Do not start the guests of the unresponsive node elsewhere until you have confirmed that it is powered off"
 fix:
   - text: "Fix the address, credentials or agent of the fence device in /etc/pve/ha/fence.cfg"
+    aim: restore
 why: |
   HA tries the fence devices of a node in order. A device that fails delays the recovery of the guests of that node.
 references:

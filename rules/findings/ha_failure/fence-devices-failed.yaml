@@ -24,6 +24,7 @@ avoid:
   - text: "Do not start the guests of {failed.fields.node} on another node until you have confirmed that it is powered off"
 fix:
   - text: "Power off {failed.fields.node} manually through its BMC or on site"
+    aim: restore
     while: lasting
 why: |
   With hardware fencing, HA waits until a fence device confirms that the node is powered off. Otherwise, two nodes could

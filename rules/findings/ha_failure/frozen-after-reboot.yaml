@@ -34,6 +34,7 @@ diagnose:
     expect: "the service is `active (running)`, and neither the master nor the LRM of {node} has an old timestamp."
 fix:
   - text: "Start pve-ha-lrm on {node} once the node has quorum, so that HA can unfreeze and start {guests}"
+    aim: restore
     on: "{node}"
     command: "systemctl start pve-ha-lrm"
     while: lasting

@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Restart pvestatd on the node whose usage information is missing"
+    aim: restore
     where: {reason: {contains: usage information}}
     while: lasting
 prevent:

@@ -32,6 +32,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Start pve-ha-lrm on {node} once any work on the cluster network is finished and the node has quorum"
+    aim: restore
     on: "{node}"
     command: "systemctl start pve-ha-lrm"
     while: lasting

@@ -35,6 +35,7 @@ avoid:
     forbids: ["systemctl restart pve-ha-lrm", "systemctl kill pve-ha-lrm"]
 fix:
   - text: "If no task is running, set the HA resources of {node} to `ignored` and migrate its guests before you reboot the node"
+    aim: restore
     follows_check: true
     while: lasting
 why: |

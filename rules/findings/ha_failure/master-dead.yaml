@@ -40,6 +40,7 @@ avoid:
   - text: "Do not kill a hung pve-ha-crm, because an armed watchdog then resets its node"
 fix:
   - text: "Start pve-ha-crm on each node where it is stopped"
+    aim: restore
     follows_check: true
 why: |
   The master writes its status every few seconds. Another node normally takes over about two minutes after it stops.

@@ -30,6 +30,7 @@ diagnose:
 avoid: []
 fix:
   - text: "If HA keeps retrying, remove the target node from the HA rule or group of {guests} (Datacenter > HA)"
+    aim: restore
     follows_check: true
 why: |
   A failed migration normally leaves the guest running on its current node. The same fault can also prevent HA from

@@ -28,6 +28,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Select another target node for {guests}, or first move {refused.fields.other} away from {refused.fields.target}"
+    aim: restore
 why: |
   A negative resource affinity rule keeps its guests on separate nodes. HA enforces it for manual migrations too. If the
   rule has as many guests as the cluster has nodes, none of them can move until the rule is disabled.

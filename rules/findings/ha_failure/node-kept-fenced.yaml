@@ -27,6 +27,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Restart pve-ha-lrm on {node} to release its lock, so that HA can complete the fencing"
+    aim: restore
     on: "{node}"
     command: "systemctl restart pve-ha-lrm"
     while: lasting

@@ -37,10 +37,12 @@ avoid:
     where: {missing: "yes"}
 fix:
   - text: "Bring {node} back into the cluster, or confirm that it is powered off. Then arm HA again with `ha-manager crm-command arm-ha`"
+    aim: restore
     follows_check: true
     while: lasting
     where: {missing: "yes"}
   - text: "Check that the maintenance is complete. Then arm HA again with `ha-manager crm-command arm-ha`"
+    aim: restore
     while: lasting
     where: {missing: "no"}
 why: |

@@ -34,6 +34,7 @@ avoid:
     urgency: doubtful
 fix:
   - text: "Check the file systems and databases of {guests}. If they are damaged, restore the last backup from before {twice.start} to a new VMID"
+    aim: protect_data
     urgency: doubtful
 prevent:
   - text: "Configure the watchdog of {twice.fields.other} to reset the node (`action=power_cycle` or `action=reset` for an IPMI watchdog), and test it"

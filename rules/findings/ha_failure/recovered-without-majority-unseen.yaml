@@ -31,6 +31,7 @@ avoid:
   - text: "Do not stop a guest until you have seen it running on two nodes"
 fix:
   - text: "If a guest did run on two nodes, check its file systems and databases before you delete older backups"
+    aim: protect_data
     urgency: doubtful
 why: |
   HA considers a node fenced once it holds the lock of that node. After `pvecm expected`, each partition has its own

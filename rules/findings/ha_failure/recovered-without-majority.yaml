@@ -34,6 +34,7 @@ avoid:
     urgency: doubtful
 fix:
   - text: "Check the file systems and databases of each guest that ran twice. If they are damaged, restore a backup from before the split-brain to a new VMID"
+    aim: protect_data
     urgency: doubtful
 why: |
   HA considers a node fenced once it holds the lock of that node. After `pvecm expected`, each partition has its own

@@ -50,6 +50,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Bring an allowed node back online, or allow another node that has the disks of {guests}"
+    aim: restore
     urgency: off
 why: |
   HA keeps the service in the recovery state and retries in every cycle. The guest stays down until an allowed node is

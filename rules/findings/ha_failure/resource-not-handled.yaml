@@ -30,6 +30,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Review the HA journal of {node} around the quoted error, and check that all nodes run the same version of pve-ha-manager"
+    aim: restore
 why: |
   HA acts only on resources whose configuration and state are consistent. A single error right after a guest was moved or
   deleted is harmless. A recurring one means that HA does not manage that guest.

@@ -48,6 +48,7 @@ avoid:
     text: "Do not copy or move the disks of {guests} while HA is still trying to start it"
 fix:
   - while: down
+    aim: restore
     text: "[[Remove drive {image.fields.disk} from {guests}, because its image is on local storage and may be missing on other nodes]]"
     on: "the node of {guests}"
     command: "qm set {vmid} --delete {image.fields.disk}"

@@ -33,9 +33,11 @@ avoid:
   - text: "Do not start {guests} manually on another node until you have confirmed that {node} is powered off"
 fix:
   - text: "Bring enough nodes online to restore quorum, so that HA can recover {guests}"
+    aim: restore
     where: {lacks_quorum: "yes"}
     urgency: off
   - text: "Start pve-ha-crm on each quorate node where it is not running, so that an HA master can recover {guests}"
+    aim: restore
     where: {lacks_quorum: "no"}
     follows_check: true
     urgency: off

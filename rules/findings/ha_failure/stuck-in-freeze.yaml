@@ -31,6 +31,7 @@ avoid:
   - text: "Do not start {guests} manually on another node until you have confirmed that {node} is powered off"
 fix:
   - text: "Start {node}, so that HA can resume managing {guests} there"
+    aim: restore
     urgency: off
 why: |
   HA expects a reboot to be brief. It freezes the services of the node and waits for the node without a time limit.

@@ -38,6 +38,7 @@ avoid:
   - text: "Do not restart watchdog-mux while {node} has HA guests, because that resets the node"
 fix:
   - text: "Migrate the guests off {node} while it is still running"
+    aim: restore
     while: lasting
 why: |
   The HA services send an update to watchdog-mux every few seconds. If the updates stop, the watchdog resets the node so

@@ -31,6 +31,7 @@ avoid:
   - text: "Do not shut down {place.fields.home} until this is fixed, because HA could start {guests} from the wrong disk without any error"
 fix:
   - text: "Rename the leftover disks of {guests} on {place.fields.nodes} with the prefix `old-`"
+    aim: prevent
     follows_check: true
     caution: "Do this only on nodes where the guest is not running. Otherwise, the guest loses its active disk."
 why: |

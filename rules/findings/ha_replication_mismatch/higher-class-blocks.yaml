@@ -29,6 +29,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Assign the same priority to all nodes that can run {guests}, and exclude the other nodes with a strict rule or a restricted group"
+    aim: prevent
 why: |
   HA selects a node with a lower priority only if no node with a higher priority is online. A failed start does not
   change that, so the service can enter the error state although another node could run it.

@@ -34,6 +34,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Remove drive {place.fields.disk} with the local image from {guests}, then start the guest again"
+    aim: restore
     on: "the node of {guests}"
     command: "qm set {place.fields.vmid} --delete {place.fields.disk}"
     while: lasting

@@ -33,6 +33,7 @@ avoid:
   - text: "Do not reboot {place.fields.home} until the replica is current, because HA could start {guests} from outdated data"
 fix:
   - text: "Fix the error in the log of the replication job, or enable the job if it is disabled"
+    aim: restore
     requires: replica-unchanged
 why: |
   HA starts a guest from the replica on the recovery node, regardless of its age. While a job is disabled or failing,

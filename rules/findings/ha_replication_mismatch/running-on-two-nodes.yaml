@@ -27,6 +27,7 @@ avoid:
     forbids: ["pvesr enable {vmid}-0", "pvesr enable {vmid}-1", "pvesr schedule-now {vmid}-0", "pvesr schedule-now {vmid}-1", "migrate {vmid}"]
 fix:
   - text: "Check the file systems and databases on shared disks. If they are damaged, restore the last backup from before {twice.start} to a new VMID. Back up replicated disks on both nodes before you choose one"
+    aim: protect_data
     urgency: doubtful
 why: |
   The directory of a guest's configuration in /etc/pve determines the node that owns the guest. If that file is moved

@@ -30,6 +30,7 @@ avoid:
     urgency: overwritten
 fix:
   - text: "Shut down {old.fields.guest} before it writes more data, then start it on {old.fields.node_before} from its current disk"
+    aim: protect_data
     caution: "Move only the configuration file in /etc/pve/nodes. Do not migrate the guest, because a migration copies the outdated disk."
     urgency: overwritten
 prevent:

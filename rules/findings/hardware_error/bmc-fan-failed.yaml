@@ -21,6 +21,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the fans of {node}, and replace any that have failed"
+    aim: prevent
 why: |
   Without enough airflow, the CPUs are throttled first. If the temperature keeps rising, the hardware powers itself off.
 not_to_confuse:

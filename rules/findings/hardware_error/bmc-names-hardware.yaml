@@ -27,6 +27,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Migrate the guests away from {node}, then test its memory, CPUs and fans"
+    aim: prevent
     standalone: "Shut down the guests of {node}, then test its memory, CPUs and fans"
 why: |
   The BMC records events that the operating system can no longer log. Its event log is often the only trace of a fatal

@@ -24,6 +24,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the sensor of the component that the BMC names, and replace the component if it has failed. Power supplies and fans are usually hot-swappable"
+    aim: prevent
 why: |
   A server with redundant power supplies or fans keeps running after one fails, but a second failure can take it down.
 not_to_confuse:

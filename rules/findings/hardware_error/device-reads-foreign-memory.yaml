@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Update the firmware of the node and the device. For a passthrough device, assign all devices in its IOMMU group to the same guest"
+    aim: prevent
 why: |
   A device whose memory accesses are blocked can malfunction, which may stall its disks or network traffic.
 not_to_confuse:

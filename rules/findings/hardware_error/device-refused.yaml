@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "If the fault began with an update, select the previous kernel in the boot menu. Otherwise, update the firmware of the device"
+    aim: prevent
     follows_check: true
 why: |
   The kernel cannot use a device whose driver fails to initialize it. The usual causes are the device firmware, the

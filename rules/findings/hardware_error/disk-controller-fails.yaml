@@ -26,6 +26,7 @@ avoid:
   - text: "Do not replace any disk until you have checked the controller"
 fix:
   - text: "Check the cooling of the controller, reseat it and its cables, and update its firmware. Replace it if the errors continue"
+    aim: prevent
 why: |
   A controller failure can stall all attached disks at once. Pools may be suspended, guests may hang, and a node with
   active HA may be reset.

@@ -55,6 +55,7 @@ avoid:
   - text: "Do not start a scrub or a full backup on a pool without redundancy until you have copied the most important data"
 fix:
   - text: "Copy the important data, then replace the disk, cable or slot, depending on the SMART counters"
+    aim: prevent
     follows_check: true
 why: |
   A failing disk can slow down its entire pool. Without redundancy, its failure loses data.

@@ -42,6 +42,7 @@ avoid:
   - text: "Do not unplug a disk until you have identified it by its serial number"
 fix:
   - text: "Copy any data that is stored only on {disk.fields.dev}, then replace the disk. In a redundant pool, use the pool's replacement procedure"
+    aim: prevent
     urgency: unprotected
 why: |
   A disk with SMART warnings can work for months or fail at any time. Replacing it is safest while its pool still has

@@ -27,6 +27,7 @@ avoid:
   - text: "Do not discard the disk unless its SMART data (`smartctl -x`) shows a fault"
 fix:
   - text: "If the disk was not removed intentionally, reconnect it or change its cable or slot, and check that it rejoins its pool"
+    aim: restore
     follows_check: true
 why: |
   A failing disk usually logs errors and resets first. A disk that disappears without them was often unplugged,

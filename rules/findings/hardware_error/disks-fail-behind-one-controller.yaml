@@ -27,6 +27,7 @@ avoid:
   - text: "Do not replace any disk until you have checked the controller"
 fix:
   - text: "Check the cables, cooling and power of the controller, or move the disks to another controller. Then check whether the errors continue"
+    aim: prevent
 why: |
   Independent disks rarely fail together. Replacing them one by one does not fix a controller fault and puts the pool
   at risk during each rebuild.

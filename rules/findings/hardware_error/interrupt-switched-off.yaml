@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "If a device on this interrupt is passed through, remove it from the guest or move it to another slot. Then reboot {node} in a maintenance window"
+    aim: prevent
     follows_check: true
 why: |
   A disk controller or NIC whose interrupt is disabled responds very slowly or not at all.

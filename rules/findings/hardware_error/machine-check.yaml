@@ -23,6 +23,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Migrate the guests away from {node}, then test its memory, CPUs and fans"
+    aim: prevent
     standalone: "Shut down the guests of {node}, then test its memory, CPUs and fans"
 prevent:
   - text: "Update the firmware and CPU microcode of {node}, which can fix known causes of machine checks"

@@ -35,6 +35,7 @@ avoid:
   - text: "Do not start more guests on {node}, because they may write corrupted data"
 fix:
   - text: "Migrate the guests away from {node}, then replace the memory module"
+    aim: prevent
     standalone: "Shut down the guests of {node}, then replace the memory module"
 why: |
   An uncorrected error corrupts the contents of the affected memory. The kernel kills the process that uses it, or

@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Shut down or migrate the guests of {node}, then power-cycle the node"
+    aim: restore
     standalone: "Shut down the guests of {node}, then power-cycle the node"
 why: |
   Many GPUs cannot be reset by software. Stopping or restarting the guest can leave such a device unresponsive.

@@ -28,6 +28,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Reseat the device and its riser, try another slot, and update the firmware. If power management causes the errors, set the kernel option `pcie_aspm=off`"
+    aim: prevent
 why: |
   Uncorrected PCIe errors can take a NIC, controller or NVMe drive offline, along with everything that depends on it.
 not_to_confuse:

@@ -28,6 +28,7 @@ avoid:
   - text: "Do not trust data that {node} has written since the first crash until you have checked its file systems and backups"
 fix:
   - text: "Migrate the guests away from {node}, update its firmware and microcode, and test the CPU. Replace the CPU if the crashes continue"
+    aim: prevent
     standalone: "Shut down the guests of {node}, update its firmware and microcode, and test the CPU. Replace the CPU if the crashes continue"
 why: |
   A faulty core can silently corrupt data long before it crashes the node.

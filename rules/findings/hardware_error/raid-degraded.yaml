@@ -32,6 +32,7 @@ avoid:
   - text: "Do not unplug a disk until you have identified it by its serial number"
 fix:
   - text: "Replace the failed disk. For hardware RAID, rebuild the array with the controller's management tool"
+    aim: restore
     urgency: unprotected
 why: |
   An array that has lost its redundancy does not survive another disk failure.

@@ -31,6 +31,7 @@ avoid:
   - text: "Do not replace any disk or start a rebuild until you have checked the shared components. The disks may be healthy"
 fix:
   - text: "Check the cables, backplane and power supply, and the temperature and firmware of the controller"
+    aim: prevent
 why: |
   A failing controller, cable or power supply affects all of its disks, which can exceed the redundancy of a pool.
 not_to_confuse:

@@ -25,6 +25,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the fans, air filters and room temperature of {node} before you start guests on it"
+    aim: prevent
 why: |
   A thermal shutdown protects the hardware, but may not leave guests enough time to shut down cleanly.
 not_to_confuse:

@@ -26,6 +26,7 @@ avoid:
   - text: "Do not replace any USB disk until you have checked the hub"
 fix:
   - text: "Connect the devices directly to the node, or use a powered hub. Then check whether the disconnects continue"
+    aim: prevent
 why: |
   A disk that disconnects during a write can lose data. Independent devices rarely fail together.
 not_to_confuse:

@@ -62,9 +62,11 @@ avoid:
   - text: "Do not run important guests on {node} until the cause is known. With HA, a lockup of one minute resets the node"
 fix:
   - text: "Migrate guests away from {node} while it still responds"
+    aim: prevent
     standalone: "Shut down the guests of {node} while it still responds"
     while: lasting
   - text: "If all traces show {place.fields.module}, boot another kernel, and update the firmware of any device that uses this module"
+    aim: prevent
 why: |
   While CPUs are stuck, corosync can miss its token, and the HA services may fail to update the watchdog.
 not_to_confuse:

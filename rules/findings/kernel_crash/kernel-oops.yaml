@@ -38,6 +38,7 @@ avoid:
     where: {rebooted: {not: "yes"}}
 fix:
   - text: "Migrate the guests away from {node}, then reboot it"
+    aim: restore
     standalone: "Shut down the guests of {node}, then reboot it"
     while: same_boot
     where: {rebooted: {not: "yes"}}

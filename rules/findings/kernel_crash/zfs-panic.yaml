@@ -27,6 +27,7 @@ avoid:
   - text: "Do not import the pool read-write if the panic recurs on import. Import it read-only and copy the data off first"
 fix:
   - text: "Migrate the guests away from {node}, then reboot it to release any threads that hang on the pool"
+    aim: restore
     standalone: "Shut down the guests of {node}, then reboot it to release any threads that hang on the pool"
     while: same_boot
 prevent:

@@ -24,6 +24,7 @@ diagnose: []
 avoid: []
 fix:
   - text: "Enable or define storage {risk.fields.storage}, or select another storage for the backup job"
+    aim: prevent
     urgency: unprotected
 why: |
   A backup job fails on every run while its target storage is unusable, so the latest backup keeps getting older.

@@ -28,6 +28,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Add the switch ports to one LACP group, or check the cable of the port that has no link"
+    aim: prevent
 why: |
   A bond keeps working on its remaining ports, so the fault often goes unnoticed. If the last port fails, the node loses
   that network and can be fenced.

@@ -34,6 +34,7 @@ avoid:
   - text: "Do not restart any more nodes or OSDs. Existing connections may still work, but new ones can fail"
 fix:
   - text: "Allow MTU 9000 on every switch port, or set the MTU of the Ceph NICs, bonds and bridges to 1500 on all nodes, including in /etc/network/interfaces"
+    aim: prevent
     while: lasting
 prevent:
   - text: "Test every MTU change with `ping -M do` between all nodes, then reboot one node under supervision"

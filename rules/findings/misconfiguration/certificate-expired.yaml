@@ -24,11 +24,13 @@ diagnose:
 avoid: []
 fix:
   - text: "Regenerate the certificate of {node} and restart pveproxy"
+    aim: prevent
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
     while: lasting
     where: {file: {not: pveproxy-ssl.pem}}
   - text: "Renew or replace the custom certificate (`pvenode acme cert renew` or `pvenode cert set`)"
+    aim: prevent
     where: {file: pveproxy-ssl.pem}
 why: |
   Clients that verify the certificate refuse to connect once it has expired. pveupdate tries to renew a cluster-issued

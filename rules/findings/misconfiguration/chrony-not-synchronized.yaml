@@ -29,6 +29,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Configure reachable time servers in /etc/chrony/chrony.conf, and check that DNS works and UDP port 123 is allowed"
+    aim: prevent
     caution: "Migrate HA guests off the node first. A large offset is corrected in one step, and a step of one minute can reset a node that runs HA guests."
     follows_check: true
 why: |

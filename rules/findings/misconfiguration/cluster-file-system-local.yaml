@@ -28,6 +28,7 @@ avoid:
   - text: "Do not start guests with shared disks on this node, because they may also be running on another node"
 fix:
   - text: "Stop the local pmxcfs process (`killall pmxcfs`), then start pve-cluster"
+    aim: prevent
     on: "{node}"
     command: "systemctl start pve-cluster"
     while: lasting

@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Correct the line. If a storage plugin defines the setting, restart the service that logged the message, so that it loads the plugin"
+    aim: prevent
 why: |
   The storage, job or resource is used without the setting. A blank line ends a section, so all settings below it are
   ignored.

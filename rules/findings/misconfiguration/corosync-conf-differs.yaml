@@ -35,6 +35,7 @@ avoid:
   - text: "Do not restart corosync on {risk.node} before both files match, because it would start with the outdated configuration"
 fix:
   - text: "Increase `config_version` in /etc/pve/corosync.conf by one on a quorate node, which distributes the file to all reachable nodes"
+    aim: prevent
     requires:
       text: "Check that corosync accepts the configuration in /etc/pve"
       on: "{risk.node}"

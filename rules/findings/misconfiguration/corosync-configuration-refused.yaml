@@ -41,6 +41,7 @@ avoid:
   - text: "Do not restart corosync on other nodes before both files match, because it may fail to start there"
 fix:
   - text: "Correct /etc/pve/corosync.conf on a quorate node and increase `config_version` by one, which distributes the file to all reachable nodes"
+    aim: prevent
     caution: "Edit a copy, test it with `corosync -t -c` and its path, and only then move it into place. A syntax error can stop corosync on all nodes."
 why: |
   A running corosync keeps its previous configuration when it rejects a new one. At its next start, it may fail or be

@@ -32,6 +32,7 @@ avoid:
   - text: "Do not manually start guests that may still be running on the missing nodes"
 fix:
   - text: "Bring the missing nodes back online, or remove permanently failed nodes from the cluster, instead of keeping the lowered value"
+    aim: prevent
     caution: "If HA has recovered a replicated guest from a missing node, disable its replication job first. Otherwise, the job overwrites the newer data on that node."
 why: |
   Lowering the expected votes lets a minority of the nodes be quorate. If the missing nodes are still running in another

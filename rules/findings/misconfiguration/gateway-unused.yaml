@@ -21,6 +21,7 @@ diagnose:
   - text: "Check whether the network of {node} is meant to have a router"
 fix:
   - text: "Remove the gateway from {route.fields.file} if the network is isolated. Otherwise, correct its address or restore the router"
+    aim: prevent
 why: |
   The installer requires a gateway, so nodes in an isolated network often have one that does not exist.
 not_to_confuse:

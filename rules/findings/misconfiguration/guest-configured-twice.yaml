@@ -26,6 +26,7 @@ avoid:
   - text: "Do not start guest {twice.fields.vmid} on any node until one of the two configurations is removed"
 fix:
   - text: "Move the unused configuration from /etc/pve to a directory under /root"
+    aim: prevent
     follows_check: true
     caution: "Do not delete any disks. Both configurations may refer to the only copy."
 why: |

@@ -23,6 +23,7 @@ diagnose:
   - text: "Check whether other machines need to connect to {guests}"
 fix:
   - text: "For each service of {guests}, add and enable a rule under Firewall that accepts its port"
+    aim: prevent
 why: |
   The default input policy of a guest firewall is DROP. That is right for a guest that only opens connections itself,
   such as a tunnel client, but it shuts out the clients of a server.

@@ -20,6 +20,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Correct the invalid line according to the Proxmox VE manual, or delete it"
+    aim: prevent
 why: |
   Proxmox VE skips an invalid line and starts the guest without that setting, disk or device.
 not_to_confuse:

@@ -23,6 +23,7 @@ diagnose: []
 avoid: []
 fix:
   - text: "Check that the maintenance is complete and all nodes are online. Then arm HA again with `ha-manager crm-command arm-ha`"
+    aim: prevent
 why: |
   `disarm-ha` releases the watchdogs of all nodes for maintenance. HA stays disarmed across reboots until it is armed again.
 not_to_confuse:

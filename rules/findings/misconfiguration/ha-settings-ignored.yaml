@@ -24,6 +24,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Correct the HA settings in /etc/pve/datacenter.cfg before you shut down a node"
+    aim: prevent
 why: |
   HA reads its shutdown policy and scheduler from datacenter.cfg. If it cannot, it uses the policy `conditional` and the
   basic scheduler.

@@ -21,8 +21,8 @@ per: node
 find:
   - {as: old, state: backup.outdated, on: same}
 fix:
-  - {text: "Enable the job under Datacenter > Backup, or remove it if it is no longer needed", where: {disabled: "yes"}}
-  - {text: "Back up {old.fields.guests} now, and check the result of the next scheduled run", acts: [vzdump]}
+  - {text: "Enable the job under Datacenter > Backup, or remove it if it is no longer needed", where: {disabled: "yes"}, aim: prevent}
+  - {text: "Back up {old.fields.guests} now, and check the result of the next scheduled run", acts: [vzdump], aim: prevent}
 why: |
   A job that was disabled for maintenance is easily forgotten, because it sends no notification.
 not_to_confuse:

@@ -29,6 +29,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Enable auto-negotiation on {nic.fields.iface} and its switch port, and replace the cable if the link does not improve"
+    aim: prevent
     caution: "This interrupts the link. If it is the only corosync link of a node with active HA, the node can be fenced."
 why: |
   A damaged cable can make a gigabit link fall back to 100 Mbit/s. Half duplex usually means that only one side

@@ -32,10 +32,13 @@ find:
 diagnose: []
 fix:
   - text: "If the SSH keys of {node} were changed intentionally, run `pvecm updatecerts` there, and check that sshd admits root with a key"
+    aim: prevent
     where: {has_failed: "", problem: [host_key, login]}
   - text: "Make /root/.bashrc on {node} print text only in interactive sessions"
+    aim: prevent
     where: {has_failed: "", problem: login_output}
   - text: "Give each node exactly one address in {access.fields.subnet}, or correct that network under Datacenter > Options"
+    aim: prevent
     where: {has_failed: "", problem: network}
 why: |
   Migration and replication log in to the target as root, ask for its address in the configured network, and read

@@ -25,6 +25,7 @@ diagnose: []
 avoid: []
 fix:
   - text: "Check that the work on {node} is complete. Then end the maintenance mode with `ha-manager crm-command node-maintenance disable {node}`, which moves its HA guests back"
+    aim: prevent
 why: |
   A maintenance mode that an administrator has enabled persists across reboots until it is disabled.
 not_to_confuse:

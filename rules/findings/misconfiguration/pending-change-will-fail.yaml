@@ -20,6 +20,7 @@ find:
   - {as: change, state: change.will_fail, on: same}
 fix:
   - text: "Correct or revert the change of {change.fields.changed} before the next {change.fields.moment}"
+    aim: prevent
 why: |
   A guest applies its pending options when it starts. A node applies /etc/network/interfaces and interfaces.new when it boots, even if nobody has tried them.
 not_to_confuse:

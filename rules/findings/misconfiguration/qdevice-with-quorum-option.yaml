@@ -28,6 +28,7 @@ avoid:
   - text: "Do not reboot a node or restart corosync until corosync.conf is corrected"
 fix:
   - text: "Remove {risk.fields.options} from /etc/pve/corosync.conf and increase `config_version` by one"
+    aim: prevent
     caution: "Edit a copy, compare it with the original, and then move it into place. On a node where corosync no longer starts, make the same change in /etc/corosync/corosync.conf."
 prevent:
   - text: "If the QDevice still does not vote after that change, restart corosync and corosync-qdevice on one node at a time"

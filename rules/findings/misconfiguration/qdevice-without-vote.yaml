@@ -40,6 +40,7 @@ avoid:
   - text: "Do not reboot a node while the QDevice is not voting, because the remaining nodes may lose quorum"
 fix:
   - text: "Restore the QDevice host or the network path to it, and start corosync-qnetd there if it is stopped"
+    aim: prevent
 why: |
   The QDevice breaks the tie in a cluster with an even number of nodes. Without its vote, the cluster loses quorum when
   half of the nodes fail.

@@ -25,6 +25,7 @@ avoid:
   - text: "Do not restart corosync on several nodes at once while HA is active"
 fix:
   - text: "Remove the conflicting option from a copy of /etc/pve/corosync.conf, increase `config_version`, and then move the copy into place"
+    aim: prevent
 why: |
   Some quorum options exclude each other. Corosync then disables one of them or the QDevice and continues to run.
 not_to_confuse:

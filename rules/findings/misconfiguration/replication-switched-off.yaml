@@ -24,6 +24,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Enable replication job {risk.fields.what} again, unless it is meant to stay disabled"
+    aim: prevent
     on: "any node"
     caution: "The first run overwrites any changes that were made to the replica."
     command: "pvesr enable {risk.fields.what}"

@@ -22,6 +22,7 @@ avoid: []
 fix:
   # While the guest is locked, the finding about the lock gives this step after the unlock.
   - text: "Delete the incomplete snapshot {left.fields.snapshot} of {guests}"
+    aim: prevent
     on: "{node}"
     command: "{tool} delsnapshot {vmid} {left.fields.snapshot} --force"
     requires: snapshot-incomplete

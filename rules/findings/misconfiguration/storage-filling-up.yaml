@@ -22,6 +22,7 @@ find:
 storages: "{risk.fields.storage}"
 fix:
   - text: "Extend {risk.fields.storage}, or find what is growing, such as snapshots or backups without a retention limit"
+    aim: prevent
     caution: "A volume of a guest on another node is not unused. It can be a replica or the only copy of newer data."
 why: |
   When a storage fills up, backups and replication to it fail, and its guests can get write errors. The prediction

@@ -29,6 +29,7 @@ avoid:
   - text: "Do not create snapshots on {risk.fields.storage}, and do not restore or replicate to it"
 fix:
   - text: "Free up space by removing old backups, snapshots and unused disks. On thin-provisioned storage, also run `fstrim -av` inside the guests"
+    aim: prevent
     caution: "A volume of a guest on another node is not unused. It can be a replica or the only copy of newer data."
 why: |
   When a storage fills up, backups and replication to it fail. On thin-provisioned storage, all its guests can also get

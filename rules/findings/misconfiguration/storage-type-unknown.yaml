@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Install the plugin on every node, then restart the Proxmox VE services that were started before it was installed"
+    aim: prevent
 why: |
   Each service loads the storage plugins only when it starts. If the HA services are not restarted after a plugin is
   installed, only HA fails to start the guests.

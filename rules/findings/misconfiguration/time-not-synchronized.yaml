@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Enable and start chrony"
+    aim: prevent
     on: "{node}"
     caution: "Migrate HA guests off the node first. A large offset is corrected in one step, and a step of one minute can reset a node that runs HA guests."
     command: "systemctl enable --now chrony"

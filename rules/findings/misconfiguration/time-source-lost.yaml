@@ -25,6 +25,7 @@ diagnose:
     expect: "replies. Otherwise, check the gateway and the internet connection."
 fix:
   - text: "Allow UDP port 123 to {source.fields.expected}, or configure a reachable time server in /etc/chrony/chrony.conf"
+    aim: prevent
 why: |
   chrony polls its sources all the time, so it is often the only service that notices a lost network.
 not_to_confuse:

@@ -27,6 +27,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Enable `Intel VT-x` or `AMD SVM` in the firmware setup of {node}. If the node is a virtual machine, enable nested virtualization on its host"
+    aim: prevent
 why: |
   A firmware update or an empty CMOS battery can reset the firmware to its defaults, which often disable virtualization.
 not_to_confuse:

@@ -28,6 +28,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Remove `{option.fields.option}` from the file in /etc/modprobe.d, then reboot {node} to reload the module"
+    aim: prevent
     caution: "Migrate the guests first."
 why: |
   HA assumes that a node without quorum is reset by its watchdog, and then recovers its guests. If the node keeps

@@ -39,6 +39,7 @@ avoid:
   - text: "Do not change the IP address of {taken.node}, because corosync.conf, /etc/hosts and storage servers refer to it"
 fix:
   - text: "Locate the other device in the MAC address table of the switch, then change its IP address or disconnect it"
+    aim: restore
 prevent:
   - text: "Exclude the node addresses from all DHCP ranges, and move corosync to a dedicated network"
 why: |

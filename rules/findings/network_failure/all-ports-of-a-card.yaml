@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the switch log. If the other switch ports kept their links, update the NIC firmware, then reseat or replace the NIC"
+    aim: restore
 prevent:
   - text: "Spread each bond and each pair of corosync links across two NICs and two switches"
 why: |

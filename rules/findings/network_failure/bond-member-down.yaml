@@ -31,6 +31,7 @@ avoid:
   - text: "Do not start maintenance on the remaining bond members or their switches until the failed link is restored"
 fix:
   - text: "Replace the cable of the failed bond member, then try another switch port"
+    aim: restore
 why: |
   A bond keeps working while at least one member has a link. If the last member fails, all traffic on the bond stops. A
   node with active HA is then fenced if corosync has no other link.

@@ -29,6 +29,7 @@ avoid:
   - text: "Do not move the corosync link to another NIC until you have checked the name and VLAN of that NIC"
 fix:
   - text: "Check on the switch that the ports of {node} are up and belong to one LACP port channel, and add any that are missing"
+    aim: restore
     while: lasting
 prevent:
   - text: "If corosync has only one link, add a redundant link on a separate NIC and switch"

@@ -42,12 +42,14 @@ diagnose:
 avoid: []
 fix:
   - text: "Replace {loss.fields.port} in /etc/network/interfaces with the current name of the NIC[[ (possibly {loss.fields.unconfigured})]], and apply the change"
+    aim: restore
     on: "{node}"
     command: "ifreload -a"
     caution: "This can interrupt the network connections of {node}, so run it from the console."
     where: {how: absent}
     while: lasting
   - text: "Apply the network configuration to attach {loss.fields.port} to {loss.fields.bridge}"
+    aim: restore
     on: "{node}"
     command: "ifreload -a"
     caution: "This can interrupt the network connections of {node}, so run it from the console."

@@ -56,9 +56,11 @@ avoid:
   - text: "Do not move the corosync link to another NIC until you have checked the name and VLAN of that NIC"
 fix:
   - text: "Shut down {node} from the console, disconnect its power for 10 seconds, and start it again"
+    aim: restore
     where: {how: removed}
     while: lasting
   - text: "Reboot {node} from the console if the NIC still hangs"
+    aim: restore
     follows_check: true
     where: {how: {not: removed}}
     while: lasting

@@ -27,6 +27,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Replace the cable of NIC {slow.fields.card} if the speed is still low, then try another switch port"
+    aim: restore
     follows_check: true
     while: lasting
 why: |

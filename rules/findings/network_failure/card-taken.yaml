@@ -39,6 +39,7 @@ avoid:
   - text: "Do not start the VM, manually or at boot, until the PCI device is removed from its configuration"
 fix:
   - text: "Stop the VM from the console of {node}, remove the PCI device from its configuration, and reboot the node"
+    aim: restore
     while: lasting
 prevent:
   - text: "Move the NIC to a slot in another IOMMU group, or pass through a different device"

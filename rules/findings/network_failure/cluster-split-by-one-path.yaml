@@ -45,9 +45,11 @@ avoid:
     while: lasting
 fix:
   - text: "Shut down one end of the broken path if you cannot repair it at once, so that the remaining nodes can form a stable membership"
+    aim: restore
     caution: "Its guests stop. Check first that the remaining nodes have enough votes for quorum."
     while: lasting
   - text: "Check what only the path between {trouble.fields.path} uses: a direct cable, a link between switches, a bond member or a firewall rule"
+    aim: restore
     acts: ["reconnect nodes"]
 prevent:
   - text: "Add a redundant corosync link on a separate NIC and switch"

@@ -71,9 +71,11 @@ avoid:
   - text: "Do not replace NICs or reboot nodes before you have checked the switch"
 fix:
   - text: "Restore the switch or VLAN that carries the corosync links. Corosync rejoins automatically"
+    aim: restore
     acts: ["reconnect nodes"]
     while: lasting
   - text: "Check the log of the switch for a restart, a power loss, a spanning tree change or a configuration change"
+    aim: restore
 prevent:
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"

@@ -88,6 +88,7 @@ avoid:
     where: {repeated: {not: ""}}
 fix:
   - text: "Check the NIC, cable, switch port and VLAN of the corosync link, and fix the fault. Corosync rejoins automatically"
+    aim: restore
     acts: ["reconnect nodes"]
     while: lasting
 prevent:

@@ -29,6 +29,7 @@ avoid:
   - text: "Do not restart corosync on the other nodes, because they could lose quorum"
 fix:
   - text: "Allow UDP ports 5405 to 5412 in both directions between all nodes, on every corosync link"
+    aim: restore
     while: lasting
 why: |
   Corosync logs this message after repeated attempts to form a membership have failed. A node without a membership has

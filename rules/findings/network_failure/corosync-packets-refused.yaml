@@ -32,6 +32,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Identify the sender of the rejected packets. Look for a node with an old key, a removed node that is running again, or a second cluster on the same network"
+    aim: restore
 why: |
   Corosync discards packets that fail authentication. A node with a different key cannot join the cluster.
 not_to_confuse:

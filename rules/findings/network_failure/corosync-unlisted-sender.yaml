@@ -32,9 +32,11 @@ avoid:
   - text: "Do not restart corosync on several nodes at once, because nodes with active HA fence themselves without quorum"
 fix:
   - text: "If {packet.fields.ip} is the new address of a member, check that corosync.conf lists it on every node, then restart corosync on one node at a time"
+    aim: restore
     caution: "If HA is in use, first stop pve-ha-lrm on all nodes and then pve-ha-crm, so that no node is fenced."
     follows_check: true
   - text: "If {packet.fields.ip} belongs to a removed node or to another cluster, stop corosync on the removed node or correct the node list of that cluster"
+    aim: restore
     follows_check: true
 why: |
   Corosync accepts packets only from the addresses in its node list. A reload does not change the address of an

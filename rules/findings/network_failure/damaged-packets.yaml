@@ -24,6 +24,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Replace the cable of {bad.fields.card} if its errors keep rising, then try another switch port, transceiver or NIC"
+    aim: restore
     follows_check: true
 why: |
   Damaged packets are discarded and must be retransmitted. This slows down storage traffic and can cause corosync token

@@ -36,6 +36,7 @@ avoid:
   - text: "Do not apply SDN changes or restart FRR while HA is active and the fabric carries the only corosync link"
 fix:
   - text: "Check the cable, the MTU and the fabric settings at both ends of interface {lost.fields.iface}"
+    aim: restore
 prevent:
   - text: "Add a corosync link that does not depend on the fabric"
 why: |

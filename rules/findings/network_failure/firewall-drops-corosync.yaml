@@ -32,6 +32,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Allow UDP ports 5405 to 5412 in both directions between all nodes, on every corosync link"
+    aim: restore
 why: |
   The automatic firewall rules cover only the cluster addresses that Proxmox VE detects. Corosync traffic can be dropped
   after an address change, on an additional network, or by a custom rule.

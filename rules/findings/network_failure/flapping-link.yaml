@@ -57,6 +57,7 @@ avoid:
   - text: "Do not start maintenance on another corosync link while this one is unstable"
 fix:
   - text: "If the link keeps failing, replace its cable, transceiver and switch port one at a time. If the node has no other link, first stop pve-ha-lrm and then pve-ha-crm on it, or it is fenced"
+    aim: restore
 why: |
   While a corosync link is down, the cluster depends on any remaining links. A node that loses all its links drops out
   of the cluster.

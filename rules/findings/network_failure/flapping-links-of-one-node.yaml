@@ -45,6 +45,7 @@ avoid:
     while: lasting
 fix:
   - text: "Check whether backup, migration or storage traffic saturates the corosync link of {trouble.fields.suspect}. If not, replace its cable, transceiver and switch port one at a time"
+    aim: restore
     acts: ["reconnect nodes"]
 prevent:
   - text: "Add a redundant corosync link on a separate NIC and switch"

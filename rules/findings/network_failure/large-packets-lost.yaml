@@ -28,6 +28,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Set the same MTU on all NICs, bridges and switch ports that the corosync link uses"
+    aim: restore
 why: |
   Corosync adapts to a smaller path MTU. Storage and migration traffic on the same network can stall if its large
   packets are dropped.

@@ -28,6 +28,7 @@ avoid:
   - text: "Do not restart corosync until you have checked the links on the other nodes"
 fix:
   - text: "Start the node that is down, or fix the NIC, cable, switch port or VLAN of the disconnected link"
+    aim: restore
     caution: "If HA has recovered a replicated guest from a missing node, disable its replication job first. Otherwise, the job overwrites the newer data on that node."
     acts: ["reconnect nodes"]
     while: lasting

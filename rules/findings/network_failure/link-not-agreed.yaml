@@ -24,6 +24,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Set the same speed and forward error correction (FEC) mode at both ends, then try another cable, transceiver or switch port"
+    aim: restore
 why: |
   High-speed NICs negotiate the link with the port at the other end. An unsupported transceiver or a mismatched FEC mode
   can prevent the link from coming up.

@@ -103,6 +103,7 @@ avoid:
     where: {repeated: {not: ""}}
 fix:
   - text: "Collect the logs of {trouble.node} and analyze them together with these"
+    aim: diagnose
     where: {presence: unseen}
     on: "your own machine"
     command: "pveforensics collect | ssh root@{trouble.node} sh -s -- -o - > {trouble.node}.tgz"

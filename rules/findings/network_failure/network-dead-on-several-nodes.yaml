@@ -27,6 +27,7 @@ avoid:
   - text: "Do not reboot the nodes, because a reboot cannot fix a switch and interrupts the guests that are still running"
 fix:
   - text: "Check the power and the port LEDs of the switch, and restart it if it does not respond"
+    aim: restore
 why: |
   NICs in several nodes rarely fail at the same time, so a shared switch is the usual cause. Any storage, Ceph or
   corosync traffic on that network is interrupted.

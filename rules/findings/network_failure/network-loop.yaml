@@ -32,6 +32,7 @@ avoid:
     urgency: again
 fix:
   - text: "Remove the cable that creates the loop, or aggregate the bond ports on the switch (LACP)"
+    aim: restore
     while: lasting
 why: |
   A network loop multiplies broadcast traffic until it saturates the links. This can cause corosync token timeouts and

@@ -40,6 +40,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Replace {port.fields.port} with {renamed.fields.new} in /etc/network/interfaces on {node}, and apply the change"
+    aim: restore
     on: "{node}"
     command: "ifreload -a"
     caution: "This can interrupt the network connections of {node}, so run it from the console."

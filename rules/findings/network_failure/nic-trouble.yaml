@@ -55,6 +55,7 @@ avoid:
   - text: "Do not move the corosync link to another NIC until you have checked the name and VLAN of that NIC"
 fix:
   - text: "Replace the cable if the link is still down, then try another switch port"
+    aim: restore
     follows_check: true
     acts: ["reconnect nodes"]
     while: lasting

@@ -34,6 +34,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Set the same MTU on all NICs, bridges and switch ports that the corosync link uses"
+    aim: prevent
     urgency: again
 why: |
   If a path drops large packets, a corosync link can appear to be up while large messages, such as pmxcfs updates, are

@@ -45,6 +45,7 @@ avoid:
     urgency: unprotected
 fix:
   - text: "Start the QDevice server, or restore the network path to it (TCP port 5403)"
+    aim: restore
     while: lasting
 why: |
   The QDevice provides the tie-breaking vote in a cluster with an even number of nodes. Without it, the cluster

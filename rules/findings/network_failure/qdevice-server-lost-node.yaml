@@ -23,6 +23,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Restore the network path to the QDevice server (TCP port 5403) for any node that is not connected"
+    aim: restore
     follows_check: true
     while: lasting
 why: |

@@ -21,6 +21,7 @@ diagnose:
   - text: "Check the MTU of the switch port to which {path.fields.nic} on {node} is connected, and the recent changes on that switch"
 fix:
   - text: "Set the same MTU on the NICs, bridges and switch ports of this network"
+    aim: restore
     while: lasting
 why: |
   A switch drops a frame that exceeds the MTU of its port, and reports nothing to the sender. Pings and logins still

@@ -23,6 +23,7 @@ diagnose:
   - text: "Check the log of the switch for the port to which {path.fields.nic} on {node} is connected"
 fix:
   - text: "Reconnect or replace the cable of {path.fields.nic}, and check that its switch port is enabled"
+    aim: restore
     acts: ["reconnect nodes"]
     while: lasting
 why: |

@@ -26,6 +26,7 @@ diagnose:
   - text: "Check the log of the switch for a restart, a power loss or a firmware update"
 fix:
   - text: "Check the power and the port LEDs of the switch, and restart it if it does not respond"
+    aim: restore
     acts: ["reconnect nodes"]
     while: lasting
 why: |

@@ -40,6 +40,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Set the same MTU on all NICs, bridges and switch ports that the corosync link uses[[, starting with the switch port of {trouble.fields.suspect}]]"
+    aim: prevent
     urgency: again
 why: |
   Heartbeats and the token are small, so links and quorum look sound. Corosync delivers messages in order, so one large

@@ -27,11 +27,13 @@ diagnose:
 avoid: []
 fix:
   - text: "Publish the SSH host key of every node. Each node publishes only its own key, and the message does not name the target"
+    aim: restore
     on: "every node"
     command: "pvecm updatecerts"
     while: lasting
     where: {host: ""}
   - text: "Check that the SSH service is running on {refused.fields.host} and that no firewall blocks it"
+    aim: restore
     where: {host: {not: ""}}
 why: |
   Proxmox VE uses SSH between nodes for migration and replication. SSH can fail even while corosync is healthy.

@@ -33,6 +33,7 @@ avoid:
   - text: "Do not replace NICs or reboot nodes before you have checked the switch. Guests that are waiting for storage usually resume when the network recovers"
 fix:
   - text: "Check the power and the port LEDs of the switch, and restart it if it does not respond"
+    aim: restore
     acts: ["reconnect nodes"]
     while: lasting
 prevent:

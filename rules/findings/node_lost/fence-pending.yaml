@@ -32,6 +32,7 @@ avoid:
   - text: "Do not start the HA guests of {node} manually, because a guest that runs on two nodes can corrupt its disks"
 fix:
   - text: "Collect the logs of {node} and analyze them together with these"
+    aim: diagnose
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"

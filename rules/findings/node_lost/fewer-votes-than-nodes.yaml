@@ -30,6 +30,7 @@ avoid:
   - text: "Do not shut down another node until all nodes have rejoined, because the cluster may lose quorum"
 fix:
   - text: "Start the missing node or restore its network connection. If it was decommissioned, remove it from the cluster"
+    aim: restore
     caution: "If HA recovered replicated guests from that node, first disable their replication jobs (`pvesr list`), which would overwrite its newer data."
 why: |
   A cluster stays quorate while it has a majority of the votes. If it has no vote to spare, the loss of one more node

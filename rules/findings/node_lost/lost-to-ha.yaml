@@ -43,6 +43,7 @@ avoid:
     while: offline
 fix:
   - text: "Collect the logs of {node} once it is running again, and analyze again"
+    aim: diagnose
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"

@@ -62,6 +62,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Collect the logs of {node} and analyze them together with these"
+    aim: diagnose
     on: "your own machine"
     command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
     reaches: "{node}"

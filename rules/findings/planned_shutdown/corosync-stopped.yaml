@@ -43,6 +43,7 @@ avoid:
   - text: "Do not stop corosync on a node where HA is active, because the watchdog resets that node after 60 s"
 fix:
   - text: "Start corosync on {node} again as soon as the maintenance is complete"
+    aim: restore
     on: "{node}"
     command: "systemctl start corosync"
     while: lasting

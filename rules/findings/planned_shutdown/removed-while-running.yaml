@@ -41,10 +41,12 @@ avoid:
     forbids: ["pvecm delnode"]
 fix:
   - text: "If the removal was a mistake, add {node} with its old `nodeid` to the node list in /etc/pve/corosync.conf on {removed.node}, and increment `config_version`"
+    aim: restore
     caution: "Edit a copy and move it into place, as the Proxmox VE manual describes. A typo can stop corosync on all nodes."
     follows_check: true
     while: lasting
   - text: "Copy the corrected corosync.conf to {node} and start corosync there"
+    aim: restore
     on: "{node}"
     command: "ssh root@{removed.node} cat /etc/pve/corosync.conf > /etc/corosync/corosync.conf.new && mv /etc/corosync/corosync.conf.new /etc/corosync/corosync.conf && systemctl start corosync"
     caution: "Restore the node's entry first. The other nodes reject a node that is not in their list."

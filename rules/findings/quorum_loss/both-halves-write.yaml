@@ -40,6 +40,7 @@ avoid:
     while: lasting
 fix:
   - text: "Choose the partition to keep. In the other one, back up /etc/pve and stop its guests. Then reconnect the partitions"
+    aim: protect_data
     while: lasting
     urgency: overwritten
 prevent:

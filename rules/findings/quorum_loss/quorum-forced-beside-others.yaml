@@ -47,6 +47,7 @@ avoid:
     while: lasting
 fix:
   - text: "Back up /etc/pve on {node}, and stop only those of its guests that are also running in the other partition. Then reconnect the partitions"
+    aim: protect_data
     while: lasting
     urgency: overwritten
 why: |

@@ -29,6 +29,7 @@ avoid:
   - text: "Do not start the guest that uses {split.fields.disk} on the other node or destroy either replica until you know which one is correct"
 fix:
   - text: "Reconnect the outdated replica with `--discard-my-data`"
+    aim: protect_data
     requires:
       text: "Decide which replica of {split.fields.disk} is correct, and back up the other one"
       expect: "you have a tested backup of the replica that will be discarded."

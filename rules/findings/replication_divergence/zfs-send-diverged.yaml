@@ -56,6 +56,7 @@ avoid:
     while: lasting
 fix:
   - text: "Once the source is confirmed as current, keep the old replica by renaming it with the prefix `old-`, then run a full transfer with {send.fields.tool}"
+    aim: restore
     caution: "The target pool needs free space for both replicas. Keep the old one until the new one is complete."
     follows_check: true
     while: lasting

@@ -23,6 +23,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Add a replication job for the guest on its new node, or migrate the guest back"
+    aim: restore
     requires: replica-unchanged
 why: |
   Replication runs from the node that hosts the guest. After a migration to a node that is not a replication target, the

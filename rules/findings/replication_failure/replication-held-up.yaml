@@ -33,6 +33,7 @@ avoid:
   - text: "Do not rely on the replicas of the guests on {node} until you have checked their last sync"
 fix:
   - text: "Restore the network path to the target or its ZFS pool, or terminate the stuck run, so that replication can resume"
+    aim: restore
     while: lasting
 why: |
   A node runs its replication jobs one at a time under a single lock. A transfer that hangs on a dead connection or a

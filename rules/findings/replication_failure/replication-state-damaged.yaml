@@ -25,6 +25,7 @@ diagnose:
 avoid: []
 fix:
   - text: "If the replication state file is corrupted, move it aside, so that it is recreated and each job continues from its newest common snapshot"
+    aim: restore
     on: "{node}"
     command: "mv --backup=numbered /var/lib/pve-manager/pve-replication-state.json /root/"
     follows_check: true

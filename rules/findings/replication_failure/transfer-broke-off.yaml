@@ -30,6 +30,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the free space and the volume on the target, the network path to it, and the clocks of both nodes"
+    aim: restore
     while: lasting
     explained: false
 why: |

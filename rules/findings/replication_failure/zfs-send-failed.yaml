@@ -43,6 +43,7 @@ avoid:
     while: lasting
 fix:
   - text: "Fix the reported error, then run {send.fields.tool} again with its usual options"
+    aim: restore
     while: lasting
 prevent:
   - text: "Monitor the age of the newest snapshot on the target, because Proxmox VE does not report failures of {send.fields.tool}"

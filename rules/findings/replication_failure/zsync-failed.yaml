@@ -27,6 +27,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Fix the error that pve-zsync reported, then check the result of the job's next run"
+    aim: restore
 why: |
   A failed run leaves the replica at its last received snapshot. Cron starts the job again at its next scheduled time.
 not_to_confuse:

@@ -26,6 +26,7 @@ avoid:
   - text: "Do not delete the `rep_` snapshots on the source or the target, because the next run needs their last common snapshot"
 fix:
   - text: "Fix the error that pve-zsync reported, then check the result of the job's next run"
+    aim: restore
     on: "{node}"
     command: "pve-zsync list"
     allow: {program: "pve-zsync is installed because the node runs its jobs"}

@@ -30,6 +30,7 @@ avoid:
   - text: "Do not mount the disk until the directory is empty, because the files would be hidden and still use space on the system disk"
 fix:
   - text: "Move the backups in {stray.fields.path}/dump to another disk, or delete those that also exist elsewhere, and then mount the disk"
+    aim: prevent
     on: "{node}"
     command: "ls -lh {stray.fields.path}/dump"
     caution: "These files could be the only recent backups. Check before you delete any of them."

@@ -28,6 +28,7 @@ avoid:
   - text: "Do not stop any other monitor, because Ceph blocks I/O without a monitor quorum"
 fix:
   - text: "Free up space by running `apt clean` and moving old logs elsewhere, then start the monitor"
+    aim: restore
     on: "{node}"
     command: "systemctl reset-failed ceph-mon@{node} && systemctl start ceph-mon@{node}"
     while: lasting

@@ -23,6 +23,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Raise `nf_conntrack_max` in the firewall options of {node}, and identify the source of the connections"
+    aim: prevent
 why: |
   While the connection tracking table is full, the kernel drops packets of new connections. This can affect guests,
   storage, the web interface and cluster traffic.

@@ -26,6 +26,7 @@ avoid:
   - text: "Do not restart corosync until it can write its files, because it would fail to start"
 fix:
   - text: "Free up space on any file system that is full"
+    aim: restore
     while: lasting
 why: |
   Corosync exits at the next membership change if it cannot store the ring ID. Its clients cannot connect if /dev/shm is

@@ -34,6 +34,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Raise the memory limit of the guest or service, or reduce its workload"
+    aim: prevent
 why: |
   When a control group reaches its memory limit, the OOM killer terminates a process in that group. Other guests and
   services keep running.

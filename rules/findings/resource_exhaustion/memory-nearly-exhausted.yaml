@@ -34,6 +34,7 @@ avoid:
   - text: "Do not start more guests on {node} until memory is available"
 fix:
   - text: "Migrate or shut down a guest, or limit the ZFS ARC, to free up memory"
+    aim: prevent
     standalone: "Shut down a guest, or limit the ZFS ARC, to free up memory"
 why: |
   `MemAvailable` is the kernel's estimate of the memory that processes can still get without swapping. When it runs out,

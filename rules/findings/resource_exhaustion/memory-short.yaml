@@ -36,6 +36,7 @@ avoid:
   - text: "Do not remove locks or storages because of timeouts during the memory shortage"
 fix:
   - text: "Migrate or shut down a guest to free up memory before the OOM killer terminates one"
+    aim: prevent
     standalone: "Shut down a guest to free up memory before the OOM killer terminates one"
     while: lasting
 prevent:

@@ -23,6 +23,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Raise the three `gc_thresh` values for IPv4 and IPv6 in a file in /etc/sysctl.d, or split the network into smaller subnets"
+    aim: prevent
 why: |
   While the neighbor table is full, the node cannot reach addresses that have no entry in it. This can affect guests,
   storage and cluster traffic.

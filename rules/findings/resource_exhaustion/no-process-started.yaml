@@ -22,6 +22,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Shut down or migrate a noncritical guest to free up resources for the daemons"
+    aim: prevent
     standalone: "Shut down a noncritical guest to free up resources for the daemons"
 why: |
   Backups, migrations and the web interface fail when the daemons cannot fork worker processes. Guests normally keep

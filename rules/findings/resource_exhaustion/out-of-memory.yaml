@@ -46,6 +46,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check that the service to which {kill.fields.comm}[[ in {kill.fields.guest}]] belonged is running again"
+    aim: prevent
     where: {victim: process}
 prevent:
   - text: "Limit the total guest memory on {node}, or add RAM, so that the guests and the host fit into its physical memory together"

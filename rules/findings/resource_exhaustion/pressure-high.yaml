@@ -35,6 +35,7 @@ diagnose:
 avoid: []
 fix:
   - text: "If guests respond slowly, postpone backups and other bulk jobs, or migrate guests to another node"
+    aim: prevent
     standalone: "If guests respond slowly, postpone backups and other bulk jobs"
     follows_check: true
 why: |

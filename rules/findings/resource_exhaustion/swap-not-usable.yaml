@@ -23,6 +23,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Shut down a guest, or reduce the memory that is assigned to guests"
+    aim: prevent
     while: lasting
 why: |
   Compressed swap in memory (zram) rejects pages when memory is low. The kernel then cannot free memory and invokes the

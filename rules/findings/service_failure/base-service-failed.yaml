@@ -47,11 +47,13 @@ diagnose:
 avoid: []
 fix:
   - text: "Start {svc.fields.unit}"
+    aim: restore
     on: "{node}"
     command: "systemctl start {svc.fields.unit}"
     where: {unit: {not: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}}
     while: lasting
   - text: "Fix the error or failed dependency in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
+    aim: restore
     where: {unit: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}
     while: lasting
 prevent:

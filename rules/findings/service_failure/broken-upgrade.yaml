@@ -38,6 +38,7 @@ avoid:
   - text: "Do not reboot {node} before the installation is complete, because its boot files may be incomplete"
 fix:
   - text: "Migrate the guests off {node}, then complete the interrupted installation"
+    aim: restore
     on: "{node}"
     caution: "This can restart corosync and the HA services. A node with an armed watchdog resets if they are down for 60 seconds."
     command: "dpkg --configure -a && apt-get install -f"

@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Renew the certificate"
+    aim: restore
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
     while: lasting

@@ -43,6 +43,7 @@ avoid:
     while: lasting
 fix:
   - text: "Copy /etc/corosync/corosync.conf from a quorate node to {node}, and then start corosync on {node}"
+    aim: restore
     caution: "Copy the file in this direction only, and keep the old one under another name."
     acts: ["reconnect nodes"]
     forbids: ["restore the network"]  # The packets of the node arrive, so the network is not the fault.

@@ -82,6 +82,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Start {svc.fields.unit}"
+    aim: restore
     on: "{node}"
     command: "systemctl reset-failed {svc.fields.unit} && systemctl start {svc.fields.unit}"
     where: {own: ""}  # The services of Proxmox VE have a repair procedure.

@@ -52,6 +52,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Fix the failed unit, usually by correcting or removing a mount in /etc/fstab, then continue the boot"
+    aim: restore
     on: "the console of {node}"
     command: "mount -o remount,rw / && systemctl daemon-reload && systemctl default"
     while: lasting

@@ -25,6 +25,7 @@ find:
 guests: "{miss.fields.guest}"
 fix:
   - text: "Check {guests} for missing data from the time since the restored backup"
+    aim: protect_data
     urgency: doubtful
 prevent:
   - text: "Enable the Protection option of {guests}, which prevents its deletion"

@@ -22,6 +22,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Start the affected VM"
+    aim: restore
     while: lasting
 prevent:
   - text: "Update pve-qemu-kvm and test the node's memory if the crash recurs"

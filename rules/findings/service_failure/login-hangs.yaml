@@ -27,6 +27,7 @@ avoid:
   - text: "Do not restart pve-cluster on several nodes at once"
 fix:
   - text: "Run the script of `pveforensics collect` on the console of {node}, and analyze its archive together with this one"
+    aim: diagnose
 why: |
   sshd reads /root/.ssh/authorized_keys, which is a link into /etc/pve, and waits as long as pmxcfs does. A hung disk,
   a slow name lookup or an overloaded node can also delay a login.

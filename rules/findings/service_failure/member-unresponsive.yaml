@@ -32,6 +32,7 @@ avoid:
   - text: "Do not start the guests of {node} on another node, because they may still be running"
 fix:
   - text: "Run the script of `pveforensics collect` on the console of {node}, and analyze its archive together with this one"
+    aim: diagnose
 why: |
   Corosync runs from locked memory, so it keeps its vote when the system disk or pmxcfs fails. Both the SSH keys of root
   and the status of the LRM are stored in /etc/pve.

@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Restore the metric server {error.fields.exporter} or the network path to it, or disable it under Datacenter > Metric Server"
+    aim: restore
     while: lasting
 why: |
   pvestatd sends metrics every ten seconds. A server that does not respond can also delay its status updates, so that

@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Add the name and its address to /etc/hosts on every node"
+    aim: restore
 why: |
   Consoles, migrations and API calls fail if they need a name that does not resolve. Quorum is not affected if
   corosync.conf uses IP addresses.

@@ -27,6 +27,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Remove the dependency that closes the cycle (often a network mount in /etc/fstab), then start the skipped unit"
+    aim: restore
     on: "{node}"
     command: "systemctl daemon-reload && systemctl start {cycle.fields.unit}"
     while: lasting

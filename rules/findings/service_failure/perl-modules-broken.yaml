@@ -35,6 +35,7 @@ avoid:
   - text: "Do not reboot {node} before the modules are repaired, because guests may not start afterward"
 fix:
   - text: "If packages are partly installed or come from different releases, finish the upgrade"
+    aim: restore
     follows_check: true
     on: "{node}"
     caution: "This can restart corosync and the HA services. A node with an armed watchdog resets if they are down for 60 seconds."

@@ -23,6 +23,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Run the failed command as root, for example with `sudo`"
+    aim: restore
 why: |
   pmxcfs accepts connections only from root and from the group www-data. Proxmox VE tools cannot read the configuration without it.
 not_to_confuse:

@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Fix the file system if the error names a file, and otherwise check that all nodes run the same version of pve-cluster"
+    aim: restore
 why: |
   After a failed synchronization, pmxcfs leaves its process group and joins it again. If it cannot write the local
   corosync.conf, corosync keeps its previous configuration.

@@ -37,6 +37,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Start corosync if it is stopped. pmxcfs reconnects automatically within seconds"
+    aim: restore
     on: "{node}"
     command: "systemctl start corosync"
     while: lasting

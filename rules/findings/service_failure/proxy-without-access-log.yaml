@@ -30,6 +30,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Restore /var/log/pveproxy with www-data as the owner of the directory and its files, then restart pveproxy"
+    aim: restore
     where: {reason2: [Permission denied, No such file or directory]}
     while: lasting
 prevent:

@@ -45,17 +45,20 @@ diagnose:
 avoid: []
 fix:
   - text: "Regenerate the certificate of {node} and restart pveproxy"
+    aim: restore
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"
     where: {file: [/etc/pve/local/pve-ssl.pem, /etc/pve/local/pve-ssl.key]}
     while: lasting
   - text: "Install a valid certificate chain and its key, or move pveproxy-ssl.pem aside so that pveproxy uses the default certificate of {node}"
+    aim: restore
     on: "{node}"
     command: "mv --backup=numbered /etc/pve/local/pveproxy-ssl.pem /root/ && systemctl restart pveproxy"
     caution: "Browsers and API clients may not trust the default certificate."
     where: {file: [/etc/pve/local/pveproxy-ssl.pem, /etc/pve/local/pveproxy-ssl.key]}
     while: lasting
   - text: "Replace {error.fields.file} with a valid file in PEM format, then restart pveproxy"
+    aim: restore
     where: {file: {not: [/etc/pve/local/pve-ssl.pem, /etc/pve/local/pve-ssl.key, /etc/pve/local/pveproxy-ssl.pem, /etc/pve/local/pveproxy-ssl.key]}}
     while: lasting
 why: |

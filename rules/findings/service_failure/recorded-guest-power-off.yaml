@@ -29,6 +29,7 @@ diagnose:
     urgency: cause
 fix:
   - text: "If the status of {guests} is still `shutdown`, stop the VM and start it again"
+    aim: restore
     while: lasting
 why: |
   QEMU keeps running when its guest powers off. qmeventd then ends the process, and starts the VM again if a reboot was requested.

@@ -27,13 +27,16 @@ diagnose:
 avoid: []
 fix:
   - text: "Reload {error.fields.unit} again"
+    aim: restore
     on: "{node}"
     command: "systemctl reload {error.fields.unit}"
     while: same_boot
     where: {unit: [pveproxy.service, pvedaemon.service, spiceproxy.service, pvestatd.service, pvescheduler.service, pve-firewall.service]}
   - text: "Fix the error or failed dependency in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
+    aim: restore
     where: {unit: networking.service}
   - text: "Check which guests did not start, and start them manually"
+    aim: restore
     where: {unit: pve-guests.service}
 why: |
   A service that fails to reload keeps running with its previous settings and certificates.

@@ -38,6 +38,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Reconnect the storage or restart the service that the blocked processes are waiting for"
+    aim: restore
 why: |
   A storage or service that blocks a status command can also block pvestatd, backups and the web interface.
 not_to_confuse:

@@ -32,6 +32,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Continue the normal boot"
+    aim: restore
     on: "the console of {node}"
     command: "systemctl default"
     while: lasting

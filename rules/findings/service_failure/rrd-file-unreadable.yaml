@@ -25,6 +25,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Move each unreadable RRD file out of /var/lib/rrdcached/db and restart rrdcached, so that pmxcfs creates a new file"
+    aim: restore
     caution: "The graphs lose the history that was stored in these files."
 why: |
   pmxcfs stores the statistics of each node, guest and storage in an RRD file. It does not replace an empty or damaged file.

@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Move the faulty state file out of /var/lib/pve-manager/jobs on {node}, and then run the missed backups manually"
+    aim: restore
     caution: "The file holds only the last run of the job, and pvescheduler creates it again. Do not move it while the job is running."
     while: lasting
 why: |

@@ -25,6 +25,7 @@ avoid:
   - text: "Do not start the upgrade while the checklist reports a failure"
 fix:
   - text: "Fix each failure, then run the checklist again with `--full`"
+    aim: restore
 why: |
   The checklist tests the requirements of a major upgrade. It only reports problems and does not fix them.
 not_to_confuse:

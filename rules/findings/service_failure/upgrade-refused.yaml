@@ -23,6 +23,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Correct the package repositories or complete the interrupted run with `dpkg --configure -a`, then retry the upgrade"
+    aim: restore
 why: |
   A refused operation changes no packages. Forcing it can remove Proxmox VE from the node.
 not_to_confuse:

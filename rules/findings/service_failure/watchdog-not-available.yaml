@@ -35,6 +35,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Stop and disable any other service that holds the watchdog device, then start watchdog-mux and the HA services"
+    aim: restore
     on: "{node}"
     command: "systemctl start watchdog-mux && systemctl start pve-ha-crm pve-ha-lrm"
     while: lasting

@@ -30,6 +30,7 @@ avoid:
   - text: "Do not create a new pool. A missing kernel module does not damage the existing pools"
 fix:
   - text: "Boot {node} into a Proxmox VE kernel from the boot menu, then check that the pools are imported"
+    aim: restore
 why: |
   Proxmox VE kernels include the ZFS module. It can be missing with a Debian kernel or after an interrupted upgrade.
 not_to_confuse:

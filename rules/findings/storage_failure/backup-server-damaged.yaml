@@ -43,17 +43,21 @@ avoid:
     while: lasting
 fix:
   - text: "Check the connection and the access rights to the storage that holds the datastore, because chunks that could not be read may be intact"
+    aim: restore
     where: {how: unreadable}
     while: lasting
   - text: "Run a new backup of {guests} and verify it. After a failed verification of the latest snapshot, the backup uploads all its chunks again"
+    aim: restore
     acts: [vzdump]
     where: {guests: {not: ""}}
     while: lasting
   - text: "Look up the snapshots whose verify state is failed in the datastore's content, then back up those guests again"
+    aim: restore
     acts: [vzdump]
     where: {guests: ""}
     while: lasting
   - text: "Verify all snapshots of the datastore[[ {damage.fields.store}]] again, because other backups can share the affected chunks"
+    aim: restore
     on: "the backup server[[ {damage.fields.server}]]"
     command: "proxmox-backup-manager verify {damage.fields.store} --ignore-verified false"
     allow: {program: "the backup server has this program"}

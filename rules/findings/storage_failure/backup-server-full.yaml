@@ -38,14 +38,17 @@ avoid:
     while: lasting
 fix:
   - text: "Extend the file system, raise its quota or move unrelated files off it, because garbage collection also needs some free space"
+    aim: restore
     while: lasting
   - text: "Run garbage collection on the datastore[[ {full.fields.store}]], which removes only chunks that no backup uses"
+    aim: restore
     on: "the backup server[[ {full.fields.server}]]"
     command: "proxmox-backup-manager garbage-collection start {full.fields.store}"
     caution: "Pruning permanently removes restore points and does not free their space. Garbage collection frees their chunks only after a grace period, by default 24 hours and 5 minutes."
     allow: {program: "the backup server has this program"}
     while: lasting
   - text: "Run the failed backups again once the datastore has free space"
+    aim: restore
     acts: [vzdump]
     while: lasting
 prevent:

@@ -32,6 +32,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the backup server and its certificate fingerprint and API token in storage.cfg, because backups fail until the connection works"
+    aim: restore
     while: lasting
     urgency: unprotected
     explained: false

@@ -22,6 +22,7 @@ avoid:
   - text: "Do not reinstall the node, because its data is usually intact"
 fix:
   - text: "Boot the Proxmox VE installer in rescue mode (Advanced Options > Rescue Boot), then reinstall the boot loader with `proxmox-boot-tool refresh`, or with `update-grub` and `grub-install`"
+    aim: restore
 why: |
   If the boot loader fails, the node has no network, does not join the cluster and starts no guests. The repair requires
   console access.

@@ -30,6 +30,7 @@ avoid:
   - text: "Do not create a new key for an existing Ceph user, because all other clients of that user would lose access"
 fix:
   - text: "Replace the key in /etc/pve/priv/ceph/ if it differs. If it matches, check the capabilities of the user and the clock of {node}. Then activate the storage"
+    aim: restore
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     follows_check: true

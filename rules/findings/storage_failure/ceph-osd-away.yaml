@@ -30,6 +30,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the service log of the OSD on its host for the reason that it is down"
+    aim: restore
     while: lasting
 why: |
   A replicated pool loses one replica, not data, when an OSD goes down. By default, Ceph starts to rebuild that replica

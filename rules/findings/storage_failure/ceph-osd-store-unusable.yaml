@@ -30,6 +30,7 @@ avoid:
   - text: "Do not destroy or wipe the OSD before `ceph osd safe-to-destroy` confirms that Ceph no longer needs its data"
 fix:
   - text: "Check the kernel log and the SMART data of the OSD's disk. Once Ceph has recovered, re-create the OSD on a healthy disk"
+    aim: restore
 why: |
   An OSD keeps its metadata in a RocksDB database. It cannot start if its disk is unreadable or that database is corrupt.
 not_to_confuse:

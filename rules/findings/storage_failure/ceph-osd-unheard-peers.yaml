@@ -36,6 +36,7 @@ avoid:
   - text: "Do not restart OSDs on other hosts until all placement groups are `active+clean`"
 fix:
   - text: "If the other hosts are unreachable, restore the connection of {node} to the Ceph network"
+    aim: restore
     follows_check: true
     while: lasting
 why: |

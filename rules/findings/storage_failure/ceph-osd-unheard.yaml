@@ -41,6 +41,7 @@ avoid:
   - text: "Do not restart OSDs on other hosts until all placement groups are `active+clean`"
 fix:
   - text: "If the OSD is still down, check on its host why the service stopped or hangs"
+    aim: restore
     follows_check: true
     while: lasting
 why: |

@@ -35,18 +35,21 @@ avoid:
   - text: "Do not stop any other node or OSD until all placement groups are `active+clean`"
 fix:
   - text: "Unset the `noout` flag so that Ceph rebuilds the data, unless the OSD will be up again within minutes"
+    aim: restore
     on: "any node"
     caution: "The recovery can take hours and slows guests. The remaining OSDs need enough free space for the data."
     command: "timeout -k 5 20 ceph osd unset noout"
     where: {flags: {contains: noout}}
     while: lasting
   - text: "Unset the `noout` flag of {health.fields.noout_of} with `ceph osd unset-group noout`, so that Ceph rebuilds the data, unless the OSD will be up again within minutes"
+    aim: restore
     on: "any node"
     caution: "The recovery can take hours and slows guests. The remaining OSDs need enough free space for the data."
     command: "timeout -k 5 20 ceph osd unset-group noout {health.fields.only_noout_of}"
     where: {noout_of: {not: ""}}
     while: lasting
   - text: "Replace the disk of {health.fields.lost} if it has failed"
+    aim: restore
     while: lasting
 why: |
   By default, Ceph rebuilds missing replicas ten minutes after an OSD goes down. The `noout` flag prevents this and is

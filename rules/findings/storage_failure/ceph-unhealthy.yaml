@@ -86,23 +86,28 @@ avoid:
     where: {how: {not: [monitor_space, crashed]}}
 fix:
   - text: "Free up space on the file system that holds the monitor data, usually the root file system"
+    aim: restore
     on: "the node of the monitor"
     command: "df -h /var/lib/ceph && du -xh --max-depth=2 /var | sort -h | tail -n 20"
     caution: "Do not delete anything in /var/lib/ceph."
     where: {how: monitor_space}
     while: lasting
   - text: "Read each crash report with `ceph crash info`, and then clear the warning with `ceph crash archive`"
+    aim: restore
     on: "any node"
     command: "timeout -k 5 20 ceph crash ls"
     where: {how: crashed, crashes.fields.newest: ""}
     while: lasting
   - text: "Add OSDs, or delete unused disks and snapshots on Ceph"
+    aim: restore
     where: {how: filling}
     while: lasting
   - text: "Check the disks and the network of the daemons that report slow operations"
+    aim: restore
     where: {how: slow}
     while: lasting
   - text: "Identify the disks that hold the damaged placement groups, and check their SMART data before you run a repair"
+    aim: restore
     where: {how: damaged}
     while: lasting
 prevent:

@@ -40,6 +40,7 @@ avoid:
   - text: "Do not restart OSDs or monitors until you know which daemons or networks have failed"
 fix:
   - text: "Check that the Ceph monitors are running and that {node} can reach them on ports 3300 and 6789"
+    aim: restore
     while: lasting
 why: |
   Guests with disks on RBD can hang until their node reaches a monitor and the OSDs again.

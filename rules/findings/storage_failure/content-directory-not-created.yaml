@@ -29,12 +29,15 @@ diagnose:
 avoid: []
 fix:
   - text: "Allow root on {node} to write to the share, for example with `no_root_squash` in an NFS export, or create {failed.fields.dir} on the server"
+    aim: restore
     where: {reason: {contains: denied}}
     while: lasting
   - text: "Check why the file system of {failed.fields.dir} is read-only, in the export on the server and in the kernel log of {node}"
+    aim: restore
     where: {reason: {contains: read-only}}
     while: lasting
   - text: "Remove the content types that the storage does not need (Datacenter > Storage), or set `create-subdirs 0` if it is meant to be read-only"
+    aim: restore
     while: lasting
 why: |
   Proxmox VE creates a directory for each content type when it activates a file-based storage. If one of them cannot be

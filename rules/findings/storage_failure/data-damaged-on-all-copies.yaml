@@ -48,6 +48,7 @@ avoid:
   - text: "Do not replace a disk or start a resilver or scrub until the memory has been tested, because faulty memory can damage more data"
 fix:
   - text: "Migrate the guests of {node} to other nodes, then test its memory and replace any faulty module"
+    aim: restore
     standalone: "Shut down the guests of {node}, then test its memory and replace any faulty module"
 prevent:
   - text: "After the memory passes the test, restore the files listed by `zpool status -v` from a backup that predates the damage, then scrub the pool twice to clear the list"

@@ -36,6 +36,7 @@ avoid:
   - text: "Do not delete backups of the affected guests, because newer backups can contain the damage or fail"
 fix:
   - text: "Restore the listed files and disks from a backup that predates the damage"
+    aim: restore
     caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
 prevent:
   - text: "Test the memory of {node}, replace any disk that has errors, then scrub the pool twice to clear the error list"

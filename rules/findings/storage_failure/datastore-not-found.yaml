@@ -31,6 +31,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check that the datastore exists on the backup server and that the user or API token has permissions on it"
+    aim: restore
     explained: false
     while: lasting
     urgency: unprotected

@@ -28,6 +28,7 @@ avoid:
   - text: "Do not run `pvresize` on {node} until the node detects the full size, because it would shrink the physical volume to the old size"
 fix:
   - text: "Rescan the disks on {node}, and run `multipathd resize map` if multipath is used (guests can keep running)"
+    aim: restore
     on: "{node}"
     command: "echo 1 | tee /sys/class/scsi_device/*/device/rescan"
     while: lasting

@@ -29,6 +29,7 @@ diagnose:
 avoid: []
 fix:
   - text: "If the vdev is redundant and all of its other disks are ONLINE, take the slow disk offline and replace it"
+    aim: restore
     follows_check: true
     on: "{node}"
     command: "zpool status -s"

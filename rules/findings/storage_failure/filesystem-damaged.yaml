@@ -56,6 +56,7 @@ avoid:
   - text: "Do not repair the file system while it is mounted or before you have copied important data"
 fix:
   - text: "Unmount the file system, check it with `fsck` or `xfs_repair`, and mount it again (use a rescue system for the root file system)"
+    aim: restore
     where: {how: [errors, unrepaired]}
     requires:
       text: "Check that the disk or storage below the file system works, and save an image or the important data"

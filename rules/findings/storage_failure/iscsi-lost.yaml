@@ -66,8 +66,10 @@ avoid:
   - text: "Do not remove volume groups or physical volumes that seem to be missing"
 fix:
   - text: "Check that the storage target is running and reachable from {node} (lost paths are then restored automatically)"
+    aim: restore
     while: lasting
   - text: "Check each guest on this storage, and reset those whose file systems became read-only (by default, writes fail after two minutes without the storage)"
+    aim: restore
     where: {brief: "no", guests: {not: ""}}
     urgency: off
 why: |

@@ -33,6 +33,7 @@ avoid:
   - text: "Do not remove volume groups or physical volumes that seem to be missing"
 fix:
   - text: "Check that the target is running, that its portal is reachable, and that it allows this initiator"
+    aim: restore
 why: |
   The kernel queues I/O while a session is FAILED. After the recovery timeout (120 seconds by default), the session
   becomes FREE, and I/O on this path fails.

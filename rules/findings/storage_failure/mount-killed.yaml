@@ -28,6 +28,7 @@ avoid:
   - text: "Do not restart {kill.fields.unit} again while guests use the storage"
 fix:
   - text: "Mount the storage outside of {kill.fields.unit} (from /etc/fstab or a separate mount unit), then start the guests that have disks on it"
+    aim: restore
 why: |
   Proxmox VE mounts a storage from the first process that needs it. If that process is a daemon, the FUSE process of the
   mount runs in the same systemd service and is killed when that service stops.

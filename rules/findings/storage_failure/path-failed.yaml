@@ -31,6 +31,7 @@ avoid:
   - text: "Do not unplug any other storage cable until the failed path is restored, because it could carry the last working path"
 fix:
   - text: "Check the cable, switch port and storage controller of the failed path before another path fails"
+    aim: restore
     while: lasting
 why: |
   Multipath tolerates the failure of a path. Until that path is restored, a further failure can disconnect all guest

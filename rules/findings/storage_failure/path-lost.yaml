@@ -35,6 +35,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the cable, switch port and storage controller of the failed path before another path fails"
+    aim: restore
     urgency: unprotected
     while: lasting
 why: |

@@ -51,10 +51,12 @@ avoid:
   - text: "Do not remove a disk until you have identified the failed one by its serial number, because another disk could hold the last intact copy"
 fix:
   - text: "If a cable was loose, reconnect it and run `zpool online`; if the disk has failed, replace it (for a boot disk, follow the steps in the Proxmox VE manual)"
+    aim: restore
     follows_check: true
     urgency: unprotected
     where: {how: {not: errors}}
   - text: "Check the disk with `smartctl -x` and inspect its cable; if both are fine, run `zpool clear` and a scrub, and replace the disk if new errors appear"
+    aim: restore
     where: {how: errors}
 why: |
   A failed or unreliable disk reduces any redundancy that its pool has. A further failure can make the pool unavailable.

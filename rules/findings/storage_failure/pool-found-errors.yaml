@@ -43,9 +43,11 @@ avoid:
   - text: "Do not clear the error counters until you have used them to identify the disk"
 fix:
   - text: "Restore any damaged files from a backup"
+    aim: restore
     caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
     follows_check: true
   - text: "Replace a disk if it has read or write errors or bad SMART data. If there are only checksum errors, test the memory and check the cables and the controller first"
+    aim: restore
     follows_check: true
 why: |
   In a mirror or RAIDZ vdev, ZFS repairs an error from the redundant data. Data is lost if errors affect all copies of a

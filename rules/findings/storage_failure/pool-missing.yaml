@@ -34,8 +34,10 @@ avoid:
     forbids: ["zpool import -f"]
 fix:
   - text: "If pool {store.fields.pool} does not exist on {node}, restrict the storage[[ {store.fields.ids}]] to the nodes that have it (Datacenter > Storage > Edit > Nodes)"
+    aim: restore
     follows_check: true
   - text: "Reconnect any missing devices so that Proxmox VE can import the pool"
+    aim: restore
     while: lasting
 why: |
   While a pool is not imported, guests with disks on it cannot start. Replication and migration of those guests to the

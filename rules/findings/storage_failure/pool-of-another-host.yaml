@@ -31,6 +31,7 @@ avoid:
     forbids: ["zpool import -f"]
 fix:
   - text: "Import the pool, and force the import once if the other system no longer exists"
+    aim: restore
     requires:
       text: "Check that no other system has the pool imported, and export it there if one does"
       on: "every system that can access the disks"

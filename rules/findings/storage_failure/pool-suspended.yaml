@@ -53,6 +53,7 @@ avoid:
   - text: "Do not export or force-import the pool or reboot {node} until the devices are available again, because pending writes are held only in memory"
 fix:
   - text: "Restore access to the faulted or missing devices, then resume the pool with `zpool clear`"
+    aim: restore
     on: "{node}"
     command: "zpool clear {store.fields.pool}"
     caution: "Run this only when `zpool status` finds all devices. If one is missing, the pool is suspended again, and pending writes can be lost."

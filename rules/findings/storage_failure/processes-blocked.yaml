@@ -43,6 +43,7 @@ diagnose:
 avoid: []
 fix:
   - text: "If the same processes stay blocked, reconnect the storage that they are waiting for"
+    aim: restore
     follows_check: true
 why: |
   A process in state D is waiting in the kernel, usually for I/O. If the storage does not respond, every further process

@@ -29,6 +29,7 @@ avoid:
   - text: "Do not start a rebuild, import a foreign configuration or replace a disk until you know which disk failed last, because that disk has the most recent data"
 fix:
   - text: "Check the power supply and cables of the disks, because several disks rarely fail at once; if the volume stays offline, restore its guests from backups"
+    aim: restore
     while: lasting
 why: |
   RAID 5 tolerates the loss of one disk, and RAID 6 the loss of two. If more disks are lost, the volume goes offline for

@@ -27,6 +27,7 @@ avoid:
   - text: "Do not reinstall the node, because its data is usually intact"
 fix:
   - text: "If the root file system is on ZFS, run `zpool import -N rpool`; if it is on LVM, run `vgchange -ay`; then continue the boot with `exit`"
+    aim: restore
     follows_check: true
 prevent:
   - text: "Add `rootdelay=10` to the kernel command line if the disks are detected late"

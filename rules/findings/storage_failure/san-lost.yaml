@@ -38,6 +38,7 @@ avoid:
   - text: "Do not remove volume groups or physical volumes that seem to be missing"
 fix:
   - text: "Check the cable, transceiver and switch port of the connection, and that the storage or peer node is running"
+    aim: restore
     while: lasting
 why: |
   Guests that depend on a failed storage connection hang or get I/O errors. Their file systems can become read-only.

@@ -24,6 +24,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Increase `size` in /etc/vzdump.conf, then repeat any backup that used the snapshot"
+    aim: prevent
 why: |
   An invalid snapshot does not affect its origin volume. A backup or clone that was reading from the snapshot is
   unusable.

@@ -38,6 +38,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Compare the server address and the export or pool name in /etc/pve/storage.cfg, and the credentials in /etc/pve/priv/, with the settings on the storage server"
+    aim: restore
     while: lasting
     explained: false
 why: |

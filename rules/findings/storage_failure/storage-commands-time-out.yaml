@@ -32,6 +32,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Find the pool, volume group or mount that does not respond, and check its disks or its server"
+    aim: restore
 why: |
   pvestatd and tasks abort storage commands after a timeout. The GUI then shows the storage with a gray question mark,
   and tasks fail. Guests can keep running.

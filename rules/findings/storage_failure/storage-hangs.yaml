@@ -55,6 +55,7 @@ avoid:
   - text: "Do not unlock a guest whose backup is hanging, because the task continues when the storage responds again"
 fix:
   - text: "Reconnect the disks or the storage that the processes are waiting for"
+    aim: restore
     where: {layer: [zfs, disk, ""]}
     follows_check: true
 why: |

@@ -30,12 +30,16 @@ avoid:
     where: {key: {contains: key}}
 fix:
   - text: "Install the package that the error names on {node}"
+    aim: restore
     where: {package: {not: ""}}
   - text: "Install a version of the plugin {failed.fields.plugin} that supports the Proxmox VE version of {node}"
+    aim: restore
     where: {plugin: {not: ""}}
   - text: "Restore the original key or keyring of the storage under /etc/pve/priv"
+    aim: restore
     where: {key: {not: ""}}
   - text: "Compare the entry of the storage in /etc/pve/storage.cfg with the storage server and with the mounts of {node}"
+    aim: restore
     where: {package: "", plugin: "", key: ""}
 why: |
   All nodes share storage.cfg, but each node needs its own client packages, plugins and mounts. These errors persist until

@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the storage system that {failed.fields.plugin} manages, and check that the plugin supports this Proxmox VE version"
+    aim: restore
     explained: false
 why: |
   Proxmox VE accesses each storage through its plugin, both for tasks and for status queries.

@@ -37,10 +37,12 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the credentials of the storage and its permissions on the server"
+    aim: restore
     explained: false
     while: lasting
     urgency: off
   - text: "Unmount the share on {node} so that Proxmox VE mounts it again with the new credentials, which takes up to a minute"
+    aim: restore
     on: "{node}"
     command: "umount /mnt/pve/{store.fields.ids}"
     caution: "Shut down all guests with disks on this storage first."

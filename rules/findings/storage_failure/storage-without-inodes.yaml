@@ -21,6 +21,7 @@ find:
   - {as: store, state: storage.without_inodes, on: same}
 fix:
   - text: "Find the directory with the most files, and move or archive those that are not needed"
+    aim: restore
     on: "{node}"
     command: "timeout -k 5 120 du -x --inodes --max-depth=4 {store.fields.mount} | sort -n | tail -n 20"
     while: lasting

@@ -33,6 +33,7 @@ diagnose:
 avoid: []
 fix:
   - text: "If the thin pool is inactive, activate it with `lvchange -ay`, after deactivating its `_tmeta` and `_tdata` volumes if only those are active"
+    aim: restore
     explained: false
 why: |
   Guests with disks on an LVM-thin storage cannot start until both the storage and its thin pool are active.

@@ -27,6 +27,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check that the volume exists on its storage and that no other process is using it"
+    aim: restore
     explained: false
 why: |
   A storage plugin could not map, inspect or release a volume. The guest that owns the volume may fail to start or migrate.

@@ -31,6 +31,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Remove unused guest disks, or add a disk to the volume group with `vgextend`"
+    aim: restore
 why: |
   A full volume group does not affect existing volumes. Creating disks, restoring guests and migrating disks to it fail.
 not_to_confuse:

@@ -33,6 +33,7 @@ avoid:
     forbids: ["vgreduce"]
 fix:
   - text: "Reconnect the missing disk (check its cable, slot, controller or network storage), then activate the volume group with `vgchange -ay`"
+    aim: restore
 why: |
   Guests with volumes on a missing physical volume cannot start. Volumes on the other disks of the volume group keep
   working.

@@ -23,6 +23,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Run the backup of guest {lock.fields.vmid} again"
+    aim: restore
     acts: [vzdump]
 why: |
   An interrupted backup leaves its lock on the guest and usually produces no usable backup. Proxmox VE removes such

@@ -50,6 +50,7 @@ avoid:
   - text: "Do not remove the lock manually, because it expires 120 s after its last refresh"
 fix:
   - text: "Stop the task that holds the lock, or restore the storage that it is waiting for"
+    aim: restore
     follows_check: true
 why: |
   A cluster-wide lock allows only one operation at a time on a shared resource. For example, while the holder of a

@@ -34,6 +34,7 @@ diagnose: []
 avoid: []
 fix:
   - text: "Unlock the guest with `qm unlock` or `pct unlock`"
+    aim: restore
     on: "{node}"
     where: {guest: ""}  # A known guest gets the repair `stale-lock`.
     requires: lock-stale

@@ -44,6 +44,7 @@ avoid:
   - text: "Do not delete the lock file, because this does not release the lock that the process holds"
 fix:
   - text: "Check whether the process that holds the lock is waiting for a storage or an unresponsive guest, and stop it if it hangs"
+    aim: restore
     follows_check: true
 why: |
   A file lock is released when its process exits. A process that is blocked on storage I/O holds the lock until the

@@ -27,6 +27,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Run the backup of {guests} again"
+    aim: restore
     acts: [vzdump]
     where: {lock: backup}
 why: |

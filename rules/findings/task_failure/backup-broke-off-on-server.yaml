@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the file system of the datastore[[ {broken.fields.store}]], including its type, mount options and free space, then run the backup again"
+    aim: restore
     acts: [vzdump]
 why: |
   The backup server removes an incomplete backup, so a failed run creates no restore point.

@@ -36,9 +36,11 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the free space on the backup storage, the connection to the backup server and its API token, then run the backup again"
+    aim: restore
     acts: [vzdump]
     explained: false
   - text: "Run the backup again once the cause is fixed"
+    aim: protect_data
     acts: ["retry backup"]
     explained: true
 why: |

@@ -33,6 +33,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Back up guest {begun.fields.vmid} again if it has no newer backup"
+    aim: restore
     acts: [vzdump]
 why: |
   A shutdown of the node terminates a running backup. The backup creates no restore point and can leave the guest locked.

@@ -42,15 +42,19 @@ avoid:
     while: lasting
 fix:
   - text: "Check that the user `backup` owns the datastore's directories and files, and that its file system is mounted writable"
+    aim: restore
     where: {job: [gc, prune], error: {contains: "Permission denied"}}
     while: lasting
   - text: "Change the owner of the backup group to the owner that the sync job uses, or sync into another namespace"
+    aim: restore
     where: {error: {contains: "owner check failed"}}
     while: lasting
   - text: "Check the connection to the remote server, and the fingerprint, credentials and permissions of the remote"
+    aim: restore
     where: {job: sync, error: {lacks: "owner check failed"}}
     while: lasting
   - text: "Run garbage collection again once the error is fixed, because pruned backups free no space until it succeeds"
+    aim: restore
     on: "the backup server[[ {run.fields.server}]]"
     command: "proxmox-backup-manager garbage-collection start {run.fields.store}"
     expect: "`TASK OK`. It removes only chunks that no backup has used for the grace period, by default 24 hours and 5 minutes."
@@ -58,6 +62,7 @@ fix:
     where: {job: gc}
     while: lasting
   - text: "Run the job again once the error is fixed"
+    aim: restore
     where: {job: {not: gc}}
     while: lasting
 prevent:

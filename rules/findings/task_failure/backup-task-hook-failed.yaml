@@ -21,7 +21,7 @@ find:
   - {as: task, state: task.failed, where: {failed_part: hook}, on: same}
 guests: "{task.fields.guest}"
 fix:
-  - {text: "Fix the error that the hook script printed in the task log, and repeat the work of the script"}
+  - {text: "Fix the error that the hook script printed in the task log, and repeat the work of the script", aim: restore}
 why: |
   vzdump calls the hook script with `backup-end` and `job-end` only after the backups are complete.
 not_to_confuse:

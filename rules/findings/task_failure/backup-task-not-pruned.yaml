@@ -22,7 +22,7 @@ find:
 guests: "{task.fields.guest}"
 storages: "{task.fields.target}"
 fix:
-  - {text: "Check the task log for the reason, and check the permissions on the backup storage", explained: false}
+  - {text: "Check the task log for the reason, and check the permissions on the backup storage", explained: false, aim: restore}
 why: |
   vzdump applies the retention settings only after the new backup is complete.
 not_to_confuse:

@@ -31,6 +31,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Fix the error of corosync-qdevice, and check that the QDevice provides its vote before you reboot any node"
+    aim: restore
     on: "any node"
     command: "pvecm status"
     expect: "`Total votes` equals `Expected votes`. The QDevice is already in the cluster configuration, so it must be removed before the setup can be repeated."

@@ -29,6 +29,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Fix the storage or the file system of the volume, then repeat the operation on {guests}"
+    aim: restore
     explained: false
 why: |
   Proxmox VE mounts the volumes of a container to create, restore or change it. `pct mount` sets the lock `mounted`

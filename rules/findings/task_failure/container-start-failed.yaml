@@ -38,6 +38,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the container for a disk that cannot be mounted (`pct fsck`), a missing bind mount path or a missing bridge"
+    aim: restore
     urgency: "off"
     explained: false
     while: down

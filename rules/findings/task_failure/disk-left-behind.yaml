@@ -20,6 +20,7 @@ avoid:
   - text: "Do not delete disk {left.fields.volume} if a guest refers to it, because a new guest may have reused the VMID"
 fix:
   - text: "Remove disk {left.fields.volume} in the content view of its storage"
+    aim: restore
     requires:
       text: "Check whether disk {left.fields.volume} still exists and whether a guest configuration refers to it"
       on: "{node}"

@@ -31,9 +31,11 @@ diagnose:
 avoid: []
 fix:
   - text: "Check the free space on the backup storage, the connection to it, the guest agent and the guest's lock, then run the backup again"
+    aim: restore
     acts: [vzdump]
     explained: false
   - text: "Run the backup again once the cause is fixed"
+    aim: restore
     acts: [vzdump]
     explained: true
 why: |

@@ -33,10 +33,12 @@ diagnose:
 avoid: []
 fix:
   - text: "Thaw the file systems of {guests}"
+    aim: restore
     on: "{node}"
     command: "qm guest cmd {held.fields.vmid} fsfreeze-thaw"
     while: lasting
   - text: "If the guest agent does not respond and the guest cannot write, reset {guests}, which loses any unwritten data"
+    aim: restore
     follows_check: true
 why: |
   A guest cannot write to frozen file systems. It usually still responds to ping while its services hang.

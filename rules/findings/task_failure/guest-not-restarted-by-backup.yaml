@@ -25,6 +25,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Start {guests} once the cause is fixed"
+    aim: restore
     on: "{node}"
     command: "{tool} start {vmid}"
     while: down

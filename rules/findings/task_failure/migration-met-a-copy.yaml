@@ -33,6 +33,7 @@ avoid:
   - text: "Do not remove the volume on {node}, because the guest uses it"
 fix:
   - text: "Rename the volume on the target with the prefix `old-`, which preserves its data, then migrate the guest again"
+    aim: restore
     follows_check: true
 why: |
   An aborted migration, or a guest that previously ran on a node, can leave volumes there. They block manual and HA

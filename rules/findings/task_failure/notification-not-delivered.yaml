@@ -21,6 +21,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Fix the settings of the notification target, then send a test notification (Datacenter > Notifications)"
+    aim: restore
 why: |
   A delivery failure does not mean that the task itself failed. However, later failures can go unnoticed while
   notifications are not delivered.

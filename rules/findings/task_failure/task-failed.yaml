@@ -136,6 +136,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Run the task again once the cause is fixed"
+    aim: restore
     explained: true
 why: |
   A failed operation may have been carried out only in part. If it ran as a task, its log shows the completed steps.

@@ -60,8 +60,10 @@ diagnose:
 avoid: []
 fix:
   - text: "[[Reduce the memory assigned to the guests of {node}. Its memory usage began to rise at about {burden.start}]]"
+    aim: prevent
     urgency: again
   - text: "[[Check the power supply that {node} shares with {end.fields.booted_with} (UPS, PDU, circuit breaker)]]"
+    aim: prevent
     goal: "shared power supply"
     urgency: cause
 why: |

@@ -32,6 +32,7 @@ avoid:
     urgency: again
 fix:
   - text: "Keep {fallen.fields.guest} stopped until you know whether it causes the crashes"
+    aim: prevent
     on: "any node"
     command: "ha-manager set {fallen.fields.guest} --state disabled"
     requires: guest-stopped

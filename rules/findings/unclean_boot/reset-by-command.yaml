@@ -30,6 +30,7 @@ diagnose:
     expect: "`all pools are healthy`, or `no pools available` on a node without ZFS."
 fix:
   - text: "Check the file systems and databases of any guests that were running on {node}"
+    aim: protect_data
 prevent:
   - text: "Reboot with `systemctl reboot`, which stops guests and services first. Force a reboot only if that hangs"
 why: |

@@ -6,6 +6,7 @@ from pveforensics.advice.gate import RepairGate
 from pveforensics.advice.needs import Need
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.model import AdvisedStep, AtEnd, Course, Criticality, Ending, Finding, Remedy, RepairStage, StepRole
+from pveforensics.model.advice import FixAim
 from pveforensics.model.outages import Capability, Effect, Health, Observation
 from pveforensics.outages.fold import fold_outages
 from pveforensics.rulepack import load_pack
@@ -111,3 +112,33 @@ def test_the_fix_of_a_rule_ends_with_the_recovery_unless_it_protects_or_prevents
     over = failure(class_=class_, ending=Ending.RECOVERY)
     step = AdvisedStep(Remedy("Fix it", "press"), haste, (over.id,))
     assert list(RepairGate(AtEnd(LATE), fold_outages([])).admit_steps([step], {over.id: over})) == [step] * stays
+
+
+LOOK = Remedy("Check it", "look", "pvesm status")
+
+
+def is_admitted(fix, end, **changes):
+    """Return whether the step of a rule passes the gate, for a storage whose errors have stopped."""
+    seen = Observation(Capability.parse("storage:nas@a"), FAILED_AT, Effect.FAILING)
+    finding = failure(observations=(seen,), **{"remedies": (LOOK, fix), **changes})
+    gate = RepairGate(AtEnd(end), fold_outages([seen]))
+    return bool(list(gate.admit_steps([AdvisedStep(fix, "off", (finding.id,))], {finding.id: finding})))
+
+
+@pytest.mark.parametrize("class_", ["storage_failure", "hardware_error"])
+@pytest.mark.parametrize("step", ["press", "look"])
+@pytest.mark.parametrize("aim", FixAim)
+def test_a_recovery_ends_only_the_fixes_that_restore_and_the_checks_that_stand_for_them(aim, step, class_):
+    fix = Remedy("Repair it", step, aim=aim)
+    assert is_admitted(fix, LATE, recovered_by=SOON, class_=class_) is (aim is not FixAim.RESTORE)
+
+
+def test_a_fix_gives_way_to_the_check_of_its_rule_if_the_health_is_unknown():
+    fix = Remedy("Repair it", aim=FixAim.RESTORE)
+    assert is_admitted(fix, SOON)
+    assert not is_admitted(fix, LATE)
+    assert is_admitted(fix, LATE, remedies=(fix,))
+
+
+def test_a_fix_without_an_aim_stays_while_the_health_is_unknown():
+    assert is_admitted(Remedy("Repair it"), LATE)

@@ -3,8 +3,9 @@
 import pytest
 from msgspec.structs import replace
 
-from pveforensics.authoring.remedy_lint import programs_of, remedy_problems, safety_problems
+from pveforensics.authoring.remedy_lint import aim_problems, programs_of, remedy_problems, safety_problems
 from pveforensics.model import Precondition, Remedy
+from pveforensics.model.advice import FixAim
 from pveforensics.rulepack.clauses import RemedyTemplate
 
 
@@ -97,3 +98,18 @@ def test_a_correction_says_how_long_it_applies():
     [problem] = safety_problems(step)
     assert "`while`" in problem
     assert list(safety_problems(replace(step, while_same_boot=True))) == []
+
+
+@pytest.mark.parametrize(
+    ("remedy", "count"),
+    [
+        (RemedyTemplate("Repair it"), 1),
+        (RemedyTemplate("Hold it", "hold", "pvesr disable 100-0"), 1),
+        (RemedyTemplate("Save it", aim=FixAim.RESTORE, haste="overwritten"), 1),
+        (RemedyTemplate("Save it", aim=FixAim.PROTECT_DATA, haste="overwritten"), 0),
+        (RemedyTemplate("Repair it", aim=FixAim.RESTORE), 0),
+        (RemedyTemplate("Check it", "look", "pvecm status"), 0),
+    ],
+)
+def test_a_changing_step_declares_a_fitting_aim(remedy, count):
+    assert len(list(aim_problems(remedy))) == count
