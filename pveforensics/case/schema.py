@@ -425,6 +425,8 @@ class Incident(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     trigger: str = ""
     recurrence: str = ""
     head: str = ""
+    long_standing: bool = False
+    during_repair: list[str] = []
 
 
 class Check(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -708,6 +710,7 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     milestones: ResponseMilestones = ResponseMilestones()
     detection: str = ""
     resolution: str = ""
+    earlier: str = ""
 
 
 class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):
@@ -758,6 +761,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     selection: str = ""
     news_status: str | None = None
     worse_outage: str = ""
+    since_then: str = ""
 
 
 class DowntimeRow(ImpactRow, frozen=True, kw_only=True, gc=False):
@@ -782,6 +786,7 @@ class OutageRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     ongoing: bool = False
     duration_s: float | None = None
     bound: str = "exact"
+    during_repair: bool = False
 
 
 class Downtime(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -110,6 +110,10 @@ class Incident(Struct, frozen=True, dict=True):
     recurrence: str = ""
     head: str = ""
     """The id of the finding by which the incident is counted."""
+    long_standing: bool = False
+    """Whether it is a known problem."""
+    during_repair: tuple[str, ...] = ()
+    """The findings about what people stopped, rebooted or broke while they were repairing it."""
 
     @functools.cached_property
     def id(self) -> str:
@@ -300,6 +304,7 @@ class OutageRow(Struct, frozen=True):
     ongoing: bool = False
     duration_s: float | None = None
     bound: str = "exact"
+    during_repair: bool = False
 
 
 class RequirementRow(Struct, frozen=True):

@@ -246,6 +246,7 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     milestones: ResponseMilestones = ResponseMilestones()
     detection: str = ""
     resolution: str = ""
+    earlier: str = ""
 
 
 class OtherProblem(Struct, frozen=True):
@@ -315,6 +316,7 @@ class Summary(Struct, frozen=True):
     """The status that people read below the headline, if long-standing trouble or other incidents decide `status`."""
     worse_outage: str = ""
     """A sentence on a recent outage that was worse than the leading incident."""
+    since_then: str = ""
 
 
 class DowntimeRow(ImpactRow, frozen=True):
