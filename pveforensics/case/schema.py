@@ -645,6 +645,7 @@ class NarrativeSentence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     link: str = ""
     evidence: list[str] = []
     starts_paragraph: bool = False
+    topic: str = "by_role"
 
 
 class Lead(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -663,6 +664,7 @@ class IncidentCause(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     confidence: float | None = None
     finding: str = ""
     conclusion: str | None = None  # It is null in the report of an earlier release.
+    origin: str | None = None
 
 
 class ResponseStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -674,6 +676,8 @@ class ResponseStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     basis: str = "logged"
     evidence: list[str] = []
     automatic: bool = False
+    short: str = ""
+    attempt: str = ""
 
 
 class ResponseMilestones(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -787,6 +791,9 @@ class OutageRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     duration_s: float | None = None
     bound: str = "exact"
     during_repair: bool = False
+    condition: str = ""
+    start_close: bool = False
+    end_close: bool = False
 
 
 class Downtime(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.close_bounds import mark_close_bounds
 from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.record import AssessedIncident
@@ -34,6 +35,7 @@ _SUBJECTS = {
     Aspect.BACKUPS: "backup:node:{node}",
     Aspect.UNLOCKED: "lock:{name}",
 }
+_CONDITIONS = {(Aspect.SPACE, Effect.FAILING): "full", (Aspect.PRESENT, Effect.UNREACHABLE): "left_cluster"}
 _OF_GUESTS = (Aspect.RUNNING, Aspect.UNPAUSED, Aspect.REACHABLE)
 """The downtime table has these outages of guests, so that both tables agree."""
 _RESTART_S = 5  # Corosync restarts within this time, which nothing notices.
@@ -64,7 +66,7 @@ def list_outages(
     observed = (row for group in index.reported.groups for row in _rows_of_group(index, group, owners))
     rows = [*_join_overlaps((*observed, *_rows_of_collected_state(index, owners))), *_planned_rows(index, owners)]
     rows += (_row_of_guest(index, row, owners) for row in downtimes if row.effect != "unknown")
-    return tuple(sorted(rows, key=lambda row: row.start.us if row.start else FOREVER_US))
+    return tuple(sorted(mark_close_bounds(rows), key=lambda row: row.start.us if row.start else FOREVER_US))
 
 
 def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, str]) -> Iterator[OutageRow]:
@@ -121,6 +123,7 @@ def _row_of_outage(index: CaseIndex, outage: Outage, subject: str, *, is_ongoing
         outage.effect.value,
         basis="inferred" if first.is_inferred else "logged",
         evidence=outage.evidence,
+        condition=_CONDITIONS.get((outage.capability.aspect, outage.effect), first.condition),
         name=index.name_of_guest(resource.name) if resource.kind is ResourceKind.GUEST else "",
     )
     end = None if is_ongoing else outage.end or Instant(outage.last_sign_us, meaning=Meaning.LAST_LINE)

@@ -18,6 +18,15 @@ _IRREGULAR_PARTICIPLES = {
     Verb.SHUT_DOWN: "shut down",
     Verb.STOP: "stopped",
 }
+_IRREGULAR_GERUNDS = {
+    Verb.BACK_UP: "backing up",
+    Verb.RESET: "resetting",
+    Verb.ROLL_BACK: "rolling back",
+    Verb.RUN: "running",
+    Verb.SET: "setting",
+    Verb.SHUT_DOWN: "shutting down",
+    Verb.STOP: "stopping",
+}
 _KINDS_WITH_PLAIN_NAME = (ResourceKind.SERVICE, ResourceKind.FILE, ResourceKind.NODE, ResourceKind.FUNCTION)
 _WORDS_OF_KINDS = {
     ResourceKind.NIC: "interface",
@@ -61,6 +70,15 @@ def describe_deed(action: Action, *alike: Action, is_earlier: bool = False, name
     names = (one.resource.name for one in (action, *alike) if one.resource)
     is_name = sentence.partition(" ")[0].rstrip(",") in (action.actor, "VM", "CT", "HA", *names)
     return sentence if is_name else sentence[:1].lower() + sentence[1:]
+
+
+def name_attempt(actions: Sequence[Action]) -> str:
+    """Return equal actions as the subject of a sentence, such as `restarting corosync on pve1`."""
+    first = actions[0]
+    gerund = _IRREGULAR_GERUNDS.get(first.verb) or f"{first.verb.removesuffix('e')}ing"
+    deed = f"trying to {first.verb}" if first.has_succeeded is False else gerund
+    thing = f"{_name_object(actions)[0]} {first.detail}".rstrip()
+    return f"{deed} {thing}{'' if first.guest else _name_nodes(actions)}"
 
 
 def name_command(actions: Sequence[Action]) -> str:

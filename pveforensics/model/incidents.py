@@ -305,6 +305,11 @@ class OutageRow(Struct, frozen=True):
     duration_s: float | None = None
     bound: str = "exact"
     during_repair: bool = False
+    condition: str = ""
+    """What was wrong if that is more exact than the effect, such as `full` or `left_cluster`."""
+    start_close: bool = False
+    end_close: bool = False
+    """Whether a time that is only a bound is within a poll or a watchdog period of the true one."""
 
 
 class RequirementRow(Struct, frozen=True):

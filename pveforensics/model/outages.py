@@ -194,6 +194,8 @@ class Observation(Struct, frozen=True, gc=False):
     """Whether no line states the failure, which only follows from other ones."""
     is_message: bool = False
     """Whether a finding merely lasts until the capability works again. That does not show that it was out."""
+    condition: str = ""
+    """What was wrong with a storage, such as `full` or `damaged`."""
 
     @property
     def resource(self) -> Resource:

@@ -35,6 +35,10 @@ class ResponseStep(Struct, frozen=True):
     basis: str = "logged"
     evidence: tuple[Evidence, ...] = ()
     automatic: bool = False
+    short: str = ""
+    """The text without the command, the login and the time of the recovery. It is empty if `text` has none of these."""
+    attempt: str = ""
+    """An action without effect as the subject of a sentence, such as `restarting corosync on pve1`."""
 
 
 class ResponseMilestones(Struct, frozen=True):

@@ -152,6 +152,16 @@ class NarrativeRole(enum.StrEnum):
     CONTRIBUTING = "contributing"  # Why the fault became an outage.
 
 
+class NarrativeTopic(enum.StrEnum):
+    """What a sentence adds to the headline and the table of outages. The brief selects by this."""
+
+    BY_ROLE = "by_role"  # A recovery is a detail, and any other sentence an explanation.
+    EXPLANATION = "explanation"
+    FAILURE = "failure"  # It only restates the main failure.
+    DETAIL = "detail"
+    NEXT_TEST = "next_test"  # What would settle an open cause.
+
+
 class NarrativeSentence(Struct, frozen=True, gc=False):
     """One sentence of "What happened". `link` is the part of its text that leads to its first line, or empty."""
 
@@ -160,6 +170,7 @@ class NarrativeSentence(Struct, frozen=True, gc=False):
     evidence: tuple[Evidence, ...] = ()
     link: str = ""
     starts_paragraph: bool = False
+    topic: NarrativeTopic = NarrativeTopic.BY_ROLE
 
 
 class FindingRole(Struct, frozen=True, gc=False):
@@ -203,6 +214,8 @@ class IncidentCause(Struct, frozen=True, gc=False):
     finding: str = ""
     conclusion: str = ""
     """The cause for a reader who already has the narrative. It is empty if nothing is known."""
+    origin: str | None = None
+    """The change or the shared part behind the first fault, unless the narrative names it. Older reports have None."""
 
 
 class Lead(Struct, frozen=True, gc=False):

@@ -2,7 +2,7 @@
 
 import enum
 
-from pveforensics.model import NarrativeRole
+from pveforensics.model import NarrativeRole, NarrativeTopic
 from pveforensics.rulepack.clauses import Example
 from pveforensics.rulepack.procedures import Conditional, ConditionalText
 
@@ -28,6 +28,7 @@ class SentenceTemplate(Conditional, frozen=True, kw_only=True):
     covers: tuple[str, ...] = ()
     replaces: tuple[str, ...] = ()
     paragraph: bool = False
+    topic: NarrativeTopic = NarrativeTopic.BY_ROLE
     line: int = 0
 
 

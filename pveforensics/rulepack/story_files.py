@@ -3,7 +3,7 @@
 from pathlib import Path
 from typing import Any
 
-from pveforensics.model import NarrativeRole
+from pveforensics.model import NarrativeRole, NarrativeTopic
 from pveforensics.rulepack import fields
 from pveforensics.rulepack.fields import Required, Table, YamlPlace
 from pveforensics.rulepack.load import load_entries
@@ -52,6 +52,7 @@ _SENTENCE: Table = {
     "link": _TEXTS,
     "covers": _TEXTS,
     "replaces": fields.parse_one_or_more(fields.parse_one_of(tuple(SharedPart))),
+    "topic": fields.parse_member(NarrativeTopic),
     "paragraph": fields.parse_flag,
 }
 _EXPECT: Table = {"says": _TEXTS, "never": _TEXTS}

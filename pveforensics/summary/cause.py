@@ -49,7 +49,8 @@ def summarize_cause(logs: LogContext, incident: AssessedIncident) -> IncidentCau
     wording = word_cause(logs, incident)
     text = f"{wording.answer} {wording.detail}".strip()
     conclusion = " ".join(filter(None, (*_conclude(logs, incident), *_explain_added_harm(logs, incident))))
-    return IncidentCause(text, wording.brief, cause.basis, cause.confidence, cause.finding.id, conclusion)
+    origin = "" if told_trigger(incident) else _name_origin(logs, incident) or name_cause_briefly(incident)
+    return IncidentCause(text, wording.brief, cause.basis, cause.confidence, cause.finding.id, conclusion, origin)
 
 
 def describe_root_cause(logs: LogContext, incident: AssessedIncident) -> KeyFact:

@@ -10,7 +10,7 @@ from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.response import IncidentResponse, UnloggedRepair, has_changed_something
 from pveforensics.incidents.unlogged_changes import Difference, UnloggedChange
 from pveforensics.model import IncidentSummary, join_names
-from pveforensics.model.action_wording import describe_actions, describe_deed, name_command, name_resource
+from pveforensics.model.action_wording import describe_actions, describe_deed, name_attempt, name_command, name_resource
 from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
@@ -141,7 +141,16 @@ def _write_step(group: _Group) -> ResponseStep:
         basis="inferred" if is_inferred else "logged",
         evidence=tuple(dict.fromkeys(lines))[:_LINES_PER_STEP],
         automatic=first.is_automatic,
+        short=_shorten_step(group),
+        attempt=name_attempt(actions) if group[0].result is ActionResult.NO_EFFECT else "",
     )
+
+
+def _shorten_step(group: _Group) -> str:
+    """Return a step for a reader who has the time of each recovery in a table."""
+    deed = describe_actions(list(map(_in_brief, group)))
+    outcome = "" if group[0].result is ActionResult.ENDED else _what_followed(group)
+    return f"{deed}. {outcome}".rstrip()
 
 
 def _write_inferred_step(change: UnloggedChange) -> ResponseStep:

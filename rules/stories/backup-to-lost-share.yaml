@@ -10,11 +10,13 @@ sentences:
       - {text: "Storage {storages} is an SMB share on {server}.", when: type=cifs}
   - text: "{failure.at}, {failure}[[{reason}]]."
     link: [offline, stopped responding]
+    topic: failure
   - text:
       - text: "The backup of {store.fields.backing_up} to this storage hangs and keeps the guest locked."
         when: store.fields.hung_backup=ongoing
       - "The backup of {store.fields.backing_up} to this storage hung and kept the guest locked."
   - text: "The outage also held up {store.fields.blocked}."
+    topic: detail
   - text: "Storage {other_storages} on the same server failed too, which points to the server or the network path to it."
     link: failed too
 examples:

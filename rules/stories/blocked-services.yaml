@@ -6,6 +6,7 @@ sentences:
     text: "[[{failure.at}, ]]{failure} because {because}."
     link: unavailable
     covers: [emergency-mode, proxy-without-certificate, proxy-without-access-log, ordering-cycle, unit-in-bad-state]
+    topic: failure
   - text: "Without a working {part.fields.package}, the programs of Proxmox VE do not load."
     when: part.fields.units
     covers: [perl-modules-broken, package-missing, broken-upgrade]

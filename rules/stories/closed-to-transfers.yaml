@@ -6,6 +6,7 @@ when: first_migration
 sentences:
   - role: trigger
     text: "{failure}[[{reason}]]."
+    topic: failure
   - role: effect
     text: "{first_migration.at}, the migration of {first_migration} failed."
     covers: migration-fails

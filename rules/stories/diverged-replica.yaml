@@ -6,6 +6,7 @@ sentences:
   - role: trigger
     text: "Job {job} replicates {guests} from {nodes} to {target}."
     when: rule=no-common-snapshot
+    topic: detail
   - text: "{restored.at}, {guests} was restored from a backup. That gave it new disks without snapshots, while the replica of its earlier disks remained[[ on {target}]]."
     link: restored from a backup
   - text:
@@ -14,6 +15,7 @@ sentences:
       - "{failure}[[{reason}]]."
     link: [no common snapshot, unusable]
     covers: [replica-diverged, no-common-snapshot, job-failing-by-state]
+    topic: failure
   - text: "Replication sends only the changes since a common snapshot, so without one it cannot update the replica."
   - role: effect
     text: "Until the replica is rebuilt, a failover would use outdated data."

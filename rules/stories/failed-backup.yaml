@@ -10,6 +10,7 @@ sentences:
       - "{failure.at}, {failure}[[{reason}]]."
       - "{failure}[[{reason}]]."
     link: [ran out of space, failed]
+    topic: failure
   - text: "The log states: {error}."
     unless: task.fields.full_storage
     link: The log states
@@ -17,8 +18,10 @@ sentences:
     when: task.fields.full_storage
     covers: [backup-storage-still-full, storage-nearly-full]
     link: was free
+    topic: detail
   - text: "Old backups are pruned only after a new one has succeeded, so the storage needs room for one more."
     when: task.fields.full_storage
+    topic: detail
   - role: effect
     text: "The newest successful backup in the logs dates from {last_good.time}."
     at: failure

@@ -9,6 +9,7 @@ sentences:
       - "{failure.at}, {failure}[[{reason}]]."
       - "{failure}[[{reason}]]."
     link: I/O errors
+    topic: failure
   - text:
       - {text: "A write failed first[[, at sector {sector}]], so that data did not reach the disk.", when: operation=WRITE}
       - "A read failed first[[, at sector {sector}]], so the disk could not return that data."

@@ -19,6 +19,7 @@ sentences:
     text: "{rejected.at}, the kernel began to reject these writes, so the file systems of running guests need a check."
     link: reject these writes
   - text: "The volume group has {group_free} free to extend the pool."
+    topic: detail
 examples:
   - name: one guest filled an overcommitted pool
     lines:

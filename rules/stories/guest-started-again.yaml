@@ -9,10 +9,12 @@ sentences:
       - {text: "{stopped.at}, {guests} went down with {nodes}. The next boot did not start it, because “Start at boot” was not enabled.", when: stop.fields.why=no_onboot}
       - "{stopped.at}, {stop.fields.actor} stopped {guests} on {nodes}."
     link: [went down, stopped]
+    topic: failure
   - text: "HA does not restart a guest that was stopped on request."
     when: stop.fields.managed=yes
   - role: recovery
     text: "{restart.at}, {restart}."
+    topic: explanation
 examples:
   - name: another user starts the VM
     lines:

@@ -7,6 +7,7 @@ sentences:
     text: "{pause.at}, storage {pause.fields.storage} filled up, which likely paused {guests}."
     link: filled up
     replaces: guests
+    topic: failure
   - text: "When a write fails, QEMU pauses the VM instead of losing the data. It logs nothing, and a resume lasts only if there is free space again."
     cite: pause
 examples:

@@ -17,6 +17,7 @@ sentences:
     link: failed
   - role: effect
     text: "HA then relocated {guests} to {retry_failed}, where the last start failed {retry_failed.at}."
+    topic: detail
   - role: effect
     text: "{gave_up.at}, HA put {guests} into the error state, in which it makes no further attempt."
     link: error state

@@ -15,6 +15,7 @@ sentences:
       - "{failure}[[{reason}]]."
     link: [requested more memory, ran out of memory]
   - text: "In such a shortage, the kernel usually ends the largest process, even if another one caused it."
+    topic: detail
 examples:
   - name: a VM is the largest process
     lines:

@@ -23,6 +23,7 @@ sentences:
     text: "[[{failure.at}, ]]{failure}[[{reason}]]."
     unless: is_name_unresolved
     cite: [unit]
+    topic: failure
   - text: "The log states: {error}."
     unless: [because, is_name_unresolved]
     link: The log states

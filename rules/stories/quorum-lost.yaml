@@ -9,6 +9,7 @@ sentences:
       - "{quorum_lost.at}, {nodes} lost quorum with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)[[{reason}]]."
       - "{quorum_lost.at}, {nodes} lost quorum[[{reason}]]."
     link: lost quorum
+    topic: failure
   - text: "Without quorum, /etc/pve is read-only, so guests cannot be started, changed or migrated."
     when: is_main
     covers: [etc-pve-read-only, lrm-status-blocked]

@@ -21,6 +21,7 @@ sentences:
       - "{guests} {guests:depends|depend} on it."
     cite: need
     link: [refers to, requires it]
+    topic: detail
   - text:
       - {text: "The bridge is only in the pending network configuration (/etc/network/interfaces.new), which has not been applied.", when: need.fields.unapplied}
       - "{need.fields.emptied_at_boot} is emptied at every boot."

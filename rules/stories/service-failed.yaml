@@ -6,6 +6,7 @@ when: [is_main, is_first, unit=pveproxy|pvedaemon|pvestatd|pvescheduler|pve-fire
 sentences:
   - role: trigger
     text: "[[{failure.at}, ]]{failure}[[{reason}]]."
+    topic: failure
   - text: "The log states: {error}."
     unless: because
     link: The log states

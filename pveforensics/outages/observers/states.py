@@ -98,6 +98,7 @@ def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterato
         until_us=failure.until_us or (state.end.us if state.end else lapsed_us),
         is_open=state.end is None and lapsed_us is None,
         guests=tuple(state.fields.get("guests", "").split()),
+        condition=state.fields.get("how", "") if state.is_about("storage") else "",
     )
     if recovery:
         is_listed = closed_by == ClosedBy.DUMP and not recovery.meaning.is_latest

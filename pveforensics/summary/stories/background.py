@@ -16,7 +16,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Course, Finding, NarrativeRole
+from pveforensics.model import Course, Finding, NarrativeRole, NarrativeTopic
 from pveforensics.model.actions import Action
 from pveforensics.model.wording import list_guests, list_nodes, without_parentheses
 from pveforensics.summary.accepted_findings import mark_if_accepted
@@ -120,7 +120,9 @@ def tell_requester(requests: Sequence[Action]) -> Iterator[Statement]:
     """Yield who asked for the planned shutdowns that the previous sentence reports."""
     if requests:
         lines = [line for request in requests for line in request.evidence[:1]]
-        yield Statement(NarrativeRole.TRIGGER, f"This was requested by {requests[0].actor}.", lines, "requested by")
+        yield Statement(
+            NarrativeRole.TRIGGER, f"This was requested by {requests[0].actor}.", lines, "requested by"
+        ).as_detail()
 
 
 def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -148,7 +150,8 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     # The sentences follow the label "Still unknown", so the first one has to name what is unknown.
     if deciding and not texts:
         texts.append("The exact cause.")
-    yield from (Statement(NarrativeRole.UNKNOWN, text) for text in (*texts, *deciding))
+    yield from (Statement(NarrativeRole.UNKNOWN, text) for text in texts)
+    yield from (Statement(NarrativeRole.UNKNOWN, text, topic=NarrativeTopic.NEXT_TEST) for text in deciding)
     fault = incident.interrupted_fault
     if fault is not None and not fault.headline.because:
         clause = in_mid_sentence(describe([fault], logs), logs.nodes)
@@ -161,7 +164,7 @@ def tell_open_end(logs: LogContext, incident: AssessedIncident) -> Iterator[Stat
     is_lasting_failure = is_failure(head) and head.course is not Course.EVENT
     is_settled = bool(incident.ongoing) or incident.is_main_failure_over
     if is_lasting_failure and not is_settled and not recurs_until_end(logs, head):
-        yield Statement(NarrativeRole.UNKNOWN, "The logs do not show whether the problem is over.")
+        yield Statement(NarrativeRole.UNKNOWN, "The logs do not show whether the problem is over.").as_detail()
 
 
 def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:

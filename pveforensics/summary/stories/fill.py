@@ -59,7 +59,8 @@ def _fill_sentence(
     at = next(filter(None, (fact.at for fact in _look_up((template.at, *dated), facts))), None)
     text = as_sentence(filled)
     link = next((phrase for phrase in template.link if phrase in text), "")
-    return FilledSentence(Statement(template.role, text, evidence, link, at, template.paragraph), template, used)
+    statement = Statement(template.role, text, evidence, link, at, template.paragraph, template.topic)
+    return FilledSentence(statement, template, used)
 
 
 def _look_up(names_or_conditions: Sequence[str], facts: KnownFacts) -> list[StoryFact]:

@@ -17,7 +17,7 @@ from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutagePeriod
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen_in
-from pveforensics.model import CONFIRMED, LIKELY, STEADY_FROM, Course, Ending, Finding, NarrativeRole
+from pveforensics.model import CONFIRMED, LIKELY, STEADY_FROM, Course, Ending, Finding, NarrativeRole, NarrativeTopic
 from pveforensics.model.wording import list_nodes, name_guests, repeats_error, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.quotes import quote_error
@@ -108,7 +108,7 @@ class GeneralForm:
         headline = group[0].headline
         phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
         link = next((phrase for phrase in phrases if phrase and phrase in text), "")
-        return Statement(role, text, lines, link, at)
+        return Statement(role, text, lines, link, at, topic=NarrativeTopic.FAILURE)
 
     def _tell_confirmation(self, group: _Group) -> Iterator[Statement]:
         """Yield when HA confirmed a fence that only its manager reports. That is minutes after the node was lost."""
@@ -117,7 +117,7 @@ class GeneralForm:
             at = max(confirmations)
             lines = self._logs.lines_at(at, lines_of(group)) or lines_of(group)
             text = f"HA confirmed the fencing {sentence_time(at)}."
-            yield Statement(NarrativeRole.MECHANISM, text, lines, "confirmed the fencing", at)
+            yield Statement(NarrativeRole.MECHANISM, text, lines, "confirmed the fencing", at).as_detail()
 
     def _time_of(self, group: _Group) -> Instant | None:
         """Return when the first of equal findings showed, or None if that time would confuse the order.
@@ -160,7 +160,7 @@ class GeneralForm:
             # The end of a failure that recovered is not one of its messages.
             link = "happened repeatedly" if latest.ending is Ending.RECOVERY else "logged repeatedly"
             subject = "This" if latest.ending is Ending.RECOVERY else "This was"
-            yield Statement(role, f"{subject} {link} until {last.utc_words()}.", lines, link)
+            yield Statement(role, f"{subject} {link} until {last.utc_words()}.", lines, link).as_detail()
 
     def _quote(self, finding: Finding) -> Iterator[Statement]:
         """Yield the words of the log, if they add something."""
@@ -170,7 +170,8 @@ class GeneralForm:
         is_repetition = repeats_error(describe([finding], self._logs), headline.detail)
         if headline.detail and not is_aftermath and not is_repetition:
             text = f"The log states: {quote_error(headline.detail)}."
-            yield Statement(NarrativeRole.TRIGGER, text, lines, link="The log states")
+            quotation = Statement(NarrativeRole.TRIGGER, text, lines, link="The log states")
+            yield quotation.as_detail() if headline.because else quotation
 
     def _about_fence(self, texts: Sequence[str], role: NarrativeRole) -> Iterator[Statement]:
         """Yield sentences that rest on the last minute before the fences of the main failure."""

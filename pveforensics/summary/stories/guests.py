@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import joint_data_age, joint_duration
 from pveforensics.incidents.failures import failure_time, quoted_reason
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, join_names
+from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, NarrativeTopic, join_names
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, sort_names
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
 from pveforensics.summary.stories.general import stated_reason, time_of_last
@@ -152,7 +152,9 @@ class GuestPart:
             f"{_describe_data([row])}"
         )
         lines = [*lines_of([failure])[:2], *_last_lines([row])]
-        return Statement(NarrativeRole.RECOVERY, text, lines, "first failed to start", at)
+        return Statement(
+            NarrativeRole.RECOVERY, text, lines, "first failed to start", at, topic=NarrativeTopic.EXPLANATION
+        )
 
     def _with_destinations(self, rows: _Rows) -> str:
         """Return words such as `VM 100 on beta and VM 101 on gamma`."""
@@ -254,7 +256,7 @@ def _sum_up(rows: _Rows) -> Iterator[Statement]:
     for equal in group_by_outcome(rows):
         ids = list_guests((row.guest for row in equal), _MOST_NAMES)
         for text in describe_impact(equal):
-            yield _about(equal, text.replace(ids, _label(equal), 1))
+            yield _about(equal, text.replace(ids, _label(equal), 1)).as_detail()
 
 
 def _about(rows: _Rows, text: str) -> Statement:

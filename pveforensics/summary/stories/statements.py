@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.model import Evidence, Finding, NarrativeRole, NarrativeSentence
+from pveforensics.model import Evidence, Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.timebase import SECOND, Instant
 
 _MOST_LINES = 3
@@ -22,12 +22,17 @@ class Statement(Struct, frozen=True):
     link: str = ""
     at: Instant | None = None
     starts_paragraph: bool = False
+    topic: NarrativeTopic = NarrativeTopic.BY_ROLE
+
+    def as_detail(self) -> "Statement":
+        """Return the statement as one that the brief leaves out."""
+        return replace(self, topic=NarrativeTopic.DETAIL)
 
     def finish(self) -> NarrativeSentence:
         """Return the sentence as the report stores it."""
         lines = tuple(dict.fromkeys(self.evidence))[:_MOST_LINES]
         link = self.link if self.link in self.text else ""
-        return NarrativeSentence(self.role, self.text, lines, link, self.starts_paragraph)
+        return NarrativeSentence(self.role, self.text, lines, link, self.starts_paragraph, self.topic)
 
 
 def lines_of(findings: Iterable[Finding]) -> list[Evidence]:

@@ -14,7 +14,7 @@ from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
-from pveforensics.model import Finding, ImpactRow, NarrativeRole, NarrativeSentence
+from pveforensics.model import Finding, ImpactRow, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dated import Setup
@@ -86,6 +86,11 @@ def _needed_manual_start(setup: Setup, row: ImpactRow) -> bool:
     return not is_managed and setup.option(row.guest, "onboot", row.start).value in ("", "0")
 
 
+def _as_other_failure(statement: Statement) -> Statement:
+    """Return a statement about a failure that the headline does not report, and that it therefore cannot repeat."""
+    return replace(statement, topic=NarrativeTopic.BY_ROLE) if statement.topic is NarrativeTopic.FAILURE else statement
+
+
 class _Narration:
     """Writes one narrative, and records what has been said so that nothing is said twice."""
 
@@ -132,7 +137,7 @@ class _Narration:
             restarts += guests.tell_restarts()
             still_down += guests.tell_still_down(self._described_guests)
         if SharedPart.SURVIVORS not in self._replaced:
-            effects += self._general.tell_survivors()
+            effects += map(Statement.as_detail, self._general.tell_survivors())
         restarts += background.tell_old_replica(index, incident, self._covered)
         aggravations = group_by_key((each.role, each) for each in background.tell_aggravations(incident))
         restarts += aggravations[NarrativeRole.EFFECT]
@@ -180,7 +185,8 @@ class _Narration:
             self._described_guests.update(plot.guests_described_by(group, self._incident.impact))
         if self._incident.later_fault in group:
             passage[0] = replace(passage[0], starts_paragraph=True)
-        return passage
+        is_in_headline = self._incident.view.head in group and not self._incident.is_led_by_later_fault
+        return passage if is_in_headline else list(map(_as_other_failure, passage))
 
     def _record(self, sentences: Sequence[FilledSentence], group: _Group) -> list[Statement]:
         """Record what the sentences of a story cover, and return its passage with the hints of the rule."""
