@@ -10,7 +10,18 @@ from msgspec.structs import replace
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import fill_shell
 from pveforensics.incidents.health import is_shown_working
-from pveforensics.model import AdvisedStep, AtEnd, Course, Ending, Finding, GuestState, NodeState, Remedy, RepairStage
+from pveforensics.model import (
+    AdvisedStep,
+    AtEnd,
+    Course,
+    Ending,
+    Finding,
+    GuestState,
+    NodeState,
+    Remedy,
+    Repair,
+    RepairStage,
+)
 from pveforensics.model.advice import FixAim
 from pveforensics.model.outages import LONGEST_RETRY_US, Aspect, Capability, Health, Outages
 from pveforensics.rulepack.procedures import Procedure
@@ -35,6 +46,7 @@ class RepairGate:
         self._outages = outages
         self._recovered = recovered
         self._ongoing = frozenset(at_end.ongoing)
+        self._unconfirmed = frozenset(at_end.unconfirmed)
         self._online = {node.name for node in at_end.nodes if node.state is NodeState.ONLINE}
         self._running = {guest.guest for guest in at_end.guests if guest.state is GuestState.RUNNING}
         self._is_any_guest_down = any(guest.state is GuestState.DOWN for guest in at_end.guests)
@@ -46,6 +58,8 @@ class RepairGate:
         has_fallen_silent = finding.ending is Ending.SILENCE and finding.course is Course.OUTAGE
         if has_fallen_silent or self.is_shown_working(finding) or self._ended_with_incident(finding):
             return Health.WORKING
+        if finding.id in self._unconfirmed or _has_poll_lapsed(finding):
+            return Health.UNKNOWN
         last_sign = _last_sign(finding)
         is_outdated = last_sign and self._end and self._end.us - last_sign.us > LONGEST_RETRY_US
         return Health.UNKNOWN if is_outdated else Health.FAILING
@@ -129,6 +143,11 @@ def protects_data(need: Need, procedure: Procedure) -> bool:
     return need.unsaved is not None or (need.stage or procedure.stage) is RepairStage.DATA
 
 
+def is_lone_check(repair: Repair) -> bool:
+    """Return whether a repair has shrunk to its check, and no other repair or guest waits for the result."""
+    return repair.procedure == _CHECK and repair.stage.can_wait
+
+
 def may_return_by_itself(finding: Finding) -> bool:
     """Return whether the recovery from a failure does not show that anything was fixed."""
     return finding.class_ in (*_MAY_RETURN_BY_ITSELF, "misconfiguration")
@@ -148,6 +167,11 @@ def _is_settled_by_check(finding: Finding) -> bool:
     aspects = {seen.capability.aspect for seen in finding.observations}
     has_check = any(remedy.step == "look" and remedy.command and not remedy.aim for remedy in finding.remedies)
     return has_check and bool(aspects) and aspects.issubset(_CHECKED_ASPECTS)
+
+
+def _has_poll_lapsed(finding: Finding) -> bool:
+    """Return whether the errors of something that is polled stopped before the log did."""
+    return finding.ending is Ending.LAPSED and any(seen.capability.is_polled for seen in finding.observations)
 
 
 def _last_sign(finding: Finding) -> Instant | None:

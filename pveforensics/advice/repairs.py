@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
+from itertools import filterfalse
 
 from msgspec.structs import replace
 
@@ -9,7 +10,7 @@ from pveforensics.advice.adapt import find_prohibitions, is_forbidden
 from pveforensics.advice.answered_checks import without_search_for_known_causes
 from pveforensics.advice.backup_server_steps import needs_proxmox_ve
 from pveforensics.advice.done_prevention import set_aside_done_prevention
-from pveforensics.advice.gate import protects_data
+from pveforensics.advice.gate import is_lone_check, protects_data
 from pveforensics.advice.needs import Need
 from pveforensics.advice.pacemaker import is_general_repair, is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts, fill_shell, names_in, select_facts
@@ -18,6 +19,7 @@ from pveforensics.advice.plan.order import order_drafts
 from pveforensics.advice.plan.repeats import remove_repeated_steps
 from pveforensics.advice.plan.review import review_plan, start_checker
 from pveforensics.advice.prohibitions import Prohibitions
+from pveforensics.advice.repair_selection import as_advised_steps
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.repeated_backups import guard_repeated_backups
 from pveforensics.advice.states import FINDERS
@@ -37,6 +39,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Case, GuestStory, Repair, RepairStage
+from pveforensics.model.advice import FixAim
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.rulepack.procedures import Procedure
 
@@ -89,9 +92,8 @@ class RepairPlanner:
         plan.add_starts([need for need in starts if self._is_wanted(need, case.guest_story)])
         alternatives: Sequence[tuple[Need, Need]] = attempt(notes, (), find_alternative, context, needs, loss=_LOSS)
         repairs = tuple(_fitting_the_hosts([*plan.finish(), *plan.write_alternatives(alternatives)], case))
-        return replace(
-            _without_forbidden(case, by_repairs), repairs=require_access(repairs, case.at_end), notes=tuple(notes)
-        )
+        case = replace(_without_forbidden(case, by_repairs), notes=tuple(notes))
+        return _with_repairs(case, require_access(repairs, case.at_end))
 
     def _list_prohibitions(self, needs: Iterable[Need]) -> Iterator[tuple[str, Need, str]]:
         for need in needs:
@@ -111,6 +113,14 @@ class RepairPlanner:
         if need.guests and stage.rank >= RepairStage.GUESTS.rank:
             return False
         return any(finding.id in focus.findings for finding in need.findings)
+
+
+def _with_repairs(case: Case, repairs: Sequence[Repair]) -> Case:
+    """Return the case with its repairs. A check that stands alone is none, and replaces the fixes of its findings."""
+    checks = [replace(step, repair="") for lone in filter(is_lone_check, repairs) for step in as_advised_steps(lone)]
+    checked = {key for check in checks for key in check.findings}
+    others = (step for step in case.steps if step.remedy.aim is not FixAim.RESTORE or step.main_finding not in checked)
+    return replace(case, steps=(*checks, *others), repairs=tuple(filterfalse(is_lone_check, repairs)))
 
 
 def _complete(needs: Iterable[Need], context: StateContext) -> list[Need]:

@@ -134,6 +134,7 @@ def assess_incident(
         end=_last_sign(view, impact),
         period=period,
         is_main_failure_over=has_recovered(index, view.head),
+        is_unconfirmed=view.head.id in index.case.at_end.unconfirmed,
         ongoing=ongoing,
         graver_effects=find_graver_effects(view, ongoing),
         interrupted_fault=find_interrupted_fault(view),

@@ -11,6 +11,7 @@ from pveforensics.incidents.failures import is_current_failed_start, is_failure
 from pveforensics.incidents.health import is_failing
 from pveforensics.incidents.impact.guests_at_end import find_guests_at_end, find_nodes_of_guests
 from pveforensics.incidents.start_times import first_seen, mark_starts
+from pveforensics.incidents.unconfirmed_jobs import is_unconfirmed
 from pveforensics.model import AtEnd, Case, Course, Finding, GuestState, NodeAtEnd, NodeState
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import DAY, Instant, Meaning
@@ -25,7 +26,9 @@ def add_state_at_end(case: Case) -> Case:
     index = CaseIndex(case)
     nodes = tuple(_state_of_node(index, name) for name in sort_names(index.nodes))
     by_name = {node.name: node for node in nodes}
-    ongoing = [finding for finding in case.findings if is_failing(index, finding, by_name)]
+    unconfirmed = dict.fromkeys(finding.id for finding in case.findings if is_unconfirmed(index, finding))
+    decidable = (finding for finding in case.findings if finding.id not in unconfirmed)
+    ongoing = [finding for finding in decidable if is_failing(index, finding, by_name)]
     guests = find_guests_at_end(index, nodes, ongoing)
     homes = find_nodes_of_guests(index, guests)
     at_end = AtEnd(_time_of_states(index, nodes), tuple(each.id for each in ongoing), nodes, guests, guest_nodes=homes)
@@ -35,7 +38,7 @@ def add_state_at_end(case: Case) -> Case:
     )
     ongoing_ids = unresolved.union(at_end.ongoing)
     at_end = replace(at_end, ongoing=tuple(each.id for each in findings if each.id in ongoing_ids))
-    return replace(case, findings=findings, at_end=at_end)
+    return replace(case, findings=findings, at_end=replace(at_end, unconfirmed=tuple(unconfirmed)))
 
 
 def _state_of_node(index: CaseIndex, name: str) -> NodeAtEnd:

@@ -122,6 +122,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The edit after which its first fault was over."""
     common_part: CommonPart | None = None
     aggravations: Sequence[Aggravation] = ()
+    is_unconfirmed: bool = False
+    """Whether the main failure is that of a replication job which may have succeeded since."""
     lost_uplinks: Sequence[LostUplink] = ()
     planned_downtimes: Sequence[ImpactRow] = ()
     """The downtimes of the other guests that a planned shutdown in it stopped."""

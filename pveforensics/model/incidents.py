@@ -205,6 +205,8 @@ class AtEnd(Struct, frozen=True):
     """The node of every guest whose location is known, even if no incident affected it."""
     brief: str = ""
     """The status for use below the headline. It leaves out what the headline states."""
+    unconfirmed: tuple[str, ...] = ()
+    """The ids of the failures that can have ended without a line, so that one command has to decide."""
 
 
 class ImpactRow(Struct, frozen=True):

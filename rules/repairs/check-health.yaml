@@ -24,11 +24,11 @@ steps:
     otherwise: Stop, and collect again. The new report then has the repair.
     when: aspect=storage
   - role: check
-    text: Check the replication job {job}.
+    text: Check whether replication job {job} works again. That is not confirmed, because a successful run is not logged.
     on: "{source}"
     command: pvesr status --guest {vmid}
     expect: "`FailCount` is 0."
-    otherwise: Stop, and collect again. The new report then has the repair.
+    otherwise: Wait until `NextSync` has passed. If the job fails again, add the output of `pvesr status` to the bundle, and the new report has the repair.
     when: aspect=job
   - role: check
     text: Check that {every_guest} is no longer locked.

@@ -2,6 +2,10 @@ id: hold-replication
 cautions:
   - Do not start {every_guest} on {every_target} or migrate there until the disks are renamed. A migration runs even a disabled job.
   - {text: "Turn off HA failback and rebalancing if they can migrate a guest to {target}.", unless: is_ha_known}
+  - when: was_due
+    text: >-
+      The next replication of {guest} was already due at about {was_due}, and has likely overwritten the disks on {target}.
+      These steps save the data if it has not.
   - when: newer_backup
     text: >-
       The backup of {guest} that was made at {newer_backup} is also newer than the replica. Protect it from pruning,

@@ -154,6 +154,7 @@ class _ReplicaStates:
         findings = (*self._findings_by_guest.get(route.guest, ()), *of_jobs)
         was_recovered = any(finding.rule == "came-back-with-old-data" for finding in findings)
         facts["next_run"] = self._next_run(route)
+        facts["was_due"] = self._missed_runs.get(route.guest, "")
         facts["is_blocked"] = route.guest in self._blocked
         facts["was_recovered"] = was_recovered
         facts["newer_backup"] = self._newer_backups.get(route.guest, "") if was_recovered else ""
@@ -183,6 +184,11 @@ class _ReplicaStates:
         """The recovered guests whose reversed job has no common snapshot."""
         recoveries = (recovery.fields for recovery in self._states("guest", "restored"))
         return {fields["guest"] for fields in recoveries if fields.get("blocked") == "yes"}
+
+    @cached_property
+    def _missed_runs(self) -> dict[str, str]:
+        """When the reversed job of each recovered guest was due, if nothing shows whether it ran."""
+        return {back.fields["guest"]: back.fields.get("was_due", "") for back in self._states("guest", "restored")}
 
     @cached_property
     def _in_error(self) -> set[str]:

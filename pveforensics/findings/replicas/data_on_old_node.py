@@ -6,7 +6,8 @@ from typing import NamedTuple
 
 from pveforensics.history.guests.data_ages import RecoveredGuest
 from pveforensics.history.guests.moves import MoveKind, moves_of
-from pveforensics.history.jobs.replication import FAILED, QUIET_US, REFUSED
+from pveforensics.history.jobs.replication import FAILED, REFUSED
+from pveforensics.history.jobs.retries import PASS_S, next_retry
 from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
@@ -92,8 +93,8 @@ def _has_lost_volumes(configuration: Configuration, found: RecoveredGuest) -> bo
 def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> bool:
     """Return whether the job has had time to run back to the old node, although no file would show that.
 
-    A successful run leaves no line in the journal, and neither does a disabled job. Without the job's state, a long
-    silence after the return of the old node can mean either. Without the log of the new node, not even a failed
+    A successful run leaves no line in the journal, and neither does a disabled job. Without the job's state,
+    silence after a run was due can mean either. Without the log of the new node, not even a failed
     run would show, so it is enough that another log continues for a few minutes.
     """
     job = found.job
@@ -106,9 +107,20 @@ def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found
     soon = found.returned, found.returned.plus(_FIRST_RUN_S)
     if not view.boots_of(found.after):
         return any(view.covered(node, *soon) for node in view.nodes)
-    failures = (at for at, _ in view.events_with(found.after, "jobid", job.id, FAILED, *REFUSED))
-    quiet_since = max((found.returned, *failures))
-    return view.covered(found.after, quiet_since, quiet_since.plus(QUIET_US / SECOND))
+    due = first_run_back(view, found)
+    return due is not None and view.covered(found.after, due, due.plus(PASS_S))
+
+
+def first_run_back(view: TimelineIndex, found: RecoveredGuest) -> Instant | None:
+    """Return when the reversed job was due: with the next pass of the scheduler that found the old node online."""
+    if found.returned is None:
+        return None
+    possible_from = max(found.returned, found.left_by or found.returned)
+    errors = view.events_with(found.after, "jobid", found.job.id, FAILED, *REFUSED)
+    failures = [at for at, _ in errors if at > (found.lost or possible_from)]
+    if failures and max(failures) > possible_from:
+        return next_retry(max(failures), len(failures)).plus(PASS_S)
+    return possible_from.plus(PASS_S)
 
 
 def find_saved_volumes(configuration: Configuration, found: RecoveredGuest, *, is_replaced: bool) -> SavedVolumes:

@@ -1,18 +1,27 @@
 """Reports the guests that were recovered onto a replica or a leftover disk, with the state of their newer data."""
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from itertools import pairwise
+
+from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.replicas.data_on_old_node import (
     find_overwriting_migration,
     find_saved_volumes,
+    first_run_back,
     has_no_job_left,
     may_have_run_unseen,
     was_replicated_back,
 )
-from pveforensics.history.guests.data_ages import RecoveredGuest, find_recovery, name_of_guest, recovered_by
+from pveforensics.history.guests.data_ages import (
+    RecoveredGuest,
+    find_recovery,
+    find_takeover,
+    name_of_guest,
+    recovered_by,
+)
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest, since_last_run
 from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.index.evidence import distinct_lines
@@ -23,7 +32,7 @@ from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.earlier.guests import RESTORES, tasks_since
 from pveforensics.setup.parts import Guest, ReplicationJob
 from pveforensics.setup.schedules import longest_interval
-from pveforensics.timebase import duration_words, upper_bound_words
+from pveforensics.timebase import Instant, duration_words, upper_bound_words
 
 _LEFT_OVER_FIELDS = ("guest", "vmid", "name", "node_before", "node_after", "age", "data")
 
@@ -36,7 +45,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
     """
     diverged_jobs = _jobs_without_common_snapshot(intervals)
-    for down, found in _recoveries(view, intervals):
+    for down, found in _recoveries(view, configuration, intervals):
         subject = f"guest:{found.sid}@{found.after}"
         end = next((restore.end for restore in tasks_since(view, found.job.vmid, down.end, *RESTORES)), None)
         fields = _recovery_fields(view, configuration, found)
@@ -60,14 +69,33 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         yield Interval(subject, "restored", down.end, end, fields, lines)
 
 
-def _recoveries(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[Interval, RecoveredGuest]]:
+def _recoveries(
+    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[Interval, RecoveredGuest]]:
     """Yield each downtime that ended on older local data, with the time of a manual return to the old node."""
     recoveries = [(down, found) for down in intervals if (found := find_recovery(view, down))]
+    recoveries += _takeovers(view, configuration, intervals, {(found.sid, down.end) for down, found in recoveries})
+    recoveries.sort(key=lambda pair: pair[0].end.us if pair[0].end else 0)
     for own in group_by_key((found.sid, (down, found)) for down, found in recoveries).values():
         for (down, found), (_, later) in pairwise(own):
             is_return = later.is_by_hand and (later.before, later.after) == (found.after, found.before)
             yield down, found._replace(back_at=later.left_by) if is_return else found
         yield own[-1]
+
+
+def _takeovers(
+    view: TimelineIndex,
+    configuration: Configuration,
+    intervals: Sequence[Interval],
+    restarts: Container[tuple[str, Instant | None]],
+) -> Iterator[tuple[Interval, RecoveredGuest]]:
+    """Yield each start on a replica that is none of the `restarts`, because the guest was still running elsewhere."""
+    for twice in (interval for interval in intervals if interval.state == "doubled"):
+        guest = configuration.guests.get(twice.fields["guest"])
+        if guest is None or (guest.sid, twice.start) in restarts:
+            continue
+        if found := find_takeover(view, twice, guest.current_node):
+            yield replace(twice, end=twice.start), found
 
 
 def _is_back_on_own_disks(configuration: Configuration, found: RecoveredGuest) -> bool:
@@ -125,7 +153,9 @@ def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found
         overwritten = "possibly"
     volumes = find_saved_volumes(configuration, found, is_replaced=is_replaced)
     old_volumes = configuration.listing(found.before)
+    due = first_run_back(view, found) if overwritten == "possibly" and not found.back_at else None
     return {
+        "was_due": due.utc_words() if due else "",
         "returned": "no" if found.returned is None else "yes",
         "overwritten": overwritten,
         "migrated_at": "",

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from pveforensics.history.guests.guest_listings import listed_names
 from pveforensics.history.guests.lost_nodes import seconds_unseen, when_node_returned, when_node_was_lost
 from pveforensics.history.guests.moves import Move, MoveKind, moves_of
+from pveforensics.history.nodes.states import unproven_fence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval
 from pveforensics.setup.basis import Basis
@@ -89,6 +90,30 @@ def find_recovery(view: TimelineIndex, down: Interval) -> RecoveredGuest | None:
         is_by_hand=move.kind is MoveKind.BY_HAND,
     )
     return _with_times(view, found, replica, down)
+
+
+def find_takeover(view: TimelineIndex, twice: Interval, last_node: str) -> RecoveredGuest | None:
+    """Return the replica on which a second instance was started by hand, if that instance replaced the first one.
+
+    The first instance kept writing to its own disks until it ended, so that is when the loss ends.
+    """
+    move = moves_of(view, twice.fields["guest"]).takeover(twice, last_node)
+    if move is None or move.replica is None or move.replica.value is None or twice.end is None:
+        return None
+    replica = move.replica.value
+    if replica.is_left_over or not (replica.job.id or replica.last_sync):
+        return None
+    split = unproven_fence(view, move.target, move.source, move.at)
+    reachable_from = split.healed if split else move.at
+    return recovered_by(move, replica)._replace(
+        lost=move.at,
+        unseen_s=twice.end.seconds_since(move.at),
+        disks={key: move.at.seconds_since(synced) for key, synced in replica.syncs_by_disk.items()},
+        returned=max(reachable_from, twice.end) if reachable_from else None,
+        basis=move.replica.basis,
+        evidence=move.replica.evidence,
+        is_by_hand=True,
+    )
 
 
 def recovered_by(move: Move, replica: Replica) -> RecoveredGuest:

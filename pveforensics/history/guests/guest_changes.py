@@ -336,19 +336,16 @@ def _ran_twice(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Inte
     first_start_by_node: dict[str, GuestChange] = {}
     last_start_by_node: dict[str, GuestChange] = {}
     reported_starts: set[Instant] = set()
-    nodes_with_end: set[str] = set()
+    last_ends_us: dict[str, int] = {}
     for change in changes:
         if change.what == GuestChangeKind.STARTED:
             last_start_by_node[change.node] = change
             first_start_by_node.setdefault(change.node, change)
         elif change.what in PROCESS_ENDED:
-            since = first_start_by_node.pop(change.node, None)
-            # Only the first process that ends on a node can have been running since before its log.
-            if since is None and change.node not in nodes_with_end:
-                since = _runs_since_log_begins(view, change)
+            since = first_start_by_node.pop(change.node, None) or _unlogged_start(view, change, last_ends_us)
             if since is None:
                 continue
-            nodes_with_end.add(change.node)
+            last_ends_us[change.node] = change.at.us
             for start in last_start_by_node.values():
                 # During a migration, both the source and the target legitimately have a process.
                 moved = moves.any_between(start.at.us - 6 * HOUR, change.at.us)
@@ -362,6 +359,29 @@ def _ran_twice(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Inte
                     yield _doubled_interval(
                         start, change.node, change.at, "", (*since.evidence, *start.evidence, *change.evidence)
                     )
+
+
+def _unlogged_start(view: TimelineIndex, end: GuestChange, last_ends_us: Mapping[str, int]) -> GuestChange | None:
+    """Return since when a process ran. Only the first one that ends on a node can be older than the log."""
+    if start := _bulk_start(view, end, last_ends_us):
+        return start
+    return None if end.node in last_ends_us else _runs_since_log_begins(view, end)
+
+
+def _bulk_start(view: TimelineIndex, end: GuestChange, last_ends_us: Mapping[str, int]) -> GuestChange | None:
+    """Return the start of a container since its previous end on a node. A start at boot logs no result."""
+    kind, _, vmid = end.guest.partition(":")
+    if kind != "ct":
+        return None
+    starts = view.remember(
+        ("container starts", end.node, vmid),
+        lambda: TimeSequence(_container_starts(view, end.node, vmid), lambda start: start[0]),
+    )
+    last = starts.last_until(end.at.us)
+    if last is None or last[0].us <= last_ends_us.get(end.node, 0):
+        return None
+    at, task = last
+    return GuestChange(at, end.guest, GuestChangeKind.STARTED, end.node, evidence=task.evidence[:1])
 
 
 def _runs_since_log_begins(view: TimelineIndex, end: GuestChange) -> GuestChange | None:

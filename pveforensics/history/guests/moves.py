@@ -281,6 +281,16 @@ class GuestMoves:
             move = replace(move, kind=MoveKind.BY_HAND)
         return self._with_replica(move, down.start)
 
+    def takeover(self, twice: Interval, last_node: str) -> Move | None:
+        """Return the move of a guest that a user started a second time, if the second node then kept the guest."""
+        source, target = twice.fields["other"], twice.node
+        if twice.fields["by"] or twice.start is None or twice.end is None:
+            return None
+        if twice.fields.get("surplus", source) != source or self.node_at(twice.end, last_node) != target:
+            return None
+        move = Move(self._guest, MoveKind.BY_HAND, source, target, twice.start, twice.evidence)
+        return self._with_replica(move, twice.start)
+
     def _departure(self, down: Interval, source: str, end: Instant) -> Move:
         """Return how the guest left its node. A recovery outranks a migration, which can only have followed it."""
         since_us = down.start.us if down.start else end.us - RECOVERY_US

@@ -35,6 +35,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval, NodeClock
 from pveforensics.rulepack.errors import look_up_error, what_error_means
 from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
+from pveforensics.setup.dated import setup_of
 from pveforensics.sources.documents.dumps.tasks.task_text import step_after_backup
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.task_types import CONSOLE_TASKS, NO_FAILURE, NO_RESULT, REPLACING_TASKS, STOPPING_TASKS
@@ -369,9 +370,16 @@ def mark_ordinary_work(view: TimelineIndex, task: NodeTask) -> NodeTask:
 
 def _is_picked_by_user(view: TimelineIndex, node: str, at: Instant) -> bool:
     """Return whether the input is only an excerpt around an error. That error is then what the user asks about."""
-    if view.snapshots_of(node, "collect_manifest"):
+    if view.snapshots_of(node, "collect_manifest") or _is_in_gathered_log(view, node, at):
         return False
     return not view.covered(node, at.plus(-_EXCERPT_S), at) and not view.covered(node, at, at.plus(_EXCERPT_S))
+
+
+def _is_in_gathered_log(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether the log is complete since the boot and comes with /etc/pve, however short that boot is."""
+    boot = view.boot_at(node, at)
+    is_whole_boot = boot is not None and boot.start is not None and view.covered(node, boot.start, at)
+    return is_whole_boot and setup_of(view).has_all_guests
 
 
 def _successful_retry(view: TimelineIndex, task: NodeTask, failed_at: Instant) -> NodeTask | None:

@@ -53,7 +53,7 @@ See pve-guest-common:src/PVE/ReplicationState.pm.
 TARGET_MAY_BE_DOWN = ("unreachable", "command_failed")
 """The causes that a job reports when its target is down. Only the first proves a connection error."""
 
-_LASTING_CAUSES = ("diverged", "target_full", "ssh_key")
+LASTING_CAUSES = ("diverged", "target_full", "ssh_key")
 """The causes for which every run fails until an administrator intervenes."""
 _SAME_ERROR_US = 3 * SECOND
 """The journal and the job log report one error within this time of each other."""
@@ -189,7 +189,7 @@ def _reason_fields(view: TimelineIndex, at: Instant | None, error: str) -> dict[
 def _is_another_fault(earlier: Episode, at: Instant | None, cause: str) -> bool:
     """Return whether a later run fails for a lasting reason that the earlier failures of the job did not have."""
     is_later_run = at is not None and earlier.last is not None and at.us - earlier.last.us > _SAME_ERROR_US
-    return is_later_run and cause in _LASTING_CAUSES and cause != earlier.fields["cause"]
+    return is_later_run and cause in LASTING_CAUSES and cause != earlier.fields["cause"]
 
 
 def _is_more_informative(cause: str, known: str) -> bool:

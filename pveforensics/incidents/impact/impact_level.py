@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import duration_of, joint_data_age, joint_duration
 from pveforensics.incidents.failures import is_failure, is_lasting_stop, is_risk, is_undone_stop
@@ -137,6 +138,8 @@ def _lost_writes(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
         return f"{_count_guests(aged, 'was', 'were')} restarted with data that was {joint_data_age(aged)} old."
     downtimes = (failure for failure in failures if failure.impact.effect == "down")
     replaced = {guest for down in downtimes if _does_harm(down, FailureHarm.OVERWRITES_DATA) for guest in down.guests}
+    # The age of a replica can be unknown, but the guest still lacks what it wrote after the last sync.
+    replaced.update(back.fields["guest"] for back in matches_of(find_threats_to_data(failures), "back"))
     if lost := [row for row in rows if row.effect == "data_lost" or row.guest in replaced]:
         return f"{_count_guests(lost, 'lost', 'lost')} data."
     return ""

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import open_span
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.failures import failure_time, is_current_failed_start, is_failure
@@ -188,11 +189,19 @@ def _row_of_named_guest(
     of a disk, or else from a planned `stop` during the incident after which the guest was not started again.
     """
     row = row_of_findings(index, view.incident.id, guest, findings)
+    if row.effect == "data_lost":
+        return _with_age_of_replica(row, findings)
     if row.effect == "unknown":
         row = _with_downtime_in_task(index, row, findings)
     if row.effect == "unknown" and (losses := index.disk_losses(guest, findings)):
         return _with_disk_losses(index, row, losses)
     return row_of_outages(index, [stop]) if stop and row.effect == "unknown" else row
+
+
+def _with_age_of_replica(row: ImpactRow, findings: Sequence[Finding]) -> ImpactRow:
+    """Return the row of a guest that lost data without a downtime, because it was taken over while it ran."""
+    ages = [int(back.fields["age_s"]) for back in matches_of(findings, "back") if back.fields.get("age_s")]
+    return replace(row, data_age_s=max(ages, default=None))
 
 
 def _with_disk_losses(index: CaseIndex, row: ImpactRow, losses: Sequence[DiskLoss]) -> ImpactRow:

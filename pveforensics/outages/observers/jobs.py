@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.jobs.replication import FAILED, REFUSED, TARGET_MAY_BE_DOWN, last_failure_of_job
+from pveforensics.history.jobs.replication import FAILED, REFUSED, last_failure_of_job
+from pveforensics.history.jobs.retries import RUN_S, end_of_silent_retry
 from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
@@ -55,7 +56,7 @@ def _after_last_failure(
     if job is not None and not states:
         runs += runs_copied_to(configuration, job.target, jobid)
     later = [run for run in runs if run.us > last.us]
-    if not later and not states and _does_silence_show_success(absences, failed, job, last):
+    if not later and not states and _does_silence_show_success(view, absences, failed, job, last):
         later.append(last.plus(1).meant_as(Meaning.LAST_LINE))
     yield from (Observation(capability, run, source=SeenIn.INFERENCE) for run in later)
 
@@ -83,15 +84,20 @@ def _known_successes(view: TimelineIndex, node: str, jobid: str, states: Sequenc
 
 
 def _does_silence_show_success(
-    outages: Sequence[Interval], failed: Interval, job: ReplicationJob | None, since: Instant
+    view: TimelineIndex, outages: Sequence[Interval], failed: Interval, job: ReplicationJob | None, since: Instant
 ) -> bool:
     """Return whether the errors of an enabled job have stopped, which shows a success because a failed run is retried.
 
-    That does not hold if the errors suggest that the target was down, and the target was indeed unavailable then.
+    There is no retry while the scheduler is stopped, or while either node is outside the quorate partition.
     """
-    if failed.fields.get("closed_by") != ClosedBy.QUIET or job is None or job.disabled:
+    closed_by = failed.fields.get("closed_by")
+    if closed_by not in (ClosedBy.QUIET, ClosedBy.NOTHING) or job is None or job.disabled:
         return False
-    return failed.fields.get("cause") not in TARGET_MAY_BE_DOWN or not _was_unavailable(outages, job.target, since)
+    over = end_of_silent_retry(view, failed.node, failed.start or since, since, int(failed.fields.get("count", 1)))
+    if over is None:
+        return False
+    moments = (over.plus(-RUN_S), over)
+    return not any(_was_unavailable(outages, node, at) for node in (failed.node, job.target) for at in moments)
 
 
 def _current_states(

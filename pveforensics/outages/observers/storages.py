@@ -7,18 +7,19 @@ from itertools import islice
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.episodes import is_stopping
+from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.jobs.good_backups import find_good_backups
 from pveforensics.history.storage.named_storages import storages_mounted_by
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import LAPSED_AT, ClosedBy, Interval, cite_sample
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
+from pveforensics.outages.observers.polls import POLL_S, first_silent_poll, last_report
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.service_table import unit_of
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
-_POLL_S = 30
 _STARTUP_S = 600
 _FIRST_START_S = 30
 """The first start of pmxcfs follows a boot within this time. It is too short for a share to have been mounted."""
@@ -34,6 +35,7 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
         for name in outage.fields.get("ids", "").split()
     )
     for storage, outages in by_storage.items():
+        yield from _without_graphs(view, storage, outages)
         for outage in outages:
             if outage.end and _has_lasted_until_boot_end(view, outage, outage.end):
                 yield from _after_boot(view, storage, outage.end, outages)
@@ -68,12 +70,27 @@ def _while_unmounted(view: TimelineIndex, share: Capability, since: Instant, dow
 
 def _last_failed_poll(outage: Interval) -> Instant | None:
     """Return when pvestatd last reported a storage, if it then fell silent. A job can fail while its polls succeed."""
-    is_polled = outage.fields["source"] == "daemon" and any("pvestatd" in line.text for line in outage.evidence[-1:])
-    if not is_polled or outage.start is None:
+    if not _is_polled(outage) or outage.start is None:
         return None
     if LAPSED_AT in outage.fields:
         return replace(outage.start, us=int(outage.fields[LAPSED_AT]))
-    return outage.end if outage.fields["closed_by"] == ClosedBy.QUIET else None
+    return outage.end if outage.fields["closed_by"] in (ClosedBy.QUIET, ClosedBy.LAST_MESSAGE) else None
+
+
+def _is_polled(outage: Interval) -> bool:
+    return outage.fields["source"] == "daemon" and any("pvestatd" in line.text for line in outage.evidence[-1:])
+
+
+def _without_graphs(view: TimelineIndex, storage: Capability, outages: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield the first poll without an error after each outage, unless the samples of that time show more."""
+    if not view.snapshots_of(storage.node, "pvesm_status"):
+        yield from last_report(view, storage)
+    starts = SortedTimes.build(outage.start for outage in outages if outage.start)
+    for last_error in filter(None, map(_last_failed_poll, outages)):
+        soon = [sample for sample in _samples(view, storage, last_error) if sample.at < last_error.plus(2 * POLL_S)]
+        relapse = starts.after(last_error.us)
+        if len(soon) < 2:
+            yield from first_silent_poll(view, storage, last_error, relapse.us if relapse else FOREVER_US)
 
 
 def _while_samples_stopped(view: TimelineIndex, storage: Capability, last_error: Instant) -> Iterator[Observation]:
@@ -83,13 +100,13 @@ def _while_samples_stopped(view: TimelineIndex, storage: Capability, last_error:
     if not 0 < resumed < len(runs) or runs[resumed - 1].last.at.us > last_error.us:
         return
     first = runs[resumed].first
-    is_long = first.at.seconds_since(last_error) > _POLL_S
+    is_long = first.at.seconds_since(last_error) > POLL_S
     if is_long and not view.starts_of_boots(storage.node).any_between(last_error.us, first.at.us):
         yield Observation(
             storage,
             last_error.meant_as(Meaning.DETECTED),
             Effect.HUNG,
-            until_us=first.at.plus(-_POLL_S).us,
+            until_us=first.at.plus(-POLL_S).us,
             node=storage.node,
         )
         measured = _end_of_poll(view, storage.node, first.at)
@@ -106,7 +123,7 @@ def _end_of_poll(view: TimelineIndex, node: str, began: Instant) -> Instant:
 
 def _next_mount(view: TimelineIndex, storage: Capability, last_error: Instant) -> Iterator[Observation]:
     """Yield a mount of the storage with which its errors stopped."""
-    until = last_error.plus(_POLL_S)
+    until = last_error.plus(POLL_S)
     for at, event in view.events_between(storage.node, last_error.us, until.us, "storage.mount_changed"):
         if storage.name in storages_mounted_by(view, event):
             yield Observation(storage, at, None, event.evidence[:1])
@@ -114,7 +131,7 @@ def _next_mount(view: TimelineIndex, storage: Capability, last_error: Instant) -
 
 def _has_lasted_until_boot_end(view: TimelineIndex, outage: Interval, end: Instant) -> bool:
     """Return whether the errors stopped only with their boot. Those of a clean shutdown are no part of the outage."""
-    return outage.fields["closed_by"] == ClosedBy.BOOT_END or is_stopping(view, outage.node, end.plus(_POLL_S))
+    return outage.fields["closed_by"] == ClosedBy.BOOT_END or is_due_to_shutdown(view, outage.node, end.plus(POLL_S))
 
 
 def _after_boot(

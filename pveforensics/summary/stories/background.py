@@ -163,7 +163,10 @@ def tell_open_end(logs: LogContext, incident: AssessedIncident) -> Iterator[Stat
     head = incident.view.head
     is_lasting_failure = is_failure(head) and head.course is not Course.EVENT
     is_settled = bool(incident.ongoing) or incident.is_main_failure_over
-    if is_lasting_failure and not is_settled and not recurs_until_end(logs, head):
+    if incident.is_unconfirmed and not is_settled:
+        state = f"/var/lib/pve-manager/pve-replication-state.json of {list_nodes(head.nodes)}"
+        yield Statement(NarrativeRole.UNKNOWN, f"A recovery is not confirmed. The file {state} would show it.")
+    elif is_lasting_failure and not is_settled and not recurs_until_end(logs, head):
         yield Statement(NarrativeRole.UNKNOWN, "The logs do not show whether the problem is over.").as_detail()
 
 

@@ -16,19 +16,22 @@ criticality: catastrophic
 severity_reason: "two instances of one guest can corrupt its disks"
 confidence: 0.85
 per: node
-merge: 1h
+merge: {within: 1h, by: [guest]}
 find:
   - {as: twice, state: guest.doubled, where: {by: ""}, on: same}
+  - {as: replica, state: guest.restored, where: {guest: "{twice.fields.guest}"}, on: same, between: [twice.start, twice.start], optional: true}
 guests: "{twice.fields.guest}"
 diagnose: []
 avoid:
   - text: "Disable all replication jobs of {twice.fields.guest} (see `pvesr list`), and do not start another instance until you know which data is correct"
     urgency: overwritten
+    where: {replica.fields.overwritten: {not: "yes"}}
     forbids: ["pvesr enable {vmid}-0", "pvesr enable {vmid}-1", "pvesr schedule-now {vmid}-0", "pvesr schedule-now {vmid}-1", "migrate {vmid}"]
 fix:
   - text: "Check the file systems and databases on shared disks. If they are damaged, restore the last backup from before {twice.start} to a new VMID. Back up replicated disks on both nodes before you choose one"
     aim: protect_data
     urgency: doubtful
+    where: {replica.fields.overwritten: {not: "yes"}}
 why: |
   The directory of a guest's configuration in /etc/pve determines the node that owns the guest. If that file is moved
   while the old node is still running, manually or after quorum was forced, two instances can write to the same disk.

@@ -135,7 +135,8 @@ def test_a_recovery_ends_only_the_fixes_that_restore_and_the_checks_that_stand_f
 
 def test_a_fix_gives_way_to_the_check_of_its_rule_if_the_health_is_unknown():
     fix = Remedy("Repair it", aim=FixAim.RESTORE)
-    assert is_admitted(fix, SOON)
+    assert is_admitted(fix, SOON, ending=Ending.OPEN)
+    assert not is_admitted(fix, SOON)
     assert not is_admitted(fix, LATE)
     assert is_admitted(fix, LATE, remedies=(fix,))
 

@@ -85,7 +85,7 @@ def ha_migration(source, target, ended_on):
 
 @pytest.mark.parametrize(
     ("target", "ended_on", "overwritten"),
-    [("alpha", "alpha", "yes"), ("alpha", "beta", "no"), ("gamma", "gamma", "no")],
+    [("alpha", "alpha", "yes"), ("alpha", "beta", "possibly"), ("gamma", "gamma", "possibly")],
 )
 def test_the_ha_manager_shows_a_migration_back_without_the_log_of_the_old_node(target, ended_on, overwritten):
     files = configured()

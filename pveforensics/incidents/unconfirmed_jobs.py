@@ -1,0 +1,51 @@
+"""Finds the failed replication jobs that may work again, which only the state of the job would show."""
+
+from pveforensics.history.actions.resources import vmids_in
+from pveforensics.history.jobs.replication import LASTING_CAUSES, TARGET_MAY_BE_DOWN, last_failure_of_job
+from pveforensics.history.jobs.retries import EARLY_RETRIES, PASS_S
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.model import Finding, Interval
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.outages import Aspect, Capability
+from pveforensics.timebase import FOREVER_US, Instant
+
+_CLASSES = ("replication_failure", "replication_divergence")
+
+
+def is_unconfirmed(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether a finding reports failed runs, and nothing shows whether its jobs still fail."""
+    is_of_runs = finding.class_ in _CLASSES and finding.impact.effect == "unknown" and index.is_from_logs(finding)
+    if not is_of_runs or not finding.jobs or finding.recovered_by:
+        return False
+    return all(_may_work_again(index, job) for job in finding.jobs)
+
+
+def _may_work_again(index: CaseIndex, job: str) -> bool:
+    """Return whether a job can have succeeded since its last error. A successful run leaves no line."""
+    outage = index.outages.unrecovered(Capability(Aspect.JOB, job))
+    if outage is None or outage.is_open or index.end is None:
+        return False
+    series = index.intervals(f"job:{job}@{outage.failures[-1].node}", "failed")
+    last = last_failure_of_job(series[-1]) if series else None
+    if last is None or index.end.seconds_since(last) <= PASS_S:
+        return False
+    return _was_worked_on(index, job, last) or not _is_persistent(index, series[-1], last)
+
+
+def _is_persistent(index: CaseIndex, failed: Interval, last: Instant) -> bool:
+    """Return whether an error has outlasted the early retries, or needs a repair that nobody can have made."""
+    cause = failed.fields["cause"]
+    if cause in TARGET_MAY_BE_DOWN and index.returns_of(failed.fields["peer"]).any_between(last.us, FOREVER_US):
+        return False
+    if int(failed.fields["count"]) > EARLY_RETRIES:
+        return True
+    had_shell = any(login.end > last for login in reversed(index.case.history.logins))
+    return cause in LASTING_CAUSES and not had_shell
+
+
+def _was_worked_on(index: CaseIndex, job: str, since: Instant) -> bool:
+    """Return whether somebody has changed a job or a volume of its guest."""
+    resource = Resource(ResourceKind.JOB, job)
+    vmid = job.partition("-")[0]
+    actions = index.actions.around_resources([resource], since.us, FOREVER_US)
+    return any(action.resource == resource or vmid in vmids_in(action.operands) for action in actions)
