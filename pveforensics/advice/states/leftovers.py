@@ -7,6 +7,7 @@ from typing import NamedTuple
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
+from pveforensics.advice.states.lockouts import FIREWALL_UNITS, lockout_facts
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.actions.cluster import MAINTENANCE_MODE
@@ -31,6 +32,7 @@ _AFTER_RECOVERY_US = 5 * MINUTE
 """A failure is dated by its last error, which precedes the switch that silenced it."""
 _CEPH_FLAG = LazyPattern(r"\b(no(?:out|rebalance|backfill|recover|down|scrub|deep-scrub))\b(?=[\w,-]* flag\(s\) set)")
 _WHOLE_CLUSTER = "*"
+_LOCKOUT = "leftover-lockout"
 _FORCED_VOTES = "leftover-votes"
 _UNITS_WITH_OWN_REPAIR = ("corosync", "pve-cluster", "pve-guests", "networking", "watchdog-mux")
 """Starting these reconnects a node or starts guests."""
@@ -197,7 +199,9 @@ def _disabled_settings(context: StateContext) -> Iterator[_Override]:
             yield _Override("leftover-storage", name, edited, {"storage": name}, [name])
     firewall = current_versions(context.view).get(FileId(CLUSTER_FIREWALL))
     if firewall and firewall.settings.get(("firewall:cluster", "enable"), UNSET).text == "0":
-        yield _Override("leftover-firewall", "firewall", _last_edit(context, CLUSTER_FIREWALL), {})
+        lockout = lockout_facts(context.view, context.nodes)
+        procedure = _LOCKOUT if lockout else "leftover-firewall"
+        yield _Override(procedure, "firewall", _last_edit(context, CLUSTER_FIREWALL), lockout)
 
 
 def _disabled_backup_jobs(context: StateContext) -> Iterator[_Override]:
@@ -255,7 +259,10 @@ def _stopped_services(context: StateContext) -> Iterator[_Override]:
         if state and state["active"] == "inactive" and unit not in _UNITS_WITH_OWN_REPAIR:
             facts = {"unit": unit, "node": action.node, "startup": state["startup"]}
             names = [action.node, f"service:{unit}@{action.node}"]
-            yield _Override("leftover-service", f"{unit} on {action.node}", action.at, facts, names)
+            if unit in FIREWALL_UNITS and (lockout := lockout_facts(context.view, [action.node])):
+                yield _Override(_LOCKOUT, "firewall", action.at, lockout, names)
+            else:
+                yield _Override("leftover-service", f"{unit} on {action.node}", action.at, facts, names)
 
 
 def _failed_autostarts(context: StateContext) -> Iterator[_Override]:

@@ -166,13 +166,21 @@ def firewall_of(view: TimelineIndex, node: str, local_network: Subnet | None, co
 
     `copy_on` names another node from whose /etc/pve the configuration is read.
     """
+    if any(row["state"] == "stopped" for row, _ in newest_rows(view, node, "firewall_status")):
+        return None
+    firewall = configured_firewall(view, node, local_network, copy_on)
+    return firewall if firewall and firewall.switch.row["value"] != "0" else None
+
+
+def configured_firewall(
+    view: TimelineIndex, node: str, local_network: Subnet | None, copy_on: str = ""
+) -> HostFirewall | None:
+    """Return the firewall that a node has while its service runs and that of the datacenter is enabled."""
     files = view.snapshots_of(copy_on or node, "firewall_config")
     dumps = {dump.fields["scope"]: dump for dump in files if _applies_to(dump, node)}
     cluster = dumps.get("cluster")
     host = dumps.get("host")
-    if cluster is None or _enable_option(cluster) in ("", "0") or (host and _enable_option(host) == "0"):
-        return None
-    if any(row["state"] == "stopped" for row, _ in newest_rows(view, node, "firewall_status")):
+    if cluster is None or not _enable_option(cluster) or (host and _enable_option(host) == "0"):
         return None
     lines = []
     for path, dump in ((f"/etc/pve/nodes/{node}/host.fw", host), ("/etc/pve/firewall/cluster.fw", cluster)):
