@@ -22,6 +22,7 @@ from pveforensics.incidents.causes.footing import (
     parts_of,
     terms_in,
 )
+from pveforensics.incidents.causes.network_edits import is_network_edit
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.failures import failure_time, is_failed_start
 from pveforensics.model import Finding, History
@@ -66,6 +67,7 @@ _KNOWN_SETTINGS = (
 """It is known what these are for, so they bear only on the failures that rest on them."""
 _WORDS_FOR_NO_SPACE = ("space", "nospace", "ENOSPC", "quota", "io-error")
 _WORDS_FOR_SNAPSHOTS = ("snapshot", "snapshot-delete", "snapshots")
+_ASPECTS_OF_CONNECTIONS = (Aspect.REACHABLE, Aspect.QUORUM, Aspect.MEMBER, Aspect.QDEVICE)
 _RUNNERS_OF_JOBS = ("pvedaemon", "pvescheduler")
 _REMOUNT_US = 3 * MINUTE
 _LONGEST_PREPARATION_US = 10 * MINUTE
@@ -139,7 +141,8 @@ class BearingTest:
         path = PurePosixPath(resource.name)
         is_certificate = path.stem in _WEB_CERTIFICATES and path.parent.name in self.nodes
         is_needed = f"path:{path}" in self._things or (is_certificate and "service:pveproxy" in self._things)
-        return resource.kind in _FILE_KINDS and is_needed
+        is_parent = action.is_deletion and any(thing.startswith(f"path:{path}/") for thing in self._things)
+        return resource.kind in _FILE_KINDS and (is_needed or is_parent)
 
     def says(self, *terms: str) -> bool:
         """Return whether one of these words is in the errors."""
@@ -186,7 +189,20 @@ class BearingTest:
         operands = (name for name in action.operands if self._is_within_reach(name, action.node))
         is_quoted = self.is_in_error(action) or any(map(self._is_quoted, operands))
         is_needed = is_quoted or self.is_named(action) or self._sets_up(action, disruption)
-        return is_needed or self._frees_space(action) or self._is_of_failed_part(action)
+        return is_needed or self._frees_space(action) or self._is_of_failed_part(action) or self._reroutes(action)
+
+    def _reroutes(self, action: Action) -> bool:
+        """Return whether a command changed the network of a node that lost a connection."""
+        is_local = action.resource is not None and action.resource.node in ("", *self.nodes)
+        return is_local and self.has_lost_connection and is_network_edit(action)
+
+    @cached_property
+    def has_lost_connection(self) -> bool:
+        """Whether a node, a guest or a server could not be reached."""
+        aspects = {seen.capability.aspect for failure in self._failures for seen in failure.observations}
+        is_of_network = any(failure.class_ == "network_failure" for failure in self._failures)
+        is_of_share = Aspect.STORAGE in aspects and PARTS["network"] in self._parts
+        return is_of_network or is_of_share or not aspects.isdisjoint(_ASPECTS_OF_CONNECTIONS)
 
     def _is_of_failed_part(self, action: Action) -> bool:
         """Return whether an action concerns the part of the setup that failed, such as the cluster network."""

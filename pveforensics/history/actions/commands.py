@@ -144,7 +144,7 @@ def _apply_form(view: TimelineIndex, action: Action, form: _CommandForm, found: 
     program = action.command.partition(" ")[0]
     node = "" if form.is_of_cluster else action.node
     default_name = action.node if form.kind is ResourceKind.NODE else form.name
-    for name in groups.get("names", "").split() or [default_name]:
+    for name in [name.rstrip("/") or name for name in groups.get("names", "").split()] or [default_name]:
         is_vmid = form.kind is ResourceKind.GUEST and name.isdigit()
         resource = resource_on(node, form.kind, name_guest(view, name, program) if is_vmid else name)
         is_guest_file = resource.kind is not form.kind

@@ -10,6 +10,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
+from pveforensics.incidents.causes.network_edits import find_applied_edit, is_network_edit
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.model import Change, Finding
@@ -24,6 +25,8 @@ _REMOVALS = (Verb.REMOVE, Verb.MOVE)
 _INTERRUPTIONS = (Verb.STOP, Verb.SHUT_DOWN, Verb.ABORT, Verb.PAUSE, Verb.UNMOUNT, Verb.BLOCK, Verb.DISABLE)
 _DISRUPTIVE_UNITS = (NETWORKING, "lxc")
 """The start of these does not bring back what their stop took down: the ports of guests, and all containers."""
+_LOST_BY_ANY_RESTART = ("guest-ports-left-bridge", "guest-ports-attached-again")
+"""A restart of the network causes these whatever was edited before it."""
 _SETTLING_US = 10 * MINUTE
 """A guest that starts with a harmful setting can take this long to fail."""
 _NOTICED_US = 90 * SECOND
@@ -63,6 +66,8 @@ def find_origin(
     correction, undone = search.find_correction(response)
     found = [*search.find_explanations(), *undone]
     trigger = max(found, key=lambda one: (one.is_certain, one.action.at.us), default=None)
+    if root.rule not in _LOST_BY_ANY_RESTART:
+        trigger = _edit_behind(trigger, found) or trigger
     causes = (known for known in candidates if known.role is ChangeRole.CAUSE and known.failure.id == root.id)
     cause = next(causes, None)
     if cause and not _supersedes(trigger, cause):
@@ -70,6 +75,15 @@ def find_origin(
     if trigger is None:
         return Origin(None, correction, candidates)
     return Origin(trigger, correction, _with_trigger(_corrected_first(candidates, correction), root, trigger.action))
+
+
+def _edit_behind(trigger: Trigger | None, found: Sequence[Trigger]) -> Trigger | None:
+    """Return the edit that a restart of the network only applied."""
+    action = trigger.action if trigger else None
+    if action is None or action.verb is not Verb.RESTART or action.resource is None:
+        return None
+    edits = (other for other in found if other.action.node == action.node and is_network_edit(other.action))
+    return next(edits, None) if action.resource.name == NETWORKING else None
 
 
 def _corrected_first(candidates: Sequence[CandidateChange], correction: Action | None) -> list[CandidateChange]:
@@ -121,6 +135,15 @@ class _TriggerSearch:
         by_target = group_by_key(((action.resource, action.part if action.guest else ""), action) for action in done)
         for *_, last in by_target.values():
             yield from self._as_trigger(last)
+        if self._test.has_lost_connection:
+            yield from self._find_network_edits(recent)
+
+    def _find_network_edits(self, recent: Sequence[Action]) -> Iterator[Trigger]:
+        """Yield the edit with which the network of each node changed, if a connection was missed at once."""
+        for actions in group_by_key((action.node, action) for action in recent).values():
+            edit = find_applied_edit(actions, self._failed_us - _NOTICED_US)
+            if edit and self._test.bearing_of(edit) >= Bearing.NEEDED:
+                yield Trigger(edit)
 
     def _as_trigger(self, action: Action) -> Iterator[Trigger]:
         bearing = self._test.bearing_of(action)
@@ -133,7 +156,9 @@ class _TriggerSearch:
             is_immediate = self._failed_us - action.at.us <= _IMMEDIATE_US
             is_certain = bearing is Bearing.DIRECT or self._is_subject(action) or is_immediate
             yield Trigger(action, is_certain, is_interruption=bearing is Bearing.NEEDED)
-        elif is_untried and action.verb in _EDITS and self._is_edit_in_error(action):
+        elif (is_untried and action.verb in _EDITS and self._is_edit_in_error(action)) or (
+            is_untried and action.is_deletion and is_failed_start(self._root) and self._test.is_named(action)
+        ):
             yield Trigger(action)
 
     def _is_edit_in_error(self, edit: Action) -> bool:
