@@ -189,7 +189,11 @@ class BearingTest:
         operands = (name for name in action.operands if self._is_within_reach(name, action.node))
         is_quoted = self.is_in_error(action) or any(map(self._is_quoted, operands))
         is_needed = is_quoted or self.is_named(action) or self._sets_up(action, disruption)
-        return is_needed or self._frees_space(action) or self._is_of_failed_part(action) or self._reroutes(action)
+        return is_needed or self._is_of_failed_kind(action)
+
+    def _is_of_failed_kind(self, action: Action) -> bool:
+        """Return whether an action concerns the kind of thing that failed, although nothing names its resource."""
+        return self._frees_space(action) or self._is_of_failed_part(action) or self._reroutes(action)
 
     def _reroutes(self, action: Action) -> bool:
         """Return whether a command changed the network of a node that lost a connection."""

@@ -33,11 +33,15 @@ def _find_blocks(view: TimelineIndex, node: str, firewall: HostFirewall) -> Iter
     """Yield what drops the last users of the web interface and of SSH, and the corosync traffic of each peer."""
     clients = last_web_clients(view, node)
     logins = (login for login in reversed(find_logins(view)) if login.node == node)
-    admin = next(filter(None, (parse_network(login.address) for login in logins)), None)
+    admin = next((network for login in logins if (network := parse_network(login.address))), None)
     usual = admin or subnet_of_name(view, node) or _EVERYBODY
     yield firewall.find_block(clients.network if clients and not clients.is_local else usual, WEB_PORT)
     yield firewall.find_block(usual, SSH_PORT)
+    yield from _find_corosync_drops(view, node, firewall)
+
+
+def _find_corosync_drops(view: TimelineIndex, node: str, firewall: HostFirewall) -> Iterator[FirewallLine]:
     addresses = (address for member in view.members if member.name != node for address in member.addresses)
-    for peer in filter(None, map(parse_network, addresses)):
+    for peer in (network for address in addresses if (network := parse_network(address))):
         rules = (firewall.find_rule(peer, _COROSYNC_PORT, "udp", direction=direction) for direction in ("IN", "OUT"))
         yield from (rule for rule in rules if rule and rule.row["action"] != "ACCEPT")

@@ -64,10 +64,7 @@ def find_origin(
     search = _TriggerSearch(index, root, failed.us)
     candidates = [known for known in candidates if not search.is_bystander(known)]
     correction, undone = search.find_correction(response)
-    found = [*search.find_explanations(), *undone]
-    trigger = max(found, key=lambda one: (one.is_certain, one.action.at.us), default=None)
-    if root.rule not in _LOST_BY_ANY_RESTART:
-        trigger = _edit_behind(trigger, found) or trigger
+    trigger = _choose_trigger([*search.find_explanations(), *undone], root)
     causes = (known for known in candidates if known.role is ChangeRole.CAUSE and known.failure.id == root.id)
     cause = next(causes, None)
     if cause and not _supersedes(trigger, cause):
@@ -77,13 +74,16 @@ def find_origin(
     return Origin(trigger, correction, _with_trigger(_corrected_first(candidates, correction), root, trigger.action))
 
 
-def _edit_behind(trigger: Trigger | None, found: Sequence[Trigger]) -> Trigger | None:
-    """Return the edit that a restart of the network only applied."""
-    action = trigger.action if trigger else None
-    if action is None or action.verb is not Verb.RESTART or action.resource is None:
-        return None
+def _choose_trigger(found: Sequence[Trigger], root: Finding) -> Trigger | None:
+    """Return the last of the most certain triggers. A restart of the network gives way to the edit that it applied."""
+    last = max(found, key=lambda one: (one.is_certain, one.action.at.us), default=None)
+    if last is None or root.rule in _LOST_BY_ANY_RESTART:
+        return last
+    action = last.action
+    if action.verb is not Verb.RESTART or action.resource != Resource(ResourceKind.SERVICE, NETWORKING, action.node):
+        return last
     edits = (other for other in found if other.action.node == action.node and is_network_edit(other.action))
-    return next(edits, None) if action.resource.name == NETWORKING else None
+    return next(edits, last)
 
 
 def _corrected_first(candidates: Sequence[CandidateChange], correction: Action | None) -> list[CandidateChange]:
