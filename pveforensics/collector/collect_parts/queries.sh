@@ -35,6 +35,7 @@ guest_queries() {
     query run id-ranges 10
     [ ! -d sys/bus/pci/devices ] || query run pci-devices 10
     [ ! -d sys/bus/usb/devices ] || query run usb-devices 10
+    [ ! -d sys/block ] || query run block-devices 10
     query run inodes 10
     query run referenced-paths 20
     query run container-states 10 lxc-start

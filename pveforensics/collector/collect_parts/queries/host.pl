@@ -54,6 +54,29 @@ sub query_pci_devices {
     }
 }
 
+# Return the dataset of each device that a link below a directory of /dev/zvol points to.
+sub datasets_by_device {
+    my ($directory) = @_;
+    my @paths = map { "$directory/$_" } names_in($directory);
+    return map { -l $_ ? (base_name(readlink $_) => s{^dev/zvol/}{}r) : datasets_by_device($_) } @paths;
+}
+
+# The kernel logs these devices only by a number. None of them is opened, so a hung storage does not block this.
+sub query_block_devices {
+    my %datasets = datasets_by_device('dev/zvol');
+    for my $device (grep { /^(?:dm-|loop|zd|rbd)\d+$/ } names_in('sys/block')) {
+        my $rbd = $device =~ /^rbd(\d+)/ ? "sys/bus/rbd/devices/$1" : '';
+        row(
+            dev => $device,
+            mapped => first_line("sys/block/$device/dm/name"),
+            below => join(' ', names_in("sys/block/$device/slaves")),
+            path => first_line("sys/block/$device/loop/backing_file"),
+            dataset => $datasets{$device},
+            $rbd ? (pool => first_line("$rbd/pool"), image => first_line("$rbd/name")) : (),
+        );
+    }
+}
+
 sub query_host_capacity {
     my @lines = lines_of('proc/cpuinfo') or die "/proc/cpuinfo cannot be read\n";
     my %cpu = map { /^(vendor_id|flags)\s*: (.*)/ } @lines;
