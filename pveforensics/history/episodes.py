@@ -17,6 +17,10 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, is_still_
 _SECONDS_OF = {"min": 60, "h": 3600, "day": 86_400, "week": 7 * 86_400, "month": 30 * 86_400, "year": 365 * 86_400}
 _AGE = LazyPattern(rf"(\d{{1,3}}) ?({'|'.join(_SECONDS_OF)})")
 
+_HUNG_TASK_REPORTS = 10
+_HUNG_TASK_CHECK_US = 125 * SECOND
+"""By default, the kernel looks for hung tasks about every two minutes, and reports ten of them in one boot."""
+
 _BEFORE_REQUEST_US = 30 * SECOND
 """Whoever shuts a node down may stop something else just before."""
 
@@ -33,10 +37,12 @@ class Episode(Struct):
     fields: dict[str, str] = field(default_factory=dict)
     evidence: list[Evidence] = field(default_factory=list)
     signatures: set[str] = field(default_factory=set)
+    last_kind: str = ""
 
     def add(self, at: Instant | None, event: Event) -> None:
         """Count one more message, and cite it if it is among the first, is of a new kind, or is the latest."""
         self.count += event.count
+        self.last_kind = event.kind
         last = event.last or at
         if last is not None and (self.last is None or last.us > self.last.us):
             self.last = last
@@ -157,6 +163,15 @@ def _time_of_status(view: TimelineIndex, node: str, row: Mapping[str, str]) -> I
     return since.plus(int(amount) * _SECONDS_OF[unit])
 
 
+def _are_hung_tasks_muted(view: TimelineIndex, node: str, last: Instant) -> bool:
+    """Return whether the kernel had used up its reports of hung tasks by its next check. Older kernels do not say so."""
+    boot = view.boot_at(node, last)
+    span = boot.start.us if boot and boot.start else 0, last.us + _HUNG_TASK_CHECK_US
+    reports = view.events_between(node, *span, "hung_task")[-_HUNG_TASK_REPORTS:]
+    is_announced = bool(view.events_between(node, *span, "kernel.hung_task_limit"))
+    return is_announced or sum(event.count for _, event in reports) >= _HUNG_TASK_REPORTS
+
+
 class NodeEpisodes(Struct):
     """Collects the episodes of one node while its log is read.
 
@@ -235,7 +250,8 @@ class NodeEpisodes(Struct):
         """
         last, quiet_us = self.going_on[key].last, self.going_on[key].quiet_us
         if last is not None and self.view.covered(self.node, last, last.plus(quiet_us / SECOND)):
-            self._close(key, last, ClosedBy.QUIET)
+            is_muted = self.going_on[key].last_kind == "hung_task" and _are_hung_tasks_muted(self.view, self.node, last)
+            self._close(key, last, ClosedBy.LAST_MESSAGE if is_muted else ClosedBy.QUIET)
         else:
             end = boot_end_after(self.view, self.node, last)
             watched_until = end or _end_of_observation(self.view, self.node, self.going_on[key])
