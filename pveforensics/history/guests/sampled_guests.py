@@ -219,7 +219,7 @@ class SampledGuest:
             lines = (*death.evidence[:1], *lines)
         elif gap.stopped is None:
             return None
-        elif reboot := self._reboot_at(gap.stopped.at):
+        elif reboot := self._reboot_at(gap.stopped.at) or self._reboot_before(gap.stopped.at, gap):
             fields |= {"state": "stopped", "start_basis": "sampled", "planned": "yes", "request": "reboot"}
             fields |= {"node_after": node, "closed_by": ClosedBy.STARTED, "end_basis": "start_logged"}
             return Interval(f"guest:{self._guest}", "down", reboot.at, reboot.end, fields, (*reboot.evidence, *lines))
@@ -237,6 +237,14 @@ class SampledGuest:
         tasks = requests_between(self._view, self._guest, stopped.us - _SAMPLE_HOLDS_US, stopped.us + _STAMP_US)
         reboots = (task for task in tasks if task.type == "vzreboot" and task.has_succeeded)
         return next((task for task in reboots if task.end and stopped.us <= task.end.us), None)
+
+    def _reboot_before(self, stopped: Instant, gap: _SampleBreak) -> GuestRequest | None:
+        """Return the reboot that precedes a single sample without CPU usage. It resets the counter of a container."""
+        poll_s = stopped.seconds_since(gap.before.at)
+        if gap.after is None or round(gap.after.at.seconds_since(stopped) / max(poll_s, 1)) > 1:
+            return None
+        tasks = requests_between(self._view, self._guest, gap.before.at.us, stopped.us)
+        return next((task for task in tasks if task.type == "vzreboot" and task.has_succeeded and task.end), None)
 
     def _ended_by(self, down: Interval, start: Instant, running: MetricSample) -> Interval:
         """End a downtime at the start task that precedes a sample of the running guest, or else at that sample."""
