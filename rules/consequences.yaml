@@ -790,6 +790,30 @@
   after_recovery: 7d
   because: a thin pool that runs out of space can be left with metadata that needs a repair
 
+- causes: storage_failure
+  effects: storage_failure
+  cause_rules: [thin-pool-full, thin-pool-metadata, thin-pool-damaged, share-full, nas-, iscsi-lost, san-lost, pool-suspended]
+  effect_rules: filesystem-damaged
+  shared: guest
+  within: 1m
+  because: the kernel stops a file system when the storage below it fails a write
+
+- causes: storage_failure
+  effects: task_failure
+  cause_rules: [filesystem-damaged, thin-pool-damaged]
+  effect_rules: [guest-start, container-start, container-mount]
+  shared: guest
+  within: 1m
+  because: a guest cannot start without write access to its disks
+
+- causes: service_failure
+  effects: stuck_lock
+  cause_rules: pmxcfs-blocked
+  effect_rules: cfs-lock
+  shared: same
+  within: 1m
+  because: a cluster lock is a directory in /etc/pve, which a blocked pmxcfs cannot create
+
 - causes: clock_jump
   cause_rules: clock-stepped
   effects: [fencing, near_miss]

@@ -255,13 +255,13 @@ states:
     unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar emptied_at_boot option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes unapplied, shown_by: guest_config}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up hung_backup guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up hung_backup writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
     without_inodes: {fields: storage mount, shown_by: inodes}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     still_full: {fields: storage percent, shown_by: pvesm_status}
-    unmounted: {fields: storage path mount mount_known, shown_by: df}
+    unmounted: {fields: storage path mount mount_known closed_by, shown_by: df}
 
   memory:
     exhausted: {fields: comm pid scope numa guest place unit asked victim limit limit_unit dated has_zfs}
@@ -281,11 +281,11 @@ states:
     damaged: {fields: card errors packets percent, shown_by: interface_counters}
 
   filesystem:
-    full: {fields: path count closed_by}
-    damaged: {fields: dev how condition count closed_by guests lying guest_io mount storages}
+    full: {fields: path ids count closed_by}
+    damaged: {fields: dev listed_as owner volume ids place unchecked how condition count closed_by guests lying guest_io mount storages}
 
   disk:
-    failing: {fields: dev count lost remote phase pool together closed_by path port zfs_name osds guests lying guest_io mount storages}
+    failing: {fields: dev count lost remote phase pool together closed_by path port zfs_name osds writing guests lying guest_io mount storages}
     unhealthy: {fields: dev how detail serial count closed_by path port osds}
     failing_together: {fields: dev devs number count closed_by}
 
@@ -304,7 +304,8 @@ states:
 
   ceph:
     unhealthy: {fields: how detail who effect is_serving stopped absent_monitors lost lost_names lost_unit flags noout_of only_noout_of ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds osds_down hosts_down mons_down mons episode spells guests lying storages}
-    blocked: {fields: episode closed_by guests guest_io}
+    blocked: {fields: episode closed_by guests guest_io writing}
+    stalled: {fields: episode closed_by guests ids}
     nearfull: {fields: episode}
     without_spare: {fields: pool size type, shown_by: ceph_pools pveceph_pools}
     skewed: {fields: detail who count closed_by}
@@ -315,6 +316,7 @@ states:
   backup:
     aborted: {fields: how guest interrupted skipped skipped_count pending mode disruptive_mode target, start_is_bound: true}
     not_run: {fields: backup_job schedule scheduler target guest pending mode disruptive_mode missed cause oldest age, shown_by: jobs_cfg, start_is_bound: true}
+    missed: {fields: backup_job schedule scheduler target guest pending mode disruptive_mode missed cause oldest age, shown_by: jobs_cfg}
     outdated: {fields: guests age disabled, shown_by: jobs_cfg}
 
   task:

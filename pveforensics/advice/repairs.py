@@ -31,6 +31,7 @@ from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_do
 from pveforensics.advice.states.leftovers import find_leftovers
 from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import guard_facts
+from pveforensics.advice.states.storage_leftovers import find_storage_leftovers
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
 from pveforensics.advice.unreachable_nodes import require_access
 from pveforensics.common.grouping import group_by_key
@@ -79,6 +80,7 @@ class RepairPlanner:
         is_data_at_risk = any(protects_data(need, self._procedures[need.procedure]) for need in needs)
         is_safe = len(notes) == len(case.notes) and not is_data_at_risk
         needs += attempt(notes, (), find_leftovers, context, needs, loss=_LOSS) if is_safe else ()
+        needs += attempt(notes, (), find_storage_leftovers, context, loss=_LOSS)
         needs = combine_needs(_complete(needs, context), self._corrections)
         needs = list(add_storage_checks(needs, needs, context))
         starts = add_storage_checks(_complete(starts, context), needs, context)

@@ -51,7 +51,7 @@ from pveforensics.history.nodes import (
     services,
     statistics,
 )
-from pveforensics.history.storage import ceph, ceph_settings, damaged_data, disks, storages
+from pveforensics.history.storage import ceph, ceph_settings, damaged_data, disks, file_systems, storages
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
@@ -88,6 +88,7 @@ TRACKERS = (
     ceph_settings.track_fragile_pools,
     disks.track,
     damaged_data.track,
+    file_systems.track,
     devices.track,
     failed_tasks.track,
     replication.track,

@@ -30,13 +30,16 @@ _SUBJECTS = {
     Aspect.WORK: "service:{name}@{node}",
     Aspect.STORAGE: "storage:{name}@{node}",
     Aspect.SPACE: "storage:{name}@{node}",
+    Aspect.IO: "storage:{name}@{node}",
+    Aspect.WRITABLE: "filesystem:{name}@{node}",
+    Aspect.PROCESSES: "{name}",
     Aspect.JOB: "replication:{name}",
     Aspect.BACKUP: "backup:{name}",
     Aspect.BACKUPS: "backup:node:{node}",
     Aspect.UNLOCKED: "lock:{name}",
 }
 _CONDITIONS = {(Aspect.SPACE, Effect.FAILING): "full", (Aspect.PRESENT, Effect.UNREACHABLE): "left_cluster"}
-_OF_GUESTS = (Aspect.RUNNING, Aspect.UNPAUSED, Aspect.REACHABLE)
+_OF_GUESTS = (Aspect.RUNNING, Aspect.UNPAUSED, Aspect.REACHABLE, Aspect.WRITABLE)
 """The downtime table has these outages of guests, so that both tables agree."""
 _RESTART_S = 5  # Corosync restarts within this time, which nothing notices.
 _PLANNED_SUBJECTS = {NodeState.SHUT_DOWN: "node", NodeState.CLUSTER_STOPPED: "quorum"}

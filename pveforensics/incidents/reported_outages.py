@@ -193,7 +193,11 @@ def _capabilities_on_node(failure: Finding, node: str) -> Iterator[Capability]:
     }
     yield from (Capability(aspect, node=node) for aspect, fits in unnamed.items() if fits)
     for name in failure.storages if failure.class_ == "storage_failure" else ():
-        yield from (Capability(aspect, name, node) for aspect in (Aspect.STORAGE, Aspect.SPACE))
+        yield from (Capability(aspect, name, node) for aspect in (Aspect.STORAGE, Aspect.SPACE, Aspect.IO))
+    if failure.class_ == "resource_exhaustion":
+        yield from (Capability(Aspect.SPACE, name, node) for name in failure.storages)
+    if failure.is_about("ceph"):
+        yield Capability(Aspect.IO, "ceph", node)
     if failure.is_about("service"):
         yield from (Capability(aspect, failure.subject_name, node) for aspect in (Aspect.SERVICE, Aspect.WORK))
 

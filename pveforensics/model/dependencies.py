@@ -33,6 +33,7 @@ class ResourceKind(StrEnum):
     SETTING = "setting"
     STORAGE = "storage"
     POOL = "pool"
+    CEPH_POOL = "ceph_pool"
     DATASET = "dataset"
     THIN_POOL = "thinpool"
     VOLUME_GROUP = "vg"

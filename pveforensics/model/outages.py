@@ -51,6 +51,12 @@ class Aspect(StrEnum):
     REPLICATION = "replication"
     STORAGE = "storage"
     SPACE = "space"
+    IO = "io"
+    """A storage completes reads and writes. A full pool and a read-only directory are still listed as active."""
+    WRITABLE = "writable"
+    """The file system of a container, or one of a node that holds no storage, accepts writes."""
+    PROCESSES = "processes"
+    """No process of a container has been killed since its start."""
     POOL = "pool"
     SYSTEM_DISK = "system-disk"
     SERVICE = "service"
@@ -70,6 +76,7 @@ class Aspect(StrEnum):
 
 
 _KINDS_OF_NAMED = {
+    Aspect.IO: ResourceKind.STORAGE,
     Aspect.JOB: ResourceKind.JOB,
     Aspect.POOL: ResourceKind.POOL,
     Aspect.SERVICE: ResourceKind.SERVICE,
@@ -110,6 +117,8 @@ class Capability(Struct, frozen=True, gc=False):
             return Resource(_KINDS_OF_NAMED[self.aspect], self.name, self.node)
         if self.aspect in _UNITS:
             return Resource(ResourceKind.SERVICE, _UNITS[self.aspect], self.node)
+        if self.aspect is Aspect.WRITABLE and self.node:
+            return Resource(ResourceKind.MOUNT, self.name, self.node)
         if self.aspect is Aspect.LOGIN:
             return Resource(ResourceKind.FUNCTION, "login", self.node)
         if guest := _GUEST.search(self.name):

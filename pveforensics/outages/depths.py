@@ -9,6 +9,9 @@ _OF_ASPECTS = {
     Aspect.PMXCFS: Depth.PMXCFS,
     Aspect.STORAGE: Depth.STORAGE,
     Aspect.SPACE: Depth.STORAGE,
+    Aspect.IO: Depth.STORAGE,
+    Aspect.WRITABLE: Depth.STORAGE,
+    Aspect.PROCESSES: Depth.GUEST,
     Aspect.UNLOCKED: Depth.LOCK,
     Aspect.RUNNING: Depth.GUEST,
     Aspect.UNPAUSED: Depth.GUEST,
@@ -36,6 +39,8 @@ def depth_of(capability: Capability) -> Depth | None:
             return Depth.UPLINK
         case Aspect.STORAGE if not capability.node:
             return None  # Each node has an outage of its own.
+        case Aspect.WRITABLE if not capability.node:
+            return Depth.GUEST
         case Aspect.SERVICE if capability.name == "pve-cluster":
             return Depth.PMXCFS
     return _OF_ASPECTS.get(capability.aspect)

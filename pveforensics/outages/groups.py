@@ -96,10 +96,10 @@ def _uses_storage(failure: Observation, storage: Capability, history: History) -
     effect = failure.capability
     if effect.aspect is Aspect.BACKUP:
         return effect.name == f"{effect.resource.name}:{storage.name}"
-    if effect.aspect in (Aspect.RUNNING, Aspect.UNPAUSED):
+    if effect.aspect in (Aspect.RUNNING, Aspect.UNPAUSED, Aspect.WRITABLE):
         return storage.name in (history.storages_at(effect.name, failure.at) or ())
     # pvestatd and the workers of the API wait for a storage that does not answer. A full one answers at once.
-    return effect.aspect in (Aspect.WORK, Aspect.WEB) and storage.aspect is Aspect.STORAGE
+    return effect.aspect in (Aspect.WORK, Aspect.WEB) and storage.aspect in (Aspect.STORAGE, Aspect.IO)
 
 
 def _simultaneous_pairs(outages: Sequence[Outage]) -> Iterator[tuple[Outage, Outage]]:

@@ -8,9 +8,11 @@ from pveforensics.model import History
 from pveforensics.model.outages import Observation
 from pveforensics.outages.fold import fold_outages, observe_history
 from pveforensics.outages.observers.clients import observe_clients
+from pveforensics.outages.observers.hung_backups import observe_hung_backups
 from pveforensics.outages.observers.jobs import observe_jobs
 from pveforensics.outages.observers.logins import observe_logins
 from pveforensics.outages.observers.logs import observe_backups, observe_ha, observe_tasks, observe_units
+from pveforensics.outages.observers.memory import observe_killed_processes
 from pveforensics.outages.observers.output import observe_output
 from pveforensics.outages.observers.pauses import observe_pauses
 from pveforensics.outages.observers.recorder import observe_recorder
@@ -18,6 +20,7 @@ from pveforensics.outages.observers.samples import observe_samples
 from pveforensics.outages.observers.start_page import observe_start_page
 from pveforensics.outages.observers.storages import observe_storages, observe_unmounted_shares
 from pveforensics.outages.observers.uplinks import observe_uplinks
+from pveforensics.outages.observers.writes import observe_writes
 from pveforensics.outages.views import close_failed_jobs, states_of_outages
 
 OBSERVERS = (
@@ -27,6 +30,9 @@ OBSERVERS = (
     observe_backups,
     observe_storages,
     observe_unmounted_shares,
+    observe_writes,
+    observe_killed_processes,
+    observe_hung_backups,
     observe_jobs,
     observe_samples,
     observe_uplinks,

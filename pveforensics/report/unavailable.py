@@ -23,6 +23,7 @@ _LABELS = {
     "qdevice": ("QDevice for {names}",) * 2,
     "web": ("Web interface of {names}",) * 2,
     "storage": ("Storage {names} on {nodes}", "Storages {names} on {nodes}"),
+    "filesystem": ("File system {names} on {nodes}", "File systems {names} on {nodes}"),
     "service": ("Service {names} on {nodes}", "Services {names} on {nodes}"),
     "replication": ("Replication job {names}", "Replication jobs {names}"),
     "backup": ("Backup of {names}", "Backups of {names}"),

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
+from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.copies_of_etc_pve import written_files
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Cluster, Member
@@ -10,8 +11,8 @@ from pveforensics.setup.backup_scopes import BackupJob
 from pveforensics.setup.basis import Basis, Dated, date_by_file
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import network_of
+from pveforensics.setup.dependencies.block_devices import disk_resource, logical_volume_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
-from pveforensics.setup.dependencies.disks import disk_resource
 from pveforensics.setup.dependencies.jobs import backup_jobs
 from pveforensics.setup.dependencies.network_users import is_spare_interface, networks_above
 from pveforensics.setup.earlier.guests import (
@@ -189,6 +190,12 @@ class Setup:
     def disk_named(self, node: str, device: str) -> Resource:
         """Return the resource of a block device that the kernel names, such as `dm-1`."""
         return disk_resource(self._view, node, device)
+
+    def thin_pool_numbered(self, node: str, number: str, at: Instant | None) -> str:
+        """Return a name such as `pve/data` for `252:4`, or nothing. A listing holds only for its own boot."""
+        device = self.disk_named(node, f"dm-{number.partition(':')[2]}")
+        is_listed = device.name.endswith("-tpool") and boot_end_after(self._view, node, at) is None
+        return logical_volume_of(device) if is_listed else ""
 
     def is_local_disk(self, node: str, device: str, at: Instant | None) -> Dated[bool]:
         """Return whether a block device was built into its node. Each boot may give its name to another one."""

@@ -31,6 +31,7 @@ _WORKING_AGAIN = {
     Aspect.BACKUPS: "A backup on {} had succeeded",
     Aspect.TASK: "The same task of {} had succeeded",
     Aspect.REPLICATION: "Replication of {} was working again",
+    Aspect.PROCESSES: "{} had been restarted",
     Aspect.SPACE: "{} had free space again",
     Aspect.SYSTEM_DISK: "The root file system of {} had free space again",
     Aspect.QUORUM: "{} had quorum again",

@@ -412,7 +412,8 @@ def _why_start_is_inferred(finding: Finding, at: Instant, *, has_line: bool) -> 
     if finding.staggered or at.meaning is Meaning.TASK_START:
         return ""
     # Task lists and task logs state when a task failed, but the cited line often has no timestamp of its own.
-    is_stated = has_line or (finding.class_ == "task_failure" and at == finding.end)
+    is_task = finding.class_ == "task_failure" and finding.course is not Course.FAULT
+    is_stated = has_line or (is_task and at == finding.end)
     return "" if is_stated and not at.is_approximate else _APPROXIMATE
 
 

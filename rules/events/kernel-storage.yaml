@@ -84,6 +84,54 @@
         files: '61234/1048576'
   not:
     - 'Mar 14 02:20:42 alpha systemd-fsck[388]: /dev/mapper/pve-root: recovering journal'
+- id: ext4.mounted
+  kind: filesystem.mounted
+  routine: true
+  says: An ext4 file system was mounted, remounted or unmounted. Containers do this at each start and stop.
+  program: [kernel]
+  match: 'EXT4-fs \((?P<dev>[^)]+)\): (?P<what>mounted filesystem|unmounting filesystem|re-mounted)(?: (?P<uuid>[0-9a-f-]{36}))?(?: r/w| with |\.)'
+  versions: all
+  source: 'torvalds/linux:fs/ext4/super.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:20:42 alpha kernel: EXT4-fs (dm-8): mounted filesystem 0b1e6c52-7dc8-4e7f-8f2b-b81127a773bd r/w with ordered data mode. Quota mode: none.'
+      fields:
+        dev: 'dm-8'
+        what: 'mounted filesystem'
+        uuid: '0b1e6c52-7dc8-4e7f-8f2b-b81127a773bd'
+  not:
+    - 'Mar 14 02:20:42 alpha kernel: EXT4-fs (dm-10): mounted filesystem 0b1e6c52-7dc8-4e7f-8f2b-b81127a773bd ro without journal. Quota mode: none.'
+- id: xfs.mounted
+  kind: filesystem.mounted
+  routine: true
+  says: An XFS file system was mounted or unmounted.
+  program: [kernel]
+  match: 'XFS \((?P<dev>[^)]+)\): (?P<what>Mounting V\d Filesystem|Ending clean mount|Unmounting Filesystem)(?: (?P<uuid>[0-9a-f-]{36}))?'
+  versions: all
+  source: 'torvalds/linux:fs/xfs/xfs_log.c, xfs_super.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:20:42 alpha kernel: XFS (sdb1): Ending clean mount'
+      fields:
+        dev: 'sdb1'
+        what: 'Ending clean mount'
+  not:
+    - 'Mar 14 02:20:42 alpha kernel: XFS (sdb1): log mount failed'
+- id: thin-monitored
+  kind: storage.thin_active
+  routine: true
+  says: LVM began to monitor a thin pool, as it does whenever it activates or changes the pool.
+  program: [dmeventd, lvm]
+  match: '^Monitoring thin pool (?P<pool>\S+)\.$'
+  versions: all
+  source: 'lvmteam/lvm2:daemons/dmeventd/plugins/thin/dmeventd_thin.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:20:42 alpha dmeventd[470]: Monitoring thin pool pve-data-tpool.'
+      fields:
+        pool: 'pve-data-tpool'
+  not:
+    - 'Mar 14 02:20:42 alpha dmeventd[470]: No longer monitoring thin pool pve-data-tpool.'
 - id: zfs.suspended
   kind: zfs_pool_suspended
   says: A ZFS pool was suspended after an uncorrectable I/O failure. All I/O to the pool is blocked.

@@ -15,7 +15,7 @@ from pveforensics.advice.states.storage_facts import (
 )
 from pveforensics.model import StepMatch
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.setup.dependencies.disks import disk_resource
+from pveforensics.setup.dependencies.block_devices import disk_resource
 
 _SYSTEM_MOUNTS = frozenset({"/", "/usr", "/var", "/var/log"})
 
@@ -26,8 +26,12 @@ def find_read_only_file_systems(context: StateContext) -> Iterator[Need]:
     for fault, findings in open_faults(context, "filesystem-damaged"):
         if fault.fields["how"] not in ("readonly", "stopped"):
             continue
+        if (owner := fault.fields["owner"]).startswith("ct:"):
+            of_guest: RepairFacts = {"node": fault.node, "name": owner, "vmid": owner.removeprefix("ct:")}
+            yield Need("container-read-only", owner, of_guest, findings, guests=[owner])
+            continue
         device = _path_of(context, fault)
-        mount = _mount_of(context, fault.node, device)
+        mount = _mount_of(context, fault.node, device) if fault.fields["listed_as"] else {}
         path = mount.get("mount", "")
         with_files = users_of_mount(context, fault.node, path, ResourceKind.GUEST)
         users = sorted({*fault.fields.get("guests", "").split(), *with_files})
@@ -45,10 +49,10 @@ def find_read_only_file_systems(context: StateContext) -> Iterator[Need]:
 
 
 def _path_of(context: StateContext, fault: StepMatch) -> str:
-    """Return the path of the device. The field `mount` is set only if command output is from the boot of the fault."""
+    """Return the path of the device. The field `listed_as` is set only if its present name is known."""
     name = fault.fields["dev"]
-    if fault.fields.get("mount"):
-        name = disk_resource(context.view, fault.node, name).name
+    if fault.fields["mount"] and fault.fields["listed_as"]:
+        name = disk_resource(context.view, fault.node, fault.fields["listed_as"]).name
     return f"/dev/{name}"
 
 

@@ -211,7 +211,7 @@ def _disabled_backup_jobs(context: StateContext) -> Iterator[_Override]:
     jobs = {name: job for name, job in sections_of(context.view, "jobs_cfg").rows.items() if job["_type"] == "vzdump"}
     storages = [job["storage"] for job in jobs.values()]
     for name, job in jobs.items():
-        if job["enabled"] != "0":
+        if job["enabled"] != "0" or _has_filled_system_disk(context, job["storage"]):
             continue
         is_sole_writer = storages.count(job["storage"]) == 1
         was_in_use = len(jobs) == 1 or (is_sole_writer and _was_written_before(context, job["storage"], edited))
@@ -221,6 +221,11 @@ def _disabled_backup_jobs(context: StateContext) -> Iterator[_Override]:
         guests = context.configuration.guests.values()
         included = (guest.sid for guest in guests if scope.selects(context.view, guest.vmid, guest.node))
         yield _Override("leftover-backup-job", name, at, {"job": name}, [scope.storage, *included])
+
+
+def _has_filled_system_disk(context: StateContext, storage: str) -> bool:
+    """Return whether backups to a storage went to the root file system, as they would again."""
+    return any(each.rule == "backups-on-system-disk" and storage in each.storages for each in context.case.findings)
 
 
 def _was_written_before(context: StateContext, storage: str, at: Instant | None) -> bool:

@@ -36,7 +36,7 @@ def find_failed_services(context: StateContext) -> Iterator[Need]:
     by_node = group_by_key((node, failure) for failure in _failures_of_units(context) for node in failure.nodes)
     without_watchdog = {node for each in context.open_findings("watchdog-not-available") for node in each.nodes}
     # The repair of such a file system reboots the node. Until then, a pmxcfs that was stopped cannot start again.
-    read_only = {need.facts["node"] for need in find_read_only_file_systems(context) if need.facts["is_system"]}
+    read_only = {need.facts["node"] for need in find_read_only_file_systems(context) if need.facts.get("is_system")}
     for node, of_node in by_node.items():
         # HA cannot start without the device. The remedies of that finding free it first, and then start these units.
         waits_for_watchdog = node in without_watchdog and _HA_UNITS.issuperset(map(_unit_of_finding, of_node))

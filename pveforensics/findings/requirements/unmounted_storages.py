@@ -1,17 +1,23 @@
 """Detects backups that filled the root file system because nothing was mounted at their storage's directory."""
 
+import math
 import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.storage.sampled_storages import find_exhaustion
 from pveforensics.index.by_node import group_neighbours
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event, Evidence, Interval, Snapshot
+from pveforensics.metrics.samples import MetricSubject, Quantity
+from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot, cite_sample
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.timebase import DAY, Instant
+from pveforensics.timebase import DAY, FOREVER_US, Instant
 
+_SAMPLED_WITHIN_S = 120
 _STORAGE = LazyPattern(r"--storage[ =](?P<id>[\w.-]+)")
 _NO_SPACE = LazyPattern(r"no space left|disk is full", re.IGNORECASE)
 
@@ -24,7 +30,7 @@ class _FullDisk(NamedTuple):
     line: Evidence
 
 
-def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interval]) -> Iterator[Interval]:
+def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield the `unmounted` state of `storage:<id>@<node>` if a backup filled the root file system.
 
     This happens if a directory storage is meant to be a manual mount, but nothing is mounted there. Three things must
@@ -41,7 +47,7 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
         since, job, line = full_disk
         path = storage.mounted_by_hand
         mount = _mount_point_of(view, node, path)
-        if proof := _find_proof(view, node, mount or path, since):
+        if proof := _find_proof(view, node, mount or path, since) or _sample_of_root(view, node, storage.id, since):
             fields = {
                 "storage": storage.id,
                 "path": path,
@@ -49,7 +55,29 @@ def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interva
                 "mount_known": "yes" if mount else "no",
             }
             evidence = distinct_lines(line, *job.evidence[:1], proof, storage.evidence)
-            yield Interval(f"storage:{storage.id}@{node}", "unmounted", since, None, fields, evidence)
+            stray = Interval(f"storage:{storage.id}@{node}", "unmounted", since, None, fields, evidence)
+            yield _until_space_was_freed(stray, since, intervals)
+
+
+def _until_space_was_freed(stray: Interval, since: Instant, intervals: Sequence[Interval]) -> Interval:
+    """End the state with the last lack of space on its node, if that is shown to be over."""
+    own = (full for full in intervals if full.qualified_state == "filesystem.full" and full.node == stray.node)
+    last = max(own, key=lambda full: full.end.us if full.end else FOREVER_US, default=None)
+    if last is None or last.end is None or last.end < since or last.fields["closed_by"] != ClosedBy.BACK:
+        return stray
+    fields = {**stray.fields, "closed_by": ClosedBy.BACK}
+    return replace(stray, end=last.end, fields=fields, evidence=(*stray.evidence, *last.evidence[-1:]))
+
+
+def _sample_of_root(view: TimelineIndex, node: str, storage: str, at: Instant) -> Evidence | None:
+    """Return a sample in which a full storage has the size of the root file system. It holds after a later mount, too."""
+    store, until = view.timeline.metric_store, at.plus(_SAMPLED_WITHIN_S)
+    own = find_exhaustion(store, MetricSubject("storage", storage, node), None, until)
+    root = find_exhaustion(store, MetricSubject("node", node), None, until)
+    if own is None or root is None:
+        return None
+    is_same = math.isclose(own.last.values[Quantity.DISK_TOTAL], root.last.values[Quantity.DISK_TOTAL], rel_tol=1e-6)
+    return cite_sample(own.last, Quantity.DISK_USED, Quantity.DISK_TOTAL) if is_same else None
 
 
 def _mount_point_of(view: TimelineIndex, node: str, path: str) -> str:

@@ -39,6 +39,8 @@ _HA_ERRORS = ("crm_state_read_failed", "lrm_state_read_failed", "ha_unexpected_e
 _NO_PMXCFS = ("Connection refused", "Transport endpoint is not connected")
 HEALED = frozenset({"pmxcfs_sync_done", "pmxcfs_started", "pmxcfs_cluster_connect"})
 SETTLES_US = 3 * SECOND
+_QUIET_US = 2 * MINUTE
+"""The HA services work in rounds of 5 to 10 s, and those of the simulator in rounds of 20 s."""
 
 
 @remembered
@@ -60,8 +62,7 @@ def blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
             return episode.count >= 3 or episode.fields["sign"] in ALONE
         return (episode.count >= 3 and _outlasts_restart(episode)) or view.is_glimpse(node)
 
-    # The HA services work in rounds of 5 to 10 s, and those of the simulator in rounds of 20 s.
-    episodes = NodeEpisodes(view, node, 2 * MINUTE, is_grave=is_grave)
+    episodes = NodeEpisodes(view, node, _QUIET_US, is_grave=is_grave)
     subject = f"service:pve-cluster@{node}"
     for at, event in events_of_kinds(view, node, *SIGNS, *_HA_ERRORS, REFUSED, _WRITE_FAILED, *HEALED):
         if event.kind in HEALED:
@@ -76,11 +77,21 @@ def blocked_pmxcfs(view: TimelineIndex, node: str) -> list[Interval]:
                 episode.fields["sign"] = event.kind
             # After these errors, pmxcfs rejoins its peers only when it is restarted (pve-cluster:src/pmxcfs/dfsm.c,
             # dfsm_restartable).
-            if event.kind in ("pmxcfs_internal_error", "pmxcfs_version_error"):
+            if event.kind in ("pmxcfs_internal_error", "pmxcfs_version_error") or _has_stopped_writes(view, event):
                 episode.quiet_us = FOREVER_US
     _lapse_brief_refusals(episodes)
     _end_blockage_when_crm_acts(episodes, (subject, "blocked", "stuck"))
     return [_without_false_recovery(interval) for interval in episodes.close()]
+
+
+def _has_stopped_writes(view: TimelineIndex, error: Event) -> bool:
+    """Return whether pmxcfs failed to write its database, in a log that would show the restart that it then needs."""
+    is_failed_write = error.kind == "pmxcfs_db_error" and error.fields.get("op", "").endswith("transaction")
+    return (
+        is_failed_write
+        and error.at is not None
+        and view.covered(error.node, error.at, error.at.plus(_QUIET_US / SECOND))
+    )
 
 
 def _prolong_database_error(episodes: NodeEpisodes, key: tuple[str, ...], at: Instant | None, write: Event) -> None:

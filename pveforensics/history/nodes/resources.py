@@ -6,14 +6,18 @@ from collections.abc import Callable, Iterable, Mapping
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.span_index import open_span
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.jobs.tasks import PURPOSES, tasks_of_node
+from pveforensics.history.storage.sampled_storages import first_sample_with_less
 from pveforensics.index.by_node import for_every_node
 from pveforensics.index.sorted_times import line_times_of
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Event, Interval
+from pveforensics.metrics.samples import MetricSubject, Quantity
+from pveforensics.model import ClosedBy, Event, Interval, cite_sample
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.setup.dated import setup_of
-from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
 
 PRESSURE_US = 15 * MINUTE
 """journald flushes its caches every few minutes while memory is short, but also once or twice on a healthy node."""
@@ -301,4 +305,19 @@ def _full_file_systems(view: TimelineIndex, node: str) -> list[Interval]:
         if event.program.lower() == "pmxcfs" and not found:
             directory = "/var"
         episodes.add(at, event, f"filesystem:{directory}@{node}", "full", {"path": directory})
-    return episodes.close()
+    return [_until_space_was_freed(view, full) for full in episodes.close()]
+
+
+def _until_space_was_freed(view: TimelineIndex, full: Interval) -> Interval:
+    """End a full root file system with its first sample that has free space. Small writes can succeed before that."""
+    if full.start is None or full.fields["path"] not in ("root", "/var"):
+        return full
+    at, error = view.events_between(full.node, *open_span(full.start, full.end), "host.disk_full")[-1]
+    free = first_sample_with_less(view.timeline.metric_store, MetricSubject("node", full.node), error.last or at)
+    if free is None:
+        return full
+    users = setup_of(view).users_of(Resource(ResourceKind.MOUNT, "/", full.node), full.start).or_else(())
+    ids = " ".join(user.name for user in users if user.kind is ResourceKind.STORAGE)
+    fields = {**full.fields, "closed_by": ClosedBy.BACK, "ids": ids}
+    lines = (*full.evidence, cite_sample(free, Quantity.DISK_USED))
+    return replace(full, end=free.at.meant_as(Meaning.DETECTED), fields=fields, evidence=lines)

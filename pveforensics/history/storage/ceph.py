@@ -114,13 +114,16 @@ def _health_of(view: TimelineIndex, node: str) -> Iterator[HealthAccount]:
 
 
 def _phases_of(blocking_spells: Sequence[Interval], spells: Sequence[Interval]) -> tuple[Interval, ...]:
-    """Return a `blocked` interval from the first to the last blocking spell, and the warnings that led up to it."""
+    """Return `blocked` from the first to the last blocking spell, each of them as `stalled`, and earlier warnings."""
     if not blocking_spells:
         return ()
     first, last = blocking_spells[0], blocking_spells[-1]
     lines = distinct_lines(*(line for spell in blocking_spells for line in spell.evidence))
     blocked = Interval(first.subject, "blocked", first.start, last.end, {"closed_by": last.fields["closed_by"]}, lines)
-    return (blocked, *_warnings_before(first, spells))
+    stalls = (
+        replace(spell, state="stalled", fields={"closed_by": spell.fields["closed_by"]}) for spell in blocking_spells
+    )
+    return (blocked, *stalls, *_warnings_before(first, spells))
 
 
 def _has_kept_serving(view: TimelineIndex, health: Interval) -> bool:

@@ -15,7 +15,7 @@ WORST_FIRST = tuple(MEANINGS["ceph"])
 
 
 class HealthAccount(NamedTuple):
-    """An unhealthy period as one node saw it. `phases` are its `blocked` and `nearfull` intervals."""
+    """An unhealthy period as one node saw it. `phases` are its `blocked`, `stalled` and `nearfull` intervals."""
 
     health: Interval
     phases: tuple[Interval, ...] = ()

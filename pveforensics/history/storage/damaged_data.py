@@ -1,4 +1,4 @@
-"""Tracks damaged data: on all replicas of a ZFS or btrfs block, and on file systems that report errors."""
+"""Tracks damaged data on all replicas of a ZFS or btrfs block."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -6,18 +6,17 @@ from itertools import dropwhile
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines, line_of_field
-from pveforensics.index.meanings import meaning_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot
-from pveforensics.timebase import DAY, SECOND, Instant
+from pveforensics.timebase import SECOND, Instant
 
 _OFFSET = LazyPattern(r"\boffset=(\w+)")
 _BTRFS_PLACE = LazyPattern(
     r"error at logical (?P<block>\d+) on dev (?P<disk>[^\s,]+)|csum failed (?P<file>root -?\d+ ino \d+ off \d+) .*mirror (?P<mirror>\d+)"
 )
+_WRONG_DATA = LazyPattern(r"csum failed|checksum error|unable to fixup|corrupt [1-9]")
 _ROOT = LazyPattern(r"\broot (\d+)")
 _LOST_FILES = "ermanent errors have been detected in the following files:"
 _GUEST_DISK = LazyPattern(r"\b(?P<kind>vm|subvol|base)-(?P<vmid>\d{3,9})-(?:disk|state|cloudinit)")
@@ -25,11 +24,11 @@ _GUEST_DISK = LazyPattern(r"\b(?P<kind>vm|subvol|base)-(?P<vmid>\d{3,9})-(?:disk
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return `pool:<name>@<n>` damaged or data_lost, and `filesystem:<device>@<n>` damaged.
+    """Return `pool:<name>@<n>` damaged or data_lost.
 
     A pool is `damaged` if several disks show the same damage, and `data_lost` if that is not known.
     """
-    return (*_damaged_pools(view, node), *_damaged_mirrors(view, node), *_damaged_filesystems(view, node))
+    return (*_damaged_pools(view, node), *_damaged_mirrors(view, node))
 
 
 def _damaged_pools(view: TimelineIndex, node: str) -> Iterator[Interval]:
@@ -198,26 +197,7 @@ def _guests_in_errors(errors: str) -> Iterator[str]:
         yield f"{'ct' if found['kind'] == 'subvol' else 'vm'}:{found['vmid']}"
 
 
-KINDS = ("filesystem_readonly", "storage.fs_error", "storage.fs_unrepaired")
-
-WORST_FIRST = ("stopped", "readonly", "errors", "unrepaired")
-
-_WRONG_DATA = LazyPattern(r"csum failed|checksum error|unable to fixup|corrupt [1-9]")
-
-
-def _damaged_filesystems(view: TimelineIndex, node: str) -> list[Interval]:
-    """Return the file systems that reported errors, became read-only or were shut down."""
-    # Only a new mount ends the problem, and the kernel repeats its message only on a write, so the quiet time is long.
-    episodes, on_all_copies = NodeEpisodes(view, node, DAY), _btrfs_damage_of_all_copies(view, node)
-    for at, event in events_of_kinds(view, node, *KINDS):
-        dev = event.fields.get("dev", "").removeprefix("/dev/")
-        # Wrong data on all replicas is already reported as a damaged pool.
-        if dev and not (dev in on_all_copies and _WRONG_DATA.search(event.fields.get("what", ""))):
-            line = event.text
-            how = meaning_of("filesystem", line, "readonly" if event.kind == "filesystem_readonly" else "errors")
-            how = "unrepaired" if event.kind == "storage.fs_unrepaired" else how
-            initial = {"dev": dev, "how": how, "mount": ""}
-            fields = episodes.add(at, event, f"filesystem:{dev}@{node}", "damaged", initial).fields
-            fields["how"] = min(fields["how"], how, key=WORST_FIRST.index)
-            fields["condition"] = fields["how"]  # A rule words the event and the lasting state separately.
-    return episodes.close()
+def is_damage_of_all_copies(view: TimelineIndex, error: Event) -> bool:
+    """Return whether an error of a file system is about wrong data that is reported as a damaged pool."""
+    is_damaged = error.fields.get("dev", "") in _btrfs_damage_of_all_copies(view, error.node)
+    return is_damaged and bool(_WRONG_DATA.search(error.fields.get("what", "")))

@@ -14,6 +14,7 @@ _FULL_PERCENT = 90
 """A failed backup removes its partial archive, so the samples often miss the last percent."""
 _EXHAUSTED_PERCENT = 97
 """A full ext4 file system shows less than 100%, because it keeps up to 2% for its metadata."""
+_LEAST_FREED_PERCENT = 0.5
 _LEAST_RISE_PERCENT = 5
 _MARGIN_S = 120  # This includes the first average of a whole minute after a failure.
 _LOOKED_BACK_S = 1800
@@ -58,6 +59,22 @@ def first_free_sample(store: MetricStore, storage: MetricSubject, full_at: Insta
     samples = store.samples(storage, full_at, full_at.plus(_LONGEST_EXHAUSTION_S))
     measured = (sample for sample in samples if sample.percent(Quantity.DISK_USED) is not None)
     return next((sample for sample in measured if not _is_exhausted(sample)), None)
+
+
+def first_sample_with_less(store: MetricStore, subject: MetricSubject, full_at: Instant) -> MetricSample | None:
+    """Return the first sample after space was freed, if the samples confirm that none was left at a time."""
+    samples = store.samples(subject, full_at.plus(-_MARGIN_S), full_at.plus(_LONGEST_EXHAUSTION_S))
+    highest = 0.0
+    for sample in samples:
+        percent = sample.percent(Quantity.DISK_USED)
+        if percent is None:
+            continue
+        if highest < _EXHAUSTED_PERCENT and sample.start.seconds_since(full_at) > _MARGIN_S:
+            return None
+        if highest >= _EXHAUSTED_PERCENT and sample.at > full_at and percent <= highest - _LEAST_FREED_PERCENT:
+            return sample
+        highest = max(highest, percent)
+    return None
 
 
 def _is_exhausted(sample: MetricSample) -> bool:

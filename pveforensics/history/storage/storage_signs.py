@@ -266,11 +266,14 @@ def _read_zfs_event(event: Event) -> StorageSign | None:
     return None
 
 
-def _read_thin_pool(event: Event) -> StorageSign | None:
-    """Return the thin pool that is full, read-only, damaged or writable again.
+def name_of_thin_pool(device: str) -> str:
+    """Return `pve/data` for `pve-data-tpool`. The device mapper doubles any hyphen within the two names."""
+    found = None if "/" in device else _THIN_POOL.fullmatch(device)
+    return f"{found['vg']}/{found['lv']}".replace("--", "-") if found else device
 
-    The device mapper calls `pve/data` `pve-data-tpool`, and doubles any hyphen within the two names.
-    """
+
+def _read_thin_pool(event: Event) -> StorageSign | None:
+    """Return the thin pool that is full, read-only, damaged or writable again."""
     damaged = event.kind == "storage.thin_damaged"
     if event.kind == "storage.thin_filling" and not event.fields.get("percent", "").startswith("100"):
         return None  # Only a pool that is completely full counts here.
@@ -278,9 +281,7 @@ def _read_thin_pool(event: Event) -> StorageSign | None:
     how = {"read-only": "readonly", "failure": "damaged", "failed": "damaged"}.get(mode or "", "full")
     if event.kind == "storage.thin_metadata_full" or event.fields.get("what") == "metadata":
         how = "metadata"
-    name = first_field(event, "dev", "pool") or "LVM"
-    if found := _THIN_POOL.fullmatch(name):
-        name = f"{found['vg']}/{found['lv']}".replace("--", "-")
+    name = name_of_thin_pool(first_field(event, "dev", "pool") or "LVM")
     # Only the kernel reports a mode, and its switch back to `write` mode is the recovery.
     fault = _offline_thin_pool(name, how, "kernel" if mode else "daemon")
     return fault._replace(state="") if mode == "write" else fault

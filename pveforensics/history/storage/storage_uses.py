@@ -1,11 +1,12 @@
 """Determines what a failed storage holds: guest disks, backups and their jobs, ISO images and templates."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.guests.records import GuestRecord, location_records
 from pveforensics.history.storage.disks import count_failed_writes
+from pveforensics.history.storage.signs_of_use import has_kept_writing
 from pveforensics.history.storage.storages import SURE_SOURCES
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.finished_tasks import finished_tasks
@@ -41,8 +42,10 @@ def find_uses(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tu
         elif each.is_about("storage"):
             for fields in _impact_of_outage(view, each, records, shutdowns):
                 yield index, fields
-        elif (each.subject_kind, each.state) in (("filesystem", "damaged"), ("disk", "failing")):
-            yield index, _impact_of_device(view, each, records)
+        elif each.qualified_state == "filesystem.damaged":
+            yield index, _impact_of_file_system(view, each, records)
+        elif each.qualified_state == "disk.failing":
+            yield index, _impact_of_disk(view, each, records)
 
 
 def _defined(view: TimelineIndex, names: Iterable[str], at: Instant | None) -> list[Storage]:
@@ -89,7 +92,8 @@ def _impact_of_outage(
     if ids and setup.guest_ids:
         guests = _users(view, ids, outage)
         off = {sid: since for sid in guests if (since := _off_since(shutdowns.get(sid, ()), outage))}
-        yield _guests_on_storages(view, guests, records, outage, off) | {"guest_io": _io_on_storage(outage)}
+        exposed = _guests_on_storages(view, guests, records, outage, off) | {"guest_io": _io_on_storage(outage)}
+        yield _without_writers(view, exposed, ids, outage)
         yield {"stalled": " ".join(_stalled_guests(view, guests.values(), outage))}
     backup_targets = {job.id: job.scope.storage for job in setup.backup_jobs(outage.start).or_else(()) if job.id}
     if serves := _other_uses(enabled, backup_targets):
@@ -103,22 +107,25 @@ def find_ceph_users(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
     The field `guests` holds their service IDs for the rules, and `lying` names up to nine of them for the reader.
     `storages` is set only if there is a single one, because a fault can spare some of several pools.
     """
-    blocked_indexes = {
-        (interval.subject, interval.fields.get("episode")): index
+    phases = group_by_key(
+        ((interval.state, interval.subject, interval.fields.get("episode")), index)
         for index, interval in enumerate(intervals)
-        if interval.state == "blocked"
-    }
+        if interval.state in ("blocked", "stalled")
+    )
     for index, health in enumerate(intervals):
         delays_io = health.fields.get("io") == "blocked" or health.fields.get("how") == "slow"
-        if (health.subject_kind, health.subject_name) == ("ceph", "health") and delays_io:
+        if health.qualified_state == "ceph.unhealthy" and delays_io:
             storages = _defined(view, health.fields["ids"].split(), health.start)
             ids = {storage.id for storage in storages if _is_blocked_by(health, storage)}
             users = list(_users(view, sorted(ids), health).values())
             sids = " ".join(guest.sid for guest in users)
             yield index, {"guests": sids, "lying": name_guests(users, 9), "storages": only_name(ids)}
-            if _stops_all_writes(health, ids):
-                blocked_index = blocked_indexes[health.subject, health.fields["episode"]]
-                yield blocked_index, {"guests": sids, "guest_io": "unwritable"}
+            episode = health.subject, health.fields["episode"]
+            for stall in phases["stalled", *episode]:
+                yield stall, {"guests": sids, "ids": only_name(ids) or "ceph"}
+            for blocked in phases["blocked", *episode] if _stops_all_writes(health, ids) else ():
+                exposed = {"guests": sids, "guest_io": "unwritable"}
+                yield blocked, _without_writers(view, exposed, ids, intervals[blocked])
 
 
 def _stops_all_writes(health: Interval, storage_ids: set[str]) -> bool:
@@ -160,38 +167,53 @@ def _server_that_was_off(view: TimelineIndex, storages: Sequence[Storage], outag
     return {"server": guest.sid, "host": host} if went_down and came_back else {}
 
 
-def _impact_of_device(
-    view: TimelineIndex,
-    fault: Interval,
-    records: Mapping[str, GuestRecord],
-) -> dict[str, str]:
-    """Return the fields that name the mount point, storages and guests on a failing disk or damaged file system."""
-    device = fault.fields["dev"]
+def _impact_of_file_system(view: TimelineIndex, fault: Interval, records: Mapping[str, GuestRecord]) -> dict[str, str]:
+    """Return the fields that name the storages and guests on a damaged file system."""
+    ids, owner = fault.fields["ids"].split(), fault.fields["owner"]
+    guests = {"guests": owner} if owner else _guests_of_node(_users(view, ids, fault), records, fault)
+    return guests | {"storages": _name_storages(ids), "guest_io": _IO_OF_FILE_SYSTEM.get(fault.fields["how"], "")}
+
+
+def _impact_of_disk(view: TimelineIndex, fault: Interval, records: Mapping[str, GuestRecord]) -> dict[str, str]:
+    """Return the fields that name the mount point, storages and guests on a failing disk."""
     # Command output shows the names of the current boot. An earlier boot may have given them to other disks.
-    is_current = boot_end_after(view, fault.node, fault.start) is None
-    if not is_current and fault.fields.get("how") not in _IO_OF_FILE_SYSTEM:
+    if boot_end_after(view, fault.node, fault.start) is not None:
         return {}
     setup = setup_of(view)
-    users = setup.users_of(setup.disk_named(fault.node, device), fault.start).or_else(())
+    users = setup.users_of(setup.disk_named(fault.node, fault.fields["dev"]), fault.start).or_else(())
     if any(user.kind is ResourceKind.POOL for user in users):
         users = ()  # ZFS reports the state of its pools itself.
     ids = [user.name for user in users if user.kind is ResourceKind.STORAGE]
-    guests = _guests_of_node(_users(view, ids, fault), records, fault)
-    if not is_current:
-        return guests
     mounts = [user.name for user in users if user.kind is ResourceKind.MOUNT]
-    return guests | {
+    exposed = _guests_of_node(_users(view, ids, fault), records, fault) | {
         "mount": min(mounts, key=len, default=""),
-        "storages": f"{'storage' if len(ids) == 1 else 'storages'} {join_names(sorted(ids), 3)}" if ids else "",
-        "guest_io": _io_on_device(view, fault),
+        "storages": _name_storages(ids),
+        # A bad sector or a retried command is no outage.
+        "guest_io": "failing" if count_failed_writes(view, fault) >= _MANY_FAILED_WRITES else "",
     }
+    # A guest that kept writing can still have lost data on the disk, so it stays listed.
+    return _without_writers(view, exposed, (), fault)
 
 
-def _io_on_device(view: TimelineIndex, fault: Interval) -> str:
-    """Return what a device fault does to the I/O of guests. A bad sector or a retried command is no outage."""
-    if fault.state == "damaged":
-        return _IO_OF_FILE_SYSTEM.get(fault.fields["how"], "")
-    return "failing" if count_failed_writes(view, fault) >= _MANY_FAILED_WRITES else ""
+def _name_storages(ids: Sequence[str]) -> str:
+    return f"{'storage' if len(ids) == 1 else 'storages'} {join_names(sorted(ids), 3)}" if ids else ""
+
+
+def _without_writers(
+    view: TimelineIndex, fields: dict[str, str], ids: Collection[str], fault: Interval
+) -> dict[str, str]:
+    """Mark the guests that kept `writing`, and so did not hang. Those without a disk elsewhere were not affected."""
+    start = fault.start
+    if start is None or not fields["guest_io"]:
+        return fields
+    guests = fields["guests"].split()
+    # Without its end, a fault may have been over long before most of the samples.
+    end = fault.end or (Instant(int(fault.fields[LAPSED_AT])) if LAPSED_AT in fault.fields else None)
+    writing = [guest for guest in guests if has_kept_writing(view, guest.partition(":")[2], start, end)]
+    disks = {guest: setup_of(view).disks(guest, start).or_else(()) for guest in writing}
+    spared = {guest for guest, own in disks.items() if all(disk.storage in ids for disk in own)}
+    affected = (guest for guest in guests if guest not in spared)
+    return fields | {"guests": " ".join(affected), "writing": " ".join(writing)}
 
 
 def _io_on_storage(outage: Interval) -> str:

@@ -19,6 +19,7 @@ from pveforensics.history.jobs.tasks import storage_of_backup_job
 from pveforensics.history.nodes.recorded_states import has_recorded_stale_handle, recorded_hangs
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
+from pveforensics.history.storage.signs_of_use import first_use_of_pool
 from pveforensics.history.storage.storage_signs import (
     REFUSALS,
     STORAGE_EVENTS,
@@ -190,6 +191,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         sign = read_storage_sign(event)
         if sign is None or not sign.name or is_due_to_shutdown(view, node, at):
             continue
+        sign = _with_name_of_thin_pool(view, node, sign, at)
         sign = _with_smb_server(view, node, sign, at)
         sign = _with_recorded_fault(view, node, sign, at)
         fields = dict(describe(sign, setup_of(view).storages_since(at)))
@@ -207,12 +209,32 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
             outage.fields["refused"] = "yes" if outage.fields["how"] in REFUSALS else ""
             continue
         _end_with_recovery(episodes, subject, event)
+    _end_outages_of_pools_in_use(view, node, episodes)
     _end_outages_when_responding(view, node, episodes)
     _end_outages_when_mounted(view, node, episodes)
     _note_lapsed_shares(view, node, episodes)
     _note_measured_storages(view, node, episodes)
     troubles = _resolve_multipath_sessions(view, node, episodes.close())
     return [_start_with_first_storage(each, troubles) for each in troubles]
+
+
+def _with_name_of_thin_pool(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> StorageSign:
+    """Return a sign with the name of the thin pool that the kernel logs only by its device number."""
+    is_number = sign.by == "thin" and ":" in sign.name
+    name = setup_of(view).thin_pool_numbered(node, sign.name, at) if is_number else ""
+    return sign._replace(name=name) if name else sign
+
+
+def _end_outages_of_pools_in_use(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:
+    """End the open outages of the thin pools and ZFS pools that were used after their last error."""
+    for key, episode in list(episodes.going_on.items()):
+        if episode.state != "offline" or episode.last is None:
+            continue
+        use = first_use_of_pool(view, node, episode.fields, episode.last)
+        episodes.close_if_over(key, use.at if use else None)
+        if use and key in episodes.going_on:
+            episode.evidence[4:] = use.evidence
+            episodes.end(key, use.at, ClosedBy.BACK)
 
 
 def _with_smb_server(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> StorageSign:

@@ -49,7 +49,7 @@ def _losses_of_finding(
         is_logged = bool(fault.fields.get("guest_io"))
         whole = _logged_loss(finding, fault) if is_logged else _inferred_loss(finding, fault, outages)
         guests = fault.fields.get("guests" if is_logged else "stalled", "").split()
-        for guest in named.intersection(guests):
+        for guest in named.intersection(guests).difference(fault.fields.get("writing", "").split()):
             if whole and (loss := _part_of_guest(whole, fault, records[guest])):
                 yield guest, loss
 
@@ -59,7 +59,8 @@ def _logged_loss(finding: Finding, fault: Interval) -> DiskLoss | None:
         return None
     is_end_logged = fault.fields.get("closed_by") == ClosedBy.BACK
     end = _last_sign(finding, fault, fault.start)
-    return DiskLoss(finding, fault.fields["guest_io"], fault.start, end, "exact" if is_end_logged else "earliest")
+    end_bound = bound_of(end.meaning) if end and is_end_logged else "earliest"
+    return DiskLoss(finding, fault.fields["guest_io"], fault.start, end, end_bound)
 
 
 def _inferred_loss(finding: Finding, fault: Interval, outages: Outages) -> DiskLoss | None:

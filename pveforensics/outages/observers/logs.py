@@ -122,7 +122,7 @@ def observe_units(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observ
 
 def observe_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
     """Yield observations of `backup:<guest>[:<storage>]`, and of `backups@<node>` if a failure names no guest."""
-    storages = {}
+    storages = dict.fromkeys(_missed_backups(intervals), "")
     for failure in filter(_is_backup_failure, intervals):
         storage = failure.fields["target"]
         names = (f"{guest}:{storage}" if storage else guest for guest in failure.fields["guest"].split())
@@ -135,6 +135,12 @@ def observe_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
             )
     for capability, storage in storages.items():
         yield from _good_backups(view, capability, storage) if capability.name else _good_jobs(view, capability)
+
+
+def _missed_backups(intervals: Sequence[Interval]) -> list[Capability]:
+    """Return the backups that did not start. One to any storage makes up for them, because the job may be retired."""
+    missed = (gap for gap in intervals if gap.state == "missed" and gap.is_about("backup"))
+    return [Capability(Aspect.BACKUP, guest) for gap in missed for guest in gap.fields["guest"].split()]
 
 
 def _is_backup_failure(interval: Interval) -> bool:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.history.endings import ending_of_state
+from pveforensics.history.storage.file_systems import UNWRITABLE
 from pveforensics.model import LAPSED_AT, ClosedBy, Ending, Evidence, History, Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
 from pveforensics.timebase import Instant, Meaning
@@ -28,10 +29,13 @@ _NO = ("", "no")
 _UNCLEAN_ENDS = ("crash", "failed", "hang", "silent", "start_limit", "unknown")
 _LOSSES = {
     "backup.not_run": _Loss(Aspect.BACKUP, Effect.FAILING, "guest"),
+    "backup.missed": _Loss(Aspect.BACKUP, Effect.FAILING, "guest"),
     "bridge.lost_guest": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest"),
     "bridge.cuts_off_guests": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests"),
     "bridge.without_port": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests"),
     "card.hung": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests", {"intermittent": _NO}),
+    "ceph.stalled": _Loss(Aspect.IO, Effect.HUNG, "ids"),
+    "filesystem.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
     "guest.frozen_by_backup": _Loss(Aspect.UNPAUSED, Effect.PAUSED, "guest"),
     "guest.unresponsive": _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest", {"sporadic": _NO}),
     "lock.held": _Loss(Aspect.UNLOCKED, Effect.FAILING, "guest"),
@@ -42,6 +46,15 @@ _LOSSES = {
     "storage.offline": _Loss(Aspect.STORAGE, Effect.UNREACHABLE, "ids"),
     "storage.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
 }
+_REJECTS_WRITES = _Loss(Aspect.IO, Effect.FAILING, "ids")
+_LOSSES_OF_POOLS = {
+    "full": _REJECTS_WRITES,
+    "metadata": _REJECTS_WRITES,
+    "readonly": _REJECTS_WRITES,
+    "suspended": _Loss(Aspect.IO, Effect.HUNG, "ids"),
+    "damaged": _Loss(Aspect.IO, Effect.DOWN, "ids"),
+}
+"""What an offline storage means if its `how` is a fault of its pool."""
 _OF_GUESTS = (Aspect.BACKUP, Aspect.REACHABLE, Aspect.UNLOCKED, Aspect.UNPAUSED)
 """A guest keeps these capabilities when it moves, so they name no node."""
 
@@ -57,13 +70,34 @@ def observe_states(history: History) -> Iterator[Observation]:
                 yield worked(Capability(Aspect.RUNNING, name), state.start)
             case "storage", "offline":
                 yield from of_lost_contact(Capability(Aspect.STORAGE, name), state)
+            case "filesystem", "damaged":
+                for capability in capabilities_of_file_system(state):
+                    yield from of_state(capability, Effect.FAILING, state)
         if loss := _meaning_of(state):
             yield from _of_loss(loss, state)
+
+
+def capabilities_of_file_system(fault: Interval) -> list[Capability]:
+    """Return what a damaged file system has stopped: its container, its storages, or else only itself."""
+    fields = fault.fields
+    if fields.get("how") not in UNWRITABLE:
+        return []
+    if owner := fields.get("owner"):
+        return [Capability(Aspect.WRITABLE, owner)]
+    storages = [Capability(Aspect.IO, name, fault.node) for name in fields.get("ids", "").split()]
+    return storages or [Capability(Aspect.WRITABLE, fields.get("mount") or fault.subject_name, fault.node)]
+
+
+def is_fault_of_pool(state: Interval) -> bool:
+    """Return whether a thin pool or a ZFS pool did not complete I/O."""
+    return state.qualified_state == "storage.offline" and state.fields.get("how") in _LOSSES_OF_POOLS
 
 
 def _meaning_of(state: Interval) -> _Loss | None:
     if state.qualified_state == "service.down" and state.subject_name == "corosync":
         return None  # What matters is whether the node had quorum, and that has an observer of its own.
+    if is_fault_of_pool(state) and not state.fields.get("phase"):
+        return _LOSSES_OF_POOLS[state.fields["how"]]
     # A share is often not ready during a boot, but its server does not refuse the mount for that reason.
     is_part_of_boot = state.is_about("storage") and state.fields.get("phase") and not state.fields.get("refused")
     return None if is_part_of_boot else _LOSSES.get(state.qualified_state)
@@ -87,7 +121,7 @@ def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterato
     lapsed_us = int(state.fields[LAPSED_AT]) if LAPSED_AT in state.fields else None
     ending = ending_of_state(state.subject, state.state, closed_by, has_length=state.start != state.end)
     recovery = state.end if ending is Ending.RECOVERY else None
-    is_noticed_late = capability.aspect in (Aspect.STORAGE, Aspect.SPACE)
+    is_noticed_late = capability.aspect in (Aspect.STORAGE, Aspect.SPACE) or state.subject_kind in ("storage", "ceph")
     failure = failed(
         capability, effect, state.start.meant_as(Meaning.DETECTED) if is_noticed_late else state.start, recovery
     )
@@ -98,11 +132,18 @@ def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterato
         until_us=failure.until_us or (state.end.us if state.end else lapsed_us),
         is_open=state.end is None and lapsed_us is None,
         guests=tuple(state.fields.get("guests", "").split()),
-        condition=state.fields.get("how", "") if state.is_about("storage") else "",
+        condition=_condition_of(state),
     )
     if recovery:
         is_listed = closed_by == ClosedBy.DUMP and not recovery.meaning.is_latest
         yield worked(capability, recovery.meant_as(Meaning.OUTPUT) if is_listed else recovery, state.evidence[-1:])
+
+
+def _condition_of(state: Interval) -> str:
+    if state.is_about("ceph"):
+        return "blocked"
+    how = state.fields.get("how", "") if state.subject_kind in ("storage", "filesystem") else ""
+    return "read_only" if how == "readonly" else how
 
 
 def _of_loss(loss: _Loss, state: Interval) -> Iterator[Observation]:

@@ -60,7 +60,7 @@ def _setbacks(intervals: Sequence[Interval]) -> Iterator[tuple[str, tuple[int, B
         if interval.qualified_state == "task.failed" and fields["type"] == "vzdump" and not fields.get("saved"):
             state = BackupState.FAILED
         elif interval.is_about("backup"):
-            state = BackupState(interval.state)
+            state = BackupState.NOT_RUN if interval.state == "missed" else BackupState(interval.state)
         else:
             continue
         if at := interval.end or interval.start:

@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from itertools import islice, takewhile
 
+from msgspec.structs import replace
+
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.jobs.backup_runs import START_DELAY_S, BackupRun, due_times, runs_of_node
@@ -23,15 +25,27 @@ _MOST_RUNS = 1000
 """Missed runs are counted up to this number."""
 
 
-def track(view: TimelineIndex, configuration: Configuration, _: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield `backup:job@<n>` not_run, from the first run that an enabled job has missed on a node."""
+def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `backup:job@<n>` not_run, from the first run that an enabled job has missed on a node.
+
+    The state is `missed` for the runs that were due while the scheduler could not work, if the job is not idle now.
+    """
+    standstills = group_by_key((state.node, state) for state in intervals if _stops_scheduler(state))
     by_node = group_by_key((guest.current_node, guest) for guest in configuration.guests.values())
     for node, local in by_node.items():
         end = view.last_sign(node)
         for job in backup_jobs(view):
             guests = [guest for guest in local if job.scope.selects(view, guest.vmid, node)]
-            if job.is_enabled and guests and end is not None:
-                yield from _JobOnNode(view, job, node, guests, end).find_gap()
+            if not guests or end is None:
+                continue
+            on_node = _JobOnNode(view, job, node, guests, end)
+            gaps = list(on_node.find_gap()) if job.is_enabled else []
+            yield from gaps or on_node.find_missed(standstills[node])
+
+
+def _stops_scheduler(state: Interval) -> bool:
+    is_out = state.state in ("blocked", "down") and state.is_about("service")
+    return is_out and state.subject_name in ("pve-cluster", "pvescheduler")
 
 
 class _JobOnNode:
@@ -57,6 +71,33 @@ class _JobOnNode:
         if missed and self._is_conclusive(missed, cause):
             start = missed[0].meant_as(Meaning.LOG_START) if since < recorded_from else missed[0]
             yield self._describe(start, len(missed), cause, last_run)
+
+    def find_missed(self, standstills: Sequence[Interval]) -> Iterator[Interval]:
+        """Yield the runs that each standstill of the scheduler cost."""
+        counted: set[Instant] = set()
+        for standstill in standstills if self._job.id else ():
+            missed = [due for due in self._skipped_during(standstill) if due not in counted]
+            counted.update(missed)
+            if missed:
+                gap = self._describe(missed[0], len(missed), "", None)
+                yield replace(gap, state="missed", end=missed[-1], evidence=gap.evidence[:1])
+
+    def _skipped_during(self, standstill: Interval) -> list[Instant]:
+        """Return the due times without a run, if the job had kept its present schedule until then."""
+        view, node, start = self._view, self._node, standstill.start
+        if start is None:
+            return []
+        last = (standstill.end or self._end).plus(-START_DELAY_S)
+        due = list(islice(takewhile(lambda at: at <= last, due_times(view, node, self._job, start)), _MOST_RUNS))
+        if not due or not view.covered(node, start, last):
+            return []
+        earlier = (run for run in reversed(runs_of_node(view, node)) if run.start <= last)
+        previous = next(filter(self._may_be_own, earlier), None)
+        if previous is None:
+            return []
+        schedule = due_times(view, node, self._job, previous.start.plus(-START_DELAY_S))
+        was_on_schedule = next(schedule, last) <= previous.start.plus(1) and next(schedule, None) == due[0]
+        return due if was_on_schedule else []
 
     def _may_be_own(self, run: BackupRun) -> bool:
         return run.scope is None or self._overlaps(run.scope)

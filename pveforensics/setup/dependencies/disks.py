@@ -20,13 +20,13 @@ from pveforensics.model.dependencies import (
     ResourceState,
 )
 from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dependencies.block_devices import backing_of, disk_resource
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of
 
 _PART_OF_DISK = LazyPattern(r"((?:sd|vd|hd|xvd)[a-z]+)\d+|([a-z]+\d+(?:n\d+)?)p\d+|(nvme\d+)n\d+")
 """Matches a partition or an NVMe namespace. The group that matches is the device that it is part of."""
 
 _WHOLE_DISK = LazyPattern(r"(?:sd|vd|hd|xvd)[a-z]+|(?:nvme|mmcblk)\d+")
-_LOGICAL_VOLUME = LazyPattern(r"mapper/(?P<group>(?:[^-]|--)+)-(?!part\d+$)[^-]")
 _WORKING_STATES = ("ONLINE", "DEGRADED")
 _FAILED_STATES = ("FAULTED", "OFFLINE", "UNAVAIL", "REMOVED", "SUSPENDED")
 
@@ -40,15 +40,6 @@ _SIZE = LazyPattern(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
 _MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}
 
 
-def disk_resource(view: TimelineIndex, node: str, device: str) -> Resource:
-    """Return a block device under its path below /dev in the mount table, such as `mapper/pve-root` for `dm-1`."""
-    name = device.removeprefix("/dev/")
-    if name.startswith("dm-"):
-        mapped = listing_of(view, node, "lsblk", "minor").rows.get(name.removeprefix("dm-"))
-        name = f"mapper/{mapped['name']}" if mapped else name
-    return Resource(ResourceKind.DISK, name, node)
-
-
 def _needs_disks(
     view: TimelineIndex, user: Resource, devices: Iterable[str], line: Evidence | None, spare: int | None = None
 ) -> Requirement:
@@ -59,7 +50,7 @@ def _needs_disks(
 
 
 def describe_disk(view: TimelineIndex, resource: Resource) -> ResourceState:
-    """Return what a partition, logical volume, RAID array or multipath device is stored on."""
+    """Return what a partition, virtual device, RAID array or multipath device is stored on."""
     defect = _failed_disks(view, resource.node).get(resource.name)
     if need := _base_of_disk(view, resource):
         return ResourceState((need,), defect, is_complete=True)
@@ -72,11 +63,8 @@ def _base_of_disk(view: TimelineIndex, disk: Resource) -> Requirement | None:
         return _needs_disks(view, disk, filter(None, part.groups()), None)
     if members := _combined_devices(view, disk.node).get(disk):
         return members
-    if volume := _LOGICAL_VOLUME.match(disk.name):
-        # The device mapper doubles each hyphen within a name.
-        group = Resource(ResourceKind.VOLUME_GROUP, volume["group"].replace("--", "-"), disk.node)
-        return Requirement(disk, (group,), RequirementPurpose.RUN)
-    return None
+    backing = backing_of(view, disk)
+    return Requirement(disk, backing, RequirementPurpose.RUN) if backing else None
 
 
 @remembered

@@ -19,7 +19,7 @@ from pveforensics.model.dependencies import (
     ResourceKind,
     ResourceState,
 )
-from pveforensics.setup.dependencies.disks import disk_resource
+from pveforensics.setup.dependencies.block_devices import disk_resource
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of
 from pveforensics.setup.dependencies.node_defects import NodeDefect
 from pveforensics.setup.dependencies.units import ListedUnit, listed_units

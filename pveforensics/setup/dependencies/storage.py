@@ -21,6 +21,7 @@ from pveforensics.model.dependencies import (
 )
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dependencies.block_devices import device_of_volume
 from pveforensics.setup.dependencies.disks import lack_of_space
 from pveforensics.setup.dependencies.listings import listing_of, missing, option_line, sections_of
 from pveforensics.setup.dependencies.mounts import known_mounts, mount_above, state_of_path
@@ -126,6 +127,8 @@ def _parts_of(
         yield "vgname", (Resource(ResourceKind.VOLUME_GROUP, options["vgname"], node),)
     elif storage.type == "zfspool" and "pool" in options:
         yield "pool", (Resource(ResourceKind.DATASET, options["pool"], node),)
+    elif storage.type == "rbd" and not storage.servers:
+        yield "pool", (Resource(ResourceKind.CEPH_POOL, options.get("pool", "rbd"), node),)
     elif mount := _mount_of(view, storage, node, is_active=is_active):
         yield "path", (mount,)
 
@@ -147,8 +150,10 @@ def describe_volume(view: TimelineIndex, resource: Resource) -> ResourceState:
     storage_id = resource.name.partition(":")[0]
     storage = configuration_of_view(view).storage(storage_id)
     state = _look_up_volume(view, storage, resource) if storage else ResourceState()
-    need = Requirement(resource, (Resource(ResourceKind.STORAGE, storage_id, resource.node),), RequirementPurpose.RUN)
-    return replace(state, requirements=(need,), is_complete=True)
+    device = device_of_volume(view, storage, resource) if storage else None
+    parts = filter(None, (Resource(ResourceKind.STORAGE, storage_id, resource.node), device))
+    needs = tuple(Requirement(resource, (part,), RequirementPurpose.RUN) for part in parts)
+    return replace(state, requirements=needs, is_complete=True)
 
 
 def _look_up_volume(view: TimelineIndex, storage: Storage, volume: Resource) -> ResourceState:

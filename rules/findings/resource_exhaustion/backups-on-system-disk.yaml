@@ -8,6 +8,7 @@ headline:
   says: "filled up"
   since: "has been full"
   now: "is full"
+  recovered: "had free space again"
   because: "backups went to {stray.fields.path}, where no disk was mounted"
   reason: "backups filled the system disk[[ on {elsewhere}]]"
   weight: 6

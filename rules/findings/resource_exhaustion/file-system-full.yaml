@@ -8,6 +8,7 @@ headline:
   says: "ran out of space"
   since: "has been full"
   now: "is full"
+  recovered: "had free space again"
   reason: "a file system[[ on {elsewhere}]] ran out of space"
 phrases:
   full.fields.path: {root: "path not determined"}
@@ -25,6 +26,7 @@ merge: 1h
 find:
   - {as: full, state: filesystem.full, on: same}
   - {as: backup, state: task.failed, where: {how: backup, target: local}, on: same, between: [full.start - 2m, full.start + 2m], optional: true}
+storages: "{full.fields.ids}"
 diagnose:
   - text: "Check the free space and inodes"
     on: "{node}"

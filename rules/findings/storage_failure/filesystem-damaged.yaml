@@ -1,16 +1,18 @@
 id: filesystem-damaged
 class: storage_failure
-title: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}"
-summary: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}.[[ The problem was detected at {fs.start}.]][[ Message: “{fs.quote}”.]][[ Guests with disks on this file system: {fs.fields.lying}.]]"
+title: "The file system on {fs.fields.dev}[[ ({fs.fields.owner})]][[ of {node}]] {fs.fields.how}"
+summary: "The file system on {fs.fields.dev}[[ of {node}]] {fs.fields.how}.[[ It belongs to {fs.fields.owner}.]][[ Its volume is {fs.fields.volume}.]][[ It was mounted at {fs.fields.mount}.]][[ The problem was detected at {fs.start}.]][[ Message: “{fs.quote}”.]][[ Guests with disks on this file system: {fs.fields.lying}.]]"
 course: fault
 headline:
-  subject: "{fs.fields.mount}"
+  subject: "{fs.fields.place}"
   says: "{fs.fields.how}"
   since: "has been {fs.fields.condition}"
   now: "is {fs.fields.condition}"
+  recovered: "was mounted again"
   reason: "the file system on {fs.fields.dev}[[ of {elsewhere}]] reported errors"
 phrases:
-  fs.fields.mount:
+  fs.fields.place:
+    guest: "The file system of {fs.fields.owner}"
     "": "The file system on {fs.fields.dev}[[ of {node}]]"
     "/": "The root file system[[ of {node}]]"
     "*": "File system {fs.fields.mount}[[ ({fs.fields.storages})]][[ on {node}]]"
@@ -46,11 +48,12 @@ causes:
     decided_by: "the state of the underlying thin pool or network storage, if there is one"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the result of a file system check"}
 guests: "{fs.fields.guests}"
+storages: "{fs.fields.ids}"
 diagnose:
   - text: "Identify the mount point of the device and the guest that it belongs to"
     on: "{node}"
     command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINT; dmesg --level=emerg,alert,crit,err | tail -n 50"
-    where: {how: [errors, unrepaired], mount: ""}
+    where: {how: [errors, unrepaired], place: ""}
     expect: "the device is listed. A name such as `vm-105-disk-0` is a guest disk, and the mount point `/` is the root file system of the node."
 avoid:
   - text: "Do not repair the file system while it is mounted or before you have copied important data"

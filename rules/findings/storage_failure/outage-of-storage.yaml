@@ -17,9 +17,9 @@ severity_reason: "guests, backups and other tasks could not use the storage"
 confidence: 0.95
 breaks: "{capability}"
 find:
-  - {as: outage, state: outage.storage}
+  - {as: outage, state: outage.storage, where: {aspect: [storage, space, io]}}
 phrases:
-  outage.fields.aspect: {storage: unavailable, space: full}
+  outage.fields.aspect: {storage: unavailable, space: full, io: "unable to complete writes"}
 guests: "{outage.fields.guests}"
 storages: "{outage.fields.name}"
 diagnose:

@@ -36,6 +36,8 @@ causes:
     prior: 0.5
     for:
       - {weight: 2.0, because: "a storage was unavailable, slow or degraded around that time", state: [storage.offline, storage.slow], on: any, between: [lock.start - 30m, lock.start + 1m]}
+    against:
+      - {weight: 6.0, because: "pmxcfs itself was blocked", state: service.blocked, where: {unit: pve-cluster}, on: same, between: [lock.start, lock.start]}
     decided_by: "the tasks on all nodes for a hung storage command, if the lock is named `storage-<id>`"
   - name: busy
     cause: unknown

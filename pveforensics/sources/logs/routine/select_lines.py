@@ -36,6 +36,9 @@ _LAST_TIME_SOURCES = 20
 _LAST_TEARDOWNS = 20
 _PORT_LINES = 500
 _FEWEST_REPEATS = 10
+_LAST_UNFINISHED_BACKUPS = 100
+_FILE_SYSTEM_ERRORS = frozenset({"filesystem_readonly", "storage.fs_error", "storage.fs_unrepaired"})
+_MOUNT_KINDS = frozenset({"filesystem.mounted", "storage.mount_changed"})
 _LOGIN_KINDS = frozenset({"session.opened", "ssh_password_login"})
 _INFREQUENT_KINDS = frozenset({"service.started", "service.stopped", "storage.zed_event", "timer.run"})
 _UNIT = re.compile(rb"(?:: (?:Starting|Started|Finished|Stopping|Stopped) | class=)([^@.]+)")
@@ -78,6 +81,7 @@ def select_routine_lines(
     return_free_memory()  # Receiving the results of the workers has left large gaps.
     places, thinned_logs = _select_across_logs(logs, index, ends, news)
     logins = _pids_of_logins(scans)
+    has_file_system_errors = any(record.kind in _FILE_SYSTEM_ERRORS for scan in scans for record in scan.records)
     return_free_memory()
     selected = {}
     for number, log in logs.items():
@@ -87,6 +91,8 @@ def select_routine_lines(
         chosen |= places[number]
         chosen.update(_ports_after_teardowns(scans[number], log, index))
         chosen.update(_pages_around_errors(scans[number], log, index))
+        if has_file_system_errors:
+            chosen.update(log.places_of(index, lambda signature: signature.kind in _MOUNT_KINDS).tolist())
         counted = count_by_hour(log, index, np.array(sorted(chosen), np.int64), news[number].are_near(log))
         selected[number] = _copy_lines(log, _without_repeated_mismatches(log, index, counted))
         log.unload()
@@ -154,7 +160,7 @@ def _select_within_log(
     # A login that was kept without its logout would seem to stay open.
     chosen.difference_update(sessions.tolist())
     chosen.update(select_session_lines(log, sessions, logins))
-    chosen.update(_lines_about_guests(log, guests), _rare_lines(log, index))
+    chosen.update(_lines_about_guests(log, guests), _rare_lines(log, index), _unfinished_backups(log, index))
     time_sources = log.places_of(index, lambda signature: signature.kind == "time.source")
     chosen.update(time_sources[-_LAST_TIME_SOURCES:].tolist())
     # Storms and recurring messages that are not routine were set aside only because they have so many lines.
@@ -216,6 +222,16 @@ def _pages_around_errors(scan: ScannedLog, log: RoutineLog, index: SignatureInde
     following = np.searchsorted(log.columns.line[served], [*errors, *log.columns.line[repeated]])
     neighbors = np.concatenate((following - 1, following)).clip(0, len(served) - 1)
     return list(served[neighbors].tolist())
+
+
+def _unfinished_backups(log: RoutineLog, index: SignatureIndex) -> list[int]:
+    """Return the latest starts of guest backups that no success follows before the next start."""
+    starts = log.places_of(index, lambda signature: signature.kind == "backup.guest_start")
+    ends = log.places_of(index, lambda signature: signature.kind == "backup.guest_end")
+    starts = starts[np.argsort(log.columns.line[starts])]
+    earlier_ends = np.searchsorted(np.sort(log.columns.line[ends]), log.columns.line[starts])
+    is_unfinished = np.diff(earlier_ends, append=len(ends)) == 0
+    return list(starts[is_unfinished][-_LAST_UNFINISHED_BACKUPS:].tolist())
 
 
 def _rare_lines(log: RoutineLog, index: SignatureIndex) -> Iterator[int]:

@@ -151,4 +151,4 @@ def test_refusals_during_a_restart_are_ignored_but_a_minute_of_them_counts():
 def test_silence_after_a_database_error_is_not_a_recovery():
     error = "pmxcfs: [database] crit: commit transaction failed: database or disk is full#010"
     [(_, _, fields)] = told(services.track(log((100, error))), PMXCFS, "blocked")
-    assert fields["closed_by"] == "last_message"
+    assert fields["closed_by"] == ""

@@ -1,0 +1,154 @@
+"""Follows a file system through its mounts. Each boot or activation can give its device another name."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key, only_name
+from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
+from pveforensics.index.by_node import boot_end_after, remembered
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event, Evidence
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+
+_VOLUME_DEVICES = ("dm-", "loop", "rbd", "drbd", "zd")
+_LONGEST_START_US = 2 * MINUTE
+"""After an unclean stop, the multi-mount protection of ext4 delays the start of a container up to this long."""
+_STEPS = {
+    "mounted": "mount",
+    "ending": "mount",
+    "re-mounted": "remount",
+    "unmounting": "unmount",
+    "mounting": "attempt",
+}
+
+
+class FileSystemId(NamedTuple):
+    """What the log shows of a file system besides its device. Any of it can be unknown."""
+
+    uuid: str = ""
+    container: str = ""
+    path: str = ""
+
+    def is_same(self, other: "FileSystemId") -> bool | None:
+        """Return whether both are one file system, or None if that is unknown. Clones share their UUID."""
+        matches = [own == theirs for own, theirs in zip(self, other, strict=True) if own and theirs]
+        return all(matches) if matches else None
+
+
+class MountChange(NamedTuple):
+    """A `mount`, `remount`, `unmount` or `attempt` to mount that the kernel logged."""
+
+    at: Instant
+    device: str
+    step: str
+    identity: FileSystemId
+    evidence: tuple[Evidence, ...]
+
+
+class MountHistory:
+    """The logged mounts of one node."""
+
+    def __init__(self, view: TimelineIndex, node: str) -> None:
+        self._view = view
+        self._node = node
+        starts = (task for task in tasks_of_node(view, node) if task.type in ("vzstart", "vzreboot"))
+        self._starts = TimeSequence(sorted(starts, key=_start_us), lambda task: task.start)
+        changes = list(self._read_changes())
+        self._changes = TimeSequence(changes, lambda change: change.at)
+        self._by_device = group_by_key((change.device, change) for change in changes)
+        self._by_uuid = group_by_key((change.identity.uuid, change.identity) for change in changes)
+
+    def identify(self, device: str, at: Instant) -> FileSystemId:
+        """Return what was mounted from a device at a time. If the log begins after that mount, its unmount shows it."""
+        own = self._in_same_boot(device, at)
+        before = [change for change in own if change.at <= at]
+        mounts = [change for change in before[-1:] if change.step != "unmount"]
+        ends = [change for change in own[len(before) :][:1] if change.step in ("unmount", "remount")]
+        identity = next((change.identity for change in (*mounts, *ends)), FileSystemId())
+        alike = self._by_uuid[identity.uuid] if identity.uuid else ()
+        return identity._replace(
+            container=identity.container or only_name({other.container for other in alike} - {""}),
+            path=identity.path or only_name({other.path for other in alike} - {""}),
+        )
+
+    def next_change(self, device: str, at: Instant) -> MountChange | None:
+        """Return the first sign that what a device had mounted at a time was unmounted before the end of that boot."""
+        later = (change for change in self._in_same_boot(device, at) if change.at > at)
+        return next((change for change in later if change.step != "remount"), None)
+
+    def later_mounts(self, device: str, at: Instant) -> Iterator[MountChange]:
+        """Yield the later mounts of the file system that a device had at a time, under whichever name."""
+        identity = self.identify(device, at)
+        boot_end = boot_end_after(self._view, self._node, at)
+        for change in self._changes.between(at.us + 1, FOREVER_US):
+            is_same_boot = boot_end is None or change.at <= boot_end
+            # A remount revives no aborted journal, but it is how each boot makes the root file system writable.
+            is_root = change.step == "remount" and not is_same_boot
+            is_same = identity.is_same(change.identity)
+            if is_same is None:
+                is_of_host = not identity.container and not change.identity.container
+                is_same = change.device == device and is_of_host and (is_same_boot or is_root)
+            if is_same and (change.step == "mount" or is_root):
+                yield change
+
+    def final_name(self, device: str, at: Instant) -> str:
+        """Return the name that the device of a file system has at the end of the logs, or nothing if that is unknown."""
+        for mount in list(self.later_mounts(device, at))[-1:]:
+            device, at = mount.device, mount.at
+        is_reused = any(change.at > at and change.step == "mount" for change in self._by_device[device])
+        return "" if is_reused or boot_end_after(self._view, self._node, at) else device
+
+    def _in_same_boot(self, device: str, at: Instant) -> Sequence[MountChange]:
+        boots = self._view.starts_of_boots(self._node)
+        return [change for change in self._by_device[device] if boots.after(change.at.us) == boots.after(at.us)]
+
+    def _read_changes(self) -> Iterator[MountChange]:
+        attempted: dict[str, str] = {}
+        last_mount_us = 0
+        for at, event in self._view.dated_events(self._node, "filesystem.mounted", "filesystem_recovery"):
+            step = _step_of(event)
+            device, uuid = event.fields.get("dev", ""), event.fields.get("uuid", "")
+            identity = FileSystemId(uuid)
+            if step == "attempt":
+                attempted[device] = uuid  # XFS does not repeat the UUID when the mount succeeds.
+            elif step == "mount":
+                container = self._starting_container(at, last_mount_us) if device.startswith(_VOLUME_DEVICES) else ""
+                path = "" if container else self._mount_point(at)
+                identity = FileSystemId(uuid or attempted.pop(device, ""), container, path)
+                last_mount_us = at.us
+            if step:
+                yield MountChange(at, device, step, identity, event.evidence[:1])
+
+    def _starting_container(self, at: Instant, last_mount_us: int) -> str:
+        """Return the only container that was starting. A task without a logged end lasts until a mount."""
+        recent = self._starts.between(at.us - _LONGEST_START_US, at.us)
+        running = (
+            task for task in recent if (task.end.us > at.us - SECOND if task.end else _start_us(task) > last_mount_us)
+        )
+        return only_name({task.guest for task in running})
+
+    def _mount_point(self, at: Instant) -> str:
+        """Return the path that systemd reported, unless several file systems were mounted at that time."""
+        span = at.us - SECOND, at.us + SECOND
+        of_kernel = self._view.events_between(self._node, *span, "filesystem.mounted", "filesystem_recovery")
+        if sum(_step_of(event) == "mount" for _, event in of_kernel) > 1:
+            return ""
+        of_systemd = self._view.events_between(self._node, *span, "storage.mount_changed")
+        return only_name({event.fields["path"] for _, event in of_systemd if event.fields["done"] == "Mounted"})
+
+
+def _start_us(task: NodeTask) -> int:
+    return task.start.us if task.start else 0
+
+
+def _step_of(event: Event) -> str:
+    if event.kind == "filesystem_recovery":
+        return "mount" if "Ending recovery" in event.text else ""  # This completes an unclean mount of XFS.
+    return _STEPS.get(event.fields.get("what", "").partition(" ")[0].lower(), "")
+
+
+@remembered
+def mount_history(view: TimelineIndex, node: str) -> MountHistory:
+    """Return the mounts of a node. Only a node with file system errors needs them."""
+    return MountHistory(view, node)

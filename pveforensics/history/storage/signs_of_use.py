@@ -1,0 +1,107 @@
+"""What shows that a pool or a file system was in use. Most of them log their failure, but not their recovery."""
+
+from collections.abc import Collection, Iterator, Mapping
+from itertools import dropwhile, pairwise
+from typing import NamedTuple
+
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.moves import moves_of
+from pveforensics.history.storage.sampled_storages import first_sample_with_less
+from pveforensics.history.storage.storage_signs import name_of_thin_pool
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
+from pveforensics.model import Evidence, cite_sample
+from pveforensics.setup.dated import setup_of
+from pveforensics.sources.task_types import REBOOTING_TASKS, STARTING_TASKS
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
+
+_DRAINED_S = 120
+"""A full thin pool queues writes for a minute, and the next sample can still count earlier ones."""
+_FEWEST_SAMPLES = 3
+
+
+class SignOfUse(NamedTuple):
+    """A time at which something worked, with the line or sample that shows it."""
+
+    at: Instant
+    evidence: tuple[Evidence, ...]
+
+
+def first_start(view: TimelineIndex, node: str, guests: Collection[str], after: Instant) -> SignOfUse | None:
+    """Return the first successful start or reboot of one of the guests on a node."""
+    tasks = (task for guest in guests for task in requests_between(view, guest, after.us + 1, FOREVER_US))
+    starts = (task for task in tasks if task.type in STARTING_TASKS | REBOOTING_TASKS and task.has_succeeded)
+    signs = (SignOfUse(task.end or task.at, task.evidence[:1]) for task in starts if task.node == node)
+    return min(signs, key=lambda sign: sign.at.us, default=None)
+
+
+def has_kept_writing(view: TimelineIndex, vmid: str, start: Instant, end: Instant | None) -> bool:
+    """Return whether most samples of a guest show writes, in the first as well as in the second half of a period."""
+    samples = _write_samples(view, vmid, start.plus(_DRAINED_S), end)
+    if len(samples) < _FEWEST_SAMPLES:
+        return False
+    # Older samples are averages over longer times, so their numbers cannot be compared.
+    middle_us = (start.us + (end or samples[-1].at).us) // 2
+    early = [_has_written(sample) for sample in samples if sample.at.us <= middle_us]
+    late = [_has_written(sample) for sample in samples if sample.at.us > middle_us]
+    return all(2 * sum(half) > len(half) for half in (early, late))
+
+
+def _write_samples(view: TimelineIndex, vmid: str, since: Instant, until: Instant | None) -> list[MetricSample]:
+    samples = view.timeline.metric_store.samples(MetricSubject("guest", vmid), since, until)
+    return [sample for sample in samples if sample.start >= since and Quantity.DISK_WRITE in sample.values]
+
+
+def _has_written(sample: MetricSample) -> bool:
+    return sample.values[Quantity.DISK_WRITE] > 0
+
+
+def resumed_writes(view: TimelineIndex, node: str, storage: str, after: Instant) -> Iterator[SignOfUse]:
+    """Yield when each guest that had stopped writing wrote again, if it then had all its disks on a storage."""
+    for guest in setup_of(view).guests_on([storage], after).values():
+        since_stall = dropwhile(_has_written, _write_samples(view, guest.vmid, after, None))
+        first = next((pair[0] for pair in pairwise(since_stall) if all(map(_has_written, pair))), None)
+        if first is None or moves_of(view, guest.sid).node_at(first.at, guest.node) != node:
+            continue
+        if _storages_of(view, guest.sid, first.at) == {storage}:
+            yield SignOfUse(first.at.meant_as(Meaning.DETECTED), (cite_sample(first, Quantity.DISK_WRITE),))
+
+
+def _storages_of(view: TimelineIndex, guest: str, at: Instant) -> set[str]:
+    return {disk.storage for disk in setup_of(view).disks(guest, at).or_else(())}
+
+
+def first_use_of_pool(view: TimelineIndex, node: str, fault: Mapping[str, str], after: Instant) -> SignOfUse | None:
+    """Return the first sign that a thin pool or a ZFS pool worked after the last error of a fault."""
+    signs = (sign for storage in fault["ids"].split() for sign in _uses_of_storage(view, node, storage, fault, after))
+    return min((*_activations(view, node, fault, after), *signs), key=lambda sign: sign.at.us, default=None)
+
+
+def _is_inactive_thin_pool(view: TimelineIndex, node: str, fault: Mapping[str, str], at: Instant) -> bool:
+    """Return whether LVM could not activate a pool. One that the kernel has switched to failure mode is still active."""
+    switches = view.events_between(node, at.plus(-_DRAINED_S).us, at.us, "storage.thin_full")
+    return fault["kind"] == "lvmthin" and fault["how"] in ("damaged", "inactive") and not switches
+
+
+def _activations(view: TimelineIndex, node: str, fault: Mapping[str, str], after: Instant) -> Iterator[SignOfUse]:
+    if not _is_inactive_thin_pool(view, node, fault, after):
+        return
+    for at, event in view.events_between(node, after.us + 1, FOREVER_US, "storage.thin_active"):
+        if name_of_thin_pool(event.fields["pool"]) == fault["pool"]:
+            yield SignOfUse(at, event.evidence[:1])
+
+
+def _uses_of_storage(
+    view: TimelineIndex, node: str, storage: str, fault: Mapping[str, str], after: Instant
+) -> Iterator[SignOfUse]:
+    """Yield what the fault would have prevented. Guests still start on a full pool, and overwrite their own blocks."""
+    if fault["kind"] == "lvmthin" and fault["how"] == "full":
+        if free := first_sample_with_less(view.timeline.metric_store, MetricSubject("storage", storage, node), after):
+            yield SignOfUse(free.at.meant_as(Meaning.DETECTED), (cite_sample(free, Quantity.DISK_USED),))
+    elif fault["how"] == "suspended":
+        yield from resumed_writes(view, node, storage, after)
+    elif _is_inactive_thin_pool(view, node, fault, after):
+        for guest in setup_of(view).guests_on([storage], after):
+            start = first_start(view, node, [guest], after)
+            if start and storage in _storages_of(view, guest, start.at):
+                yield start._replace(at=start.at.meant_as(Meaning.DETECTED))

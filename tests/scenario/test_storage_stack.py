@@ -1,0 +1,87 @@
+"""A failure of a disk, a file system, a pool or memory is followed to its guests and to its end."""
+
+from pathlib import Path
+
+import pytest
+from case_facts import fields_of, rules_of, time_of_day
+from invariants import find_contradictions
+from shared_cases import shared_case
+
+FIXTURES = Path(__file__).parents[1] / "fixtures"
+
+
+def recorded(name):
+    return shared_case(FIXTURES / f"overnight/{name}.tar.xz")
+
+
+def incident_with(case, rule):
+    found = [incident for incident in case.incidents if rule in rules_of(case, incident.findings)]
+    assert len(found) == 1
+    return next(summary for summary in case.summary.incidents if summary.incident == found[0].id)
+
+
+def periods_of(case, incident):
+    rows = (row for row in case.outages if row.incident == incident.incident)
+    return {(row.subject, row.effect, time_of_day(row.start), time_of_day(row.end)) for row in rows}
+
+
+def procedures_of(case, incident):
+    return {repair.procedure for repair in case.repairs if repair.incident == incident.incident}
+
+
+REPAIRED = {
+    "thin-pool-full": (
+        "filesystem-damaged",
+        {("storage:local-lvm@pve", "failing", "21:35:28", "23:54:30"), ("ct:200", "hung", "21:35:28", "23:56:07")},
+        {"leftover-file-system-errors", "leftover-low-space"},
+    ),
+    "thin-pool-not-activated": (
+        "thin-pool-damaged",
+        {("storage:local-lvm@pve", "down", "21:21:04", "23:50:33")},
+        set(),
+    ),
+    "disk-io-errors": (
+        "guest-start-failed",
+        {("storage:hdd@pve", "failing", "21:15:39", "22:48:16"), ("vm:102", "hung", "21:15:39", "22:26:42")},
+        set(),
+    ),
+    "root-full-of-backups": (
+        "cfs-lock-timeout",
+        {
+            ("storage:local@pve", "failing", "21:30:59", "22:56:29"),
+            ("service:pve-cluster@pve", "failing", "21:40:04", "22:57:07"),
+            ("backup:ct:201", "failing", "22:00:00", "22:58:25"),
+        },
+        {"leftover-low-space"},
+    ),
+    "nfs-hang-in-backup": ("backup-task-aborted", {("backup:ct:201", "hung", "01:30:01", "04:16:12")}, set()),
+    "oom-in-container": ("guest-out-of-memory", {("ct:201", "failing", "21:00:36", "22:10:16")}, set()),
+}
+"""For each recording, a rule of its incident, some of its rows, and all that is left to do."""
+
+
+@pytest.mark.parametrize("name", REPAIRED)
+def test_a_repaired_outage_is_one_incident_with_its_periods_and_leftovers(name):
+    rule, periods, leftovers = REPAIRED[name]
+    case = recorded(name)
+    incident = incident_with(case, rule)
+    assert incident.status == "recovered"
+    assert periods <= periods_of(case, incident)
+    assert procedures_of(case, incident) == leftovers
+    assert find_contradictions(case) == []
+
+
+def test_numbered_devices_are_the_volumes_of_their_containers():
+    volumes = {fields["dev"]: fields["volume"] for fields in fields_of(recorded("thin-pool-full"), "damaged")}
+    assert volumes == {"dm-8": "local-lvm:vm-200-disk-0", "dm-9": "local-lvm:vm-201-disk-0"}
+
+
+def test_a_guest_that_kept_writing_to_a_full_pool_is_not_affected():
+    assert {row.guest for row in recorded("thin-pool-full").impact} == {"ct:200", "ct:201", "vm:101"}
+
+
+def test_each_time_that_ceph_blocked_io_has_its_row():
+    case = shared_case(FIXTURES / "kernel/ceph-full-after-outage.tar.xz")
+    rows = (row for row in case.outages if row.subject == "storage:vmpool@px1")
+    periods = [(time_of_day(row.start), time_of_day(row.end)) for row in rows]
+    assert periods == [("08:49:29", "08:53:20"), ("08:54:17", None)]
