@@ -9,6 +9,7 @@ from pveforensics.incidents.causes.aggravations import find_aggravations
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.common_parts import find_common_part
 from pveforensics.incidents.causes.fences import find_fence_facts
+from pveforensics.incidents.causes.holdups import find_holdup
 from pveforensics.incidents.causes.root_cause import (
     decide_cause,
     find_graver_effects,
@@ -155,6 +156,7 @@ def assess_incident(
         trigger=origin.trigger,
         correction=origin.correction,
         common_part=find_common_part(view, cause, origin),
+        holdup=find_holdup(index, view),
         aggravations=find_aggravations(index, view, impact),
         recurrence=find_recurrence(index, view.findings),
     )

@@ -11,6 +11,7 @@ from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.common_parts import CommonPart
 from pveforensics.incidents.causes.fences import FenceFacts
+from pveforensics.incidents.causes.holdups import Holdup
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.incidents.causes.triggers import Trigger
 from pveforensics.incidents.failures import is_lasting_stop, is_orderly_shutdown, is_risk, is_undone_stop
@@ -122,6 +123,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The edit after which its first fault was over."""
     common_part: CommonPart | None = None
     aggravations: Sequence[Aggravation] = ()
+    holdup: Holdup | None = None
     is_unconfirmed: bool = False
     """Whether the main failure is that of a replication job which may have succeeded since."""
     lost_uplinks: Sequence[LostUplink] = ()

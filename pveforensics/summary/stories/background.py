@@ -116,6 +116,24 @@ def tell_aggravations(incident: AssessedIncident) -> Iterator[Statement]:
         yield Statement(role, describe_aggravation(aggravation), aggravation.action.evidence, aggravation.action.author)
 
 
+def tell_holdup(logs: LogContext, incident: AssessedIncident, told: Collection[str]) -> Iterator[Statement]:
+    """Yield why guests stayed down after their node was up again, unless that has been `told` of each of them."""
+    holdup = incident.holdup
+    if holdup is None or all(guest in told for guest in holdup.guests):
+        return
+    obstacle = holdup.obstacle
+    if obstacle.class_ == "quorum_loss":
+        reason = f" because {holdup.node} was waiting for quorum"
+    elif obstacle.class_ == "storage_failure":
+        reason = f" because {in_mid_sentence(describe([obstacle], logs), logs.nodes)}"
+    else:
+        reason = stated_reason(obstacle)
+    wait = f"{list_guests(holdup.guests)} stayed down until {holdup.until.utc_words()}"
+    text = f"Although {holdup.node} had booted {sentence_time(holdup.booted)}, {wait}{reason}."
+    lines = lines_of([obstacle])
+    yield Statement(NarrativeRole.MECHANISM, text, lines, "stayed down", holdup.until, topic=NarrativeTopic.EXPLANATION)
+
+
 def tell_requester(requests: Sequence[Action]) -> Iterator[Statement]:
     """Yield who asked for the planned shutdowns that the previous sentence reports."""
     if requests:

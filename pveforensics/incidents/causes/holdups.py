@@ -1,0 +1,73 @@
+"""Finds why an outage lasted: what kept guests down after their node was up again."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import failure_time, is_failure
+from pveforensics.incidents.impact.guest_surroundings import has_failed_to_start
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.model import Finding, GuestOutage
+from pveforensics.model.outages import Aspect, Capability
+from pveforensics.timebase import MINUTE, Instant
+
+_STARTUP_US = 2 * MINUTE
+"""A node has joined its cluster and begun to start its guests within this time of its boot."""
+
+
+class Holdup(NamedTuple):
+    """The failure because of which `guests` stayed down from the boot of their `node`, the last of them `until` a time."""
+
+    obstacle: Finding
+    node: str
+    booted: Instant
+    guests: tuple[str, ...]
+    until: Instant
+
+
+def find_holdup(index: CaseIndex, view: IncidentView) -> Holdup | None:
+    """Return what cost the guests of an incident the most time after a boot, unless it is the main failure itself."""
+    found = filter(None, (_holdup_of(index, outage) for outage in index.outages_in(view.incident.id)))
+    further = (one for one in found if one.obstacle.rule != view.head.rule)
+    alike = group_by_key(
+        ((one.node, one.booted.us, one.obstacle.rule, one.obstacle.headline.because), one) for one in further
+    )
+    worst = max(alike.values(), key=lambda group: sum(one.until.us - one.booted.us for one in group), default=None)
+    if worst is None:
+        return None
+    guests = tuple(guest for one in worst for guest in one.guests)
+    return worst[0]._replace(guests=guests, until=max(one.until for one in worst))
+
+
+def _holdup_of(index: CaseIndex, outage: GuestOutage) -> Holdup | None:
+    node = outage.node_after or outage.node_before
+    start, end = outage.down_from, outage.down_to
+    if outage.planned or start is None or end is None or end.meaning.is_latest:
+        return None
+    boot = index.series(f"node:{node}", "running").starts.first_after(start)
+    if boot is None or boot.start is None or end.us - boot.start.us <= _STARTUP_US:
+        return None
+    obstacles = [obstacle for obstacle in index.look_up(outage.obstacles) if is_failure(obstacle)]
+    obstacle = _lack_of_quorum(index, obstacles, node, boot.start, end) or _refusal(obstacles, boot.start, end)
+    return Holdup(obstacle, node, boot.start, (outage.guest,), end) if obstacle else None
+
+
+def _lack_of_quorum(
+    index: CaseIndex, obstacles: Sequence[Finding], node: str, booted: Instant, started: Instant
+) -> Finding | None:
+    """Return the loss of quorum that lasted from a boot for most of the time until a guest started."""
+    gained = index.outages.first_success(Capability(Aspect.QUORUM, node=node), booted.us)
+    if gained is None or gained.at > started or gained.at.us - booted.us < started.us - gained.at.us:
+        return None
+    return next((loss for loss in obstacles if loss.class_ == "quorum_loss" and node in loss.nodes), None)
+
+
+def _refusal(obstacles: Sequence[Finding], booted: Instant, started: Instant) -> Finding | None:
+    """Return the failed storage of a guest whose start failed early in its wait, or else that start if it says why."""
+    halfway_us = (booted.us + started.us) // 2
+    dated = ((failure_time(obstacle), obstacle) for obstacle in obstacles)
+    early = [obstacle for at, obstacle in dated if at and booted.us <= at.us <= halfway_us]
+    starts = list(filter(has_failed_to_start, early))
+    storages = [obstacle for obstacle in early if obstacle.class_ == "storage_failure"] if starts else []
+    return next(iter((*storages, *(start for start in starts if start.headline.because))), None)
