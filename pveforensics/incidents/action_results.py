@@ -25,6 +25,8 @@ STOPS = (Verb.STOP, Verb.SHUT_DOWN)
 ROUNDING_US = 2 * SECOND
 _START_REPORT_US = 5 * SECOND
 _STATUS_INTERVAL_US = 10 * SECOND
+_POLLS_OF_STARTUP = 2
+"""This many polls of a working share can fail while the network of its node comes up."""
 _REJOIN_US = 30 * SECOND
 _LONGEST_BOOT_US = 10 * MINUTE
 _LONGEST_RESTART_US = 15 * SECOND
@@ -65,10 +67,11 @@ class ActionJudge:
         attempts = [action for action in related if _is_attempt(disruption, action)]
         own = (attempt for attempt in attempts if attempt.resource == disruption.resource)
         failed_us = (attempt.at.us for attempt in own if attempt.has_succeeded is False)
-        last_failure_us = max(disruption.last_failure_us, max(failed_us, default=0))
+        last_failure_us = max(self._last_error_us(disruption), max(failed_us, default=0))
         ending = _find_ending(disruption, related, last_failure_us)
         vain = (attempt for attempt in attempts if _was_in_vain(disruption, attempt, ending, last_failure_us))
         tried_until_us = max((attempt.at.us for attempt in vain), default=0)
+        tried_until_us = max(tried_until_us, self._last_overtaken_us(related, ending))
         results: list[JudgedAction] = []
         for judged in during:
             if judged.action is ending:
@@ -91,6 +94,7 @@ class ActionJudge:
                 self._is_onset(action)
                 or is_first_failure(action, self._first_sign)
                 or self._is_boot_after_reset(action)
+                or self._is_of_other_node(action, disruption)
             ):
                 continue
             bearing = self._test.bearing_of(action, disruption)
@@ -98,6 +102,34 @@ class ActionJudge:
             if bearing >= Bearing.NEEDED or (bearing is Bearing.POSSIBLE and is_in_sitting):
                 during.append(JudgedAction(action, ActionResult.UNKNOWN, disruption, bearing))
         return during
+
+    def _last_error_us(self, disruption: Disruption) -> int:
+        """Return the last failure. A share that is missed during a boot is no outage, but that boot did not repair it."""
+        if disruption.aspect is not Aspect.STORAGE or disruption.end is None:
+            return disruption.last_failure_us
+        series = self._index.series(str(disruption.resource), "offline")
+        later = series.starts.touching(disruption.last_failure_us, disruption.end_us)
+        lasting = (
+            state for state in later if state.fields.get("phase") and int(state.fields["count"]) > _POLLS_OF_STARTUP
+        )
+        return max([disruption.last_failure_us, *(state.start.us for state in lasting if state.start)])
+
+    def _is_of_other_node(self, action: Action, disruption: Disruption) -> bool:
+        """Return whether a node was booted or shut down that did not have the guest. That reaches it only through quorum."""
+        if not disruption.is_downtime or action.resource is None or action.resource.kind is not ResourceKind.NODE:
+            return False
+        hosts = self._index.record_of(disruption.guest).nodes_between(Instant(disruption.start_us), disruption.end)
+        return bool(hosts) and action.resource.name not in hosts
+
+    def _last_overtaken_us(self, related: Sequence[Action], ending: Action | None) -> int:
+        """Return the time of the last restart of a service after which its node was reset before the recovery."""
+        restarts = (action for action in related if action.verb is Verb.RESTART) if ending else ()
+        resets = self._index.actions.resets
+        until_us = ending.at.us if ending else 0
+        overtaken = (
+            one for one in restarts if any(boot.node == one.node for boot in resets.touching(one.at.us, until_us))
+        )
+        return max((restart.at.us for restart in overtaken if restart.at.us < until_us), default=0)
 
     def _is_onset(self, action: Action) -> bool:
         """Return whether a failure began with an action. A service that is stopped is missed since its last status."""

@@ -11,6 +11,7 @@ from functools import cached_property
 from pathlib import PurePosixPath
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.actions.resources import CONFIGURATION, vmids_in
 from pveforensics.incidents.causes.footing import (
     PARTS,
@@ -24,7 +25,7 @@ from pveforensics.incidents.causes.footing import (
 )
 from pveforensics.incidents.causes.network_edits import is_network_edit
 from pveforensics.incidents.disruptions import Disruption
-from pveforensics.incidents.failures import failure_time, is_failed_start
+from pveforensics.incidents.failures import failure_time, is_failed_start, runs_twice
 from pveforensics.model import Finding, History
 from pveforensics.model.actions import HA_STACK, QUORUM, START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -90,7 +91,8 @@ class BearingTest:
     def __init__(self, failures: Sequence[Finding], history: History) -> None:
         self._failures = failures
         self._history = history
-        self.nodes = frozenset(node for failure in failures for node in failure.nodes)
+        first_hosts = (twice.fields.get("other") for twice in matches_of(list(filter(runs_twice, failures)), "twice"))
+        self.nodes = frozenset(node for failure in failures for node in failure.nodes).union(filter(None, first_hosts))
 
     def bearing_of(self, action: Action, disruption: Disruption | None = None) -> Bearing:
         """Return what an action has to do with the failures: during one of their disruptions, or else before them."""

@@ -1,11 +1,12 @@
 """The response to an incident: its notification, its actions with their results, its milestones, and what is unknown."""
 
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import chain
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import chain, filterfalse
 
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.action_results import (
@@ -19,6 +20,7 @@ from pveforensics.incidents.alerts import find_notification
 from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.footing import full_storage_of
+from pveforensics.incidents.comebacks import Comeback, find_comebacks
 from pveforensics.incidents.disruptions import Disruption, find_disruptions
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_only_observed
 from pveforensics.incidents.incident_view import IncidentView
@@ -54,6 +56,7 @@ _LONGEST_UPGRADE_US = 10 * MINUTE
 _KILLS = ("operator", "out_of_memory")
 """A service that was ended by one of these causes needs no more than a start."""
 _RETRIES = (Verb.START, Verb.RESTART, Verb.REBOOT, Verb.RESUME, Verb.BOOT, *STOPS)
+_BOOTS = (Verb.BOOT, Verb.REBOOT)
 _DATED_BY_SUCCESS = ("job-failing-by-state", "replica-is-stale")
 
 
@@ -78,6 +81,7 @@ class IncidentResponse(Struct, frozen=True):
     revealing_request: Action | None = None
     notification: Notification | None = None
     unlogged: UnloggedRepair | None = None
+    comebacks: Sequence[Comeback] = ()
 
     @property
     def automatic_restarts(self) -> list[Action]:
@@ -118,7 +122,8 @@ def find_response(
     has_read_logs = any(node.logs for node in index.case.nodes) or bool(index.case.history.actions)
     if first_sign is None or status is Status.NO_FAILURE or not has_read_logs:
         return None
-    disruptions = find_disruptions(failures, first_sign, outages, impact)
+    outages = _without_lost_data(outages, failures)
+    disruptions = _mark_passing_errors(find_disruptions(failures, first_sign, outages, impact))
     test = BearingTest(failures, index.case.history)
     judge = ActionJudge(index, test, first_sign, is_ongoing=status is Status.ONGOING)
     results = {disruption: _without_causes(judge.judge(disruption), view) for disruption in disruptions}
@@ -129,14 +134,50 @@ def find_response(
     actions = [judged for judged in actions if not _has_begun_downtime(judged, disruptions)]
     actions = _with_unlocks(actions, failures)
     notification = find_notification(index, failures, first_sign)
+    comebacks = _find_comebacks(index, by_disruption)
+    rebooted = {back.disruption for back in comebacks if back.kind.is_boot}
     return IncidentResponse(
         milestones=_find_milestones(index.actions, first_sign, notification, actions),
         actions=actions,
         disruptions=disruptions,
         revealing_request=_find_revealing_request(index.actions, disruptions, first_sign),
         notification=notification,
-        unlogged=_find_unlogged_repair(index, failures, by_disruption),
+        unlogged=_find_unlogged_repair(index, failures, by_disruption, rebooted),
+        comebacks=comebacks,
     )
+
+
+def _without_lost_data(outages: Sequence[Outage], failures: Sequence[Finding]) -> list[Outage]:
+    """Leave out the writes that a start on a replica lost. No later action fails because they stay lost."""
+    losses = (failure for failure in failures if failure.impact.effect == "data_lost" and failure.jobs)
+    of_failovers = (loss for loss in losses if loss.class_ == "ha_replication_mismatch")
+    lost = {seen.capability for loss in of_failovers for seen in loss.observations}
+    return [
+        outage for outage in outages if outage.capability not in lost or outage.capability.aspect is not Aspect.OTHER
+    ]
+
+
+def _mark_passing_errors(disruptions: Sequence[Disruption]) -> list[Disruption]:
+    """Mark a service as a side effect if it only logged errors while a node was out. It has no repair of its own."""
+    of_nodes = (one for one in disruptions if one.resource.kind is ResourceKind.NODE and one.is_watched)
+    losses = SpanIndex(of_nodes, lambda loss: (loss.start_us - ROUNDING_US, max(loss.start_us, loss.end_us)))
+
+    def follows_node(one: Disruption) -> bool:
+        if one.resource.kind is not ResourceKind.SERVICE or one.is_lasting:
+            return False
+        return any(one.last_failure_us <= loss.end_us for loss in losses.touching(one.start_us, one.start_us))
+
+    return [replace(one, is_side_effect=True) if follows_node(one) else one for one in disruptions]
+
+
+def _find_comebacks(index: CaseIndex, results: Mapping[Disruption, Sequence[JudgedAction]]) -> list[Comeback]:
+    """Return the comebacks for the disruptions that no action ended."""
+    endings = [judged for judged in chain.from_iterable(results.values()) if judged.result is ActionResult.ENDED]
+    ended = {judged.disruption for judged in endings}
+    repairs_us = (
+        judged.action.last_us for judged in endings if not judged.action.guest and judged.action.verb not in _BOOTS
+    )
+    return find_comebacks(index, (disruption for disruption in results if disruption not in ended), repairs_us)
 
 
 def _find_first_sign(failures: Sequence[Finding]) -> Instant | None:
@@ -299,10 +340,11 @@ def _find_unlogged_repair(
     index: CaseIndex,
     failures: Sequence[Finding],
     results: Mapping[Disruption, Sequence[JudgedAction]],
+    rebooted: Collection[Disruption],
 ) -> UnloggedRepair | None:
     """Return the first recovery that had no action, or for which an attempt was merely repeated."""
     has_known_change = any(map(has_changed_something, chain.from_iterable(results.values())))
-    for disruption in _in_need_of_explanation(index, failures, results):
+    for disruption in filterfalse(rebooted.__contains__, _in_need_of_explanation(index, failures, results)):
         own = results[disruption]
         is_credited = any(judged.result.is_credited for judged in own)
         refusal = _find_overcome_refusal(failures, own) if is_credited else None

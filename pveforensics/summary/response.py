@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.action_results import ROUNDING_US, JudgedAction
 from pveforensics.incidents.bearing import Bearing
+from pveforensics.incidents.comebacks import Comeback, ComebackKind
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.response import IncidentResponse, UnloggedRepair, has_changed_something
 from pveforensics.incidents.unlogged_changes import Difference, UnloggedChange
@@ -16,6 +17,7 @@ from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
 from pveforensics.model.wording import count_words, guest_label, list_guests
+from pveforensics.summary.comebacks import describe_last_comeback, write_comebacks
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, duration_words
 
 _MOST_SINGLE_STEPS = 12
@@ -78,6 +80,7 @@ def _write_steps(response: IncidentResponse) -> tuple[ResponseStep, ...]:
         groups = _group_actions(response.actions, FOREVER_US)
     ranked = sorted(groups, key=lambda group: (not group[0].result.is_credited, -group[0].bearing))
     steps = list(map(_write_step, ranked[:_MOST_STEPS]))
+    steps += write_comebacks(response.comebacks)
     if response.unlogged and response.unlogged.change:
         steps.insert(0, _write_inferred_step(response.unlogged.change))
     if omitted := [judged.action for group in ranked[_MOST_STEPS:] for judged in group]:
@@ -240,8 +243,8 @@ def _describe_resolution(response: IncidentResponse) -> str:
     """Return what ended the outage, what is not logged about that, and how long it all took."""
     sentences = [*_describe_ending(response)] if response.milestones.restored else []
     if response.unlogged:
-        sentences += _describe_unlogged(response.unlogged)
-    elif not response.actions:
+        sentences += _describe_unlogged(response.unlogged, response.comebacks)
+    elif not (response.actions or response.comebacks):
         sentences.append("No attempt at a repair is logged.")
     first_sign, restored = response.milestones.first_sign, response.milestones.restored
     if first_sign and restored and restored.us > first_sign.us and not _is_start_of_full_sync(response, restored):
@@ -277,10 +280,7 @@ def _onset_us(response: IncidentResponse, first_sign: Instant) -> int:
 def _describe_ending(response: IncidentResponse) -> Iterator[str]:
     restarts = response.automatic_restarts
     if restarts:
-        guests = {restart.guest for restart in restarts} - {""}
-        services = sorted({restart.resource.name for restart in restarts if restart.resource})
-        means = sorted({_AUTOMATIC_ACTORS.get(restart.actor, restart.actor) for restart in restarts})
-        yield f"Nobody had to act, because {join_names(means)} restarted {list_guests(guests) or join_names(services)}."
+        yield _describe_restarts(response, restarts)
     elif steps := _deciding_steps(response):
         is_of_jobs = all(disruption.is_of_job for disruption in response.disruptions)
         outcome = "The next run succeeded" if is_of_jobs else "The outage ended"
@@ -289,6 +289,23 @@ def _describe_ending(response: IncidentResponse) -> Iterator[str]:
         author = f"{steps[0][0].actor} " if len({step[0].actor for step in steps}) == 1 else ""
         clauses = (first, *(other.removeprefix(author) for other in others))
         yield f"{outcome} after {' and '.join(clauses)}."
+    elif _has_ended_with_comeback(response):
+        yield f"The outage ended when {describe_last_comeback(response.comebacks)}."
+
+
+def _describe_restarts(response: IncidentResponse, restarts: Sequence[Action]) -> str:
+    guests = {restart.guest for restart in restarts} - {""}
+    services = sorted({restart.resource.name for restart in restarts if restart.resource})
+    means = sorted({_AUTOMATIC_ACTORS.get(restart.actor, restart.actor) for restart in restarts})
+    deed = f"{join_names(means)} restarted {list_guests(guests) or join_names(services)}"
+    may_have_acted = response.unlogged is not None or any(judged.is_by_person for judged in response.actions)
+    return f"Service resumed when {deed}." if may_have_acted else f"Nobody had to act, because {deed}."
+
+
+def _has_ended_with_comeback(response: IncidentResponse) -> bool:
+    restored = response.milestones.restored
+    ends_us = (back.disruption.end_us for back in response.comebacks[-1:])
+    return restored is not None and any(abs(restored.us - end_us) <= _TOGETHER_US for end_us in ends_us)
 
 
 def _deciding_steps(response: IncidentResponse) -> list[list[Action]]:
@@ -315,8 +332,7 @@ def _in_brief(judged: JudgedAction) -> Action:
     return replace(action, actor=action.author, login=None, detail=detail)
 
 
-def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:
-    disruption = repair.disruption
+def _describe_unlogged(repair: UnloggedRepair, comebacks: Sequence[Comeback]) -> Iterator[str]:
     if repair.has_unclear_command:
         yield "The logs do not show which of the commands was the repair."
     elif repair.change and repair.change.difference is Difference.UNLOCKED:
@@ -328,8 +344,16 @@ def _describe_unlogged(repair: UnloggedRepair) -> Iterator[str]:
         yield f"The change before {attempt} is not logged."
     elif repair.is_after_retry:
         yield "The logs do not show whether anything was changed before the last attempt."
-    elif disruption.is_of_job:
+    else:
+        yield from _describe_without_action(repair.disruption, comebacks)
+
+
+def _describe_without_action(disruption: Disruption, comebacks: Sequence[Comeback]) -> Iterator[str]:
+    if disruption.is_of_job:
         yield "No repair is logged before the next successful run."
+    elif returned := [back for back in comebacks if back.disruption is disruption]:
+        thing = "storage" if returned[0].kind is ComebackKind.SERVER else "connection"
+        yield f"No logged action explains the return of the {thing}."
     else:
         when = f" at {disruption.end.utc_words()}" if disruption.end and disruption.is_watched else ""
         yield f"No logged action explains the recovery of {_name_disrupted(disruption)}{when}."

@@ -268,7 +268,7 @@ def test_the_repair_section_begins_with_what_ended_the_outage():
         report = outage.analyze()
         incident = leading_incident(report)
         opening = incident.resolution.partition(". ")[0]
-        assert any(step.result.is_credited for step in incident.response) is is_credited
+        assert any(step.result.is_credited and step.actor for step in incident.response) is is_credited
         assert ("ada@pve" in opening) is is_credited
         assert f"HOW IT WAS REPAIRED\n{opening[:20]}" in terminal_summary(make_document(report))
 

@@ -9,16 +9,18 @@ from pveforensics.history.actions import cluster, collected, commands, edits, no
 from pveforensics.history.actions.logins import sole_login
 from pveforensics.history.actions.resources import vmids_in
 from pveforensics.history.actions.schedules import mark_scheduled
+from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change
 from pveforensics.model.actions import HA, SCHEDULER, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.timebase import SECOND
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 SOURCES: tuple[Callable[[TimelineIndex], Iterable[Action]], ...] = (
     commands.find_commands,
     commands.find_cron_commands,
     commands.find_unlocks,
+    commands.find_unlocks_at_boot,
     tasks.find_tasks,
     tasks.find_aborts,
     edits.find_guest_updates,
@@ -82,10 +84,18 @@ def find_actions(view: TimelineIndex, changes: Sequence[Change]) -> tuple[Action
     traces = [trace for source in SOURCES for trace in source(view)]
     traces = tasks.with_bulk_requesters(view, [_with_origin(view, trace) for trace in traces])
     traces += edits.actions_of_changes(changes)
+    collected_us = _end_of_collection_us(view)
+    traces = [trace for trace in traces if trace.at.us <= collected_us]
     traces.sort(key=lambda trace: (_latest_us(trace), trace.trace))
     joined = [tasks.with_refusal(view, action) for action in _join_traces(traces)]
     actions = sorted(_without_side_effects(joined), key=lambda action: action.at.us)
     return tuple(_with_inferred_actor(view, action) for action in mark_scheduled(view, actions))
+
+
+def _end_of_collection_us(view: TimelineIndex) -> int:
+    """Return when the last evidence was gathered, if that is known. A later time is that of a wrong clock or a copy."""
+    outputs_us = [dump.at.us for dump in view.dumps("collect_manifest", "quorum_status") if dump.at]
+    return max(end_of_logs_us(view), *outputs_us) + MINUTE if outputs_us else FOREVER_US
 
 
 def _with_origin(view: TimelineIndex, trace: Action) -> Action:

@@ -14,7 +14,7 @@ from pveforensics.history.actions.resources import CONFIGURATION, guest_resource
 from pveforensics.history.actions.signals import interpret_signal
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model.actions import SCHEDULER, Action, ActionTrace, Login, Verb
+from pveforensics.model.actions import SCHEDULER, START_AT_BOOT, Action, ActionTrace, Login, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.resources import read_table
 from pveforensics.timebase import HOUR, MINUTE
@@ -156,3 +156,15 @@ def find_unlocks(view: TimelineIndex) -> Iterator[Action]:
     for at, event in view.events_of_all("lock.manual_unlock"):
         guest = guest_resource(name_guest(view, event.fields["vmid"], event.fields["tool"]))
         yield Action(at, event.node, Verb.UNLOCK, guest, ActionTrace.EFFECT, event.evidence[:1], has_succeeded=True)
+
+
+def find_unlocks_at_boot(view: TimelineIndex) -> Iterator[Action]:
+    """Yield each backup lock that the start of all guests removed. Two processes log that."""
+    last_us: dict[str, int] = {}
+    for at, event in view.events_of_all("lock.stuck_lock_removed"):
+        guest = name_guest(view, event.fields["vmid"])
+        is_at_boot = event.program in ("pve-guests", "pvesh")
+        if is_at_boot and abs(at.us - last_us.get(guest, 0)) > MINUTE:
+            unlock = Action(at, event.node, Verb.UNLOCK, guest_resource(guest), ActionTrace.EFFECT, event.evidence[:1])
+            yield replace(unlock, actor=START_AT_BOOT, has_succeeded=True)
+        last_us[guest] = at.us

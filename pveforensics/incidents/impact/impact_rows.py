@@ -194,7 +194,7 @@ def _row_of_named_guest(
     if row.effect == "unknown":
         row = _with_downtime_in_task(index, row, findings)
     if row.effect == "unknown" and (losses := index.disk_losses(guest, findings)):
-        return _with_disk_losses(index, row, losses)
+        return _through_stop(index, _with_disk_losses(index, row, losses))
     return row_of_outages(index, [stop]) if stop and row.effect == "unknown" else row
 
 
@@ -202,6 +202,14 @@ def _with_age_of_replica(row: ImpactRow, findings: Sequence[Finding]) -> ImpactR
     """Return the row of a guest that lost data without a downtime, because it was taken over while it ran."""
     ages = [int(back.fields["age_s"]) for back in matches_of(findings, "back") if back.fields.get("age_s")]
     return replace(row, data_age_s=max(ages, default=None))
+
+
+def _through_stop(index: CaseIndex, row: ImpactRow) -> ImpactRow:
+    """Return the row of a hang up to the next start, if it ended with the stop of the guest. A stop is no recovery."""
+    stop = index.record_of(row.guest).downtime_at(row.end.plus(1)) if row.end else None
+    if stop is None or stop.start != row.end or stop.fields.get("start_basis") == "node_end":
+        return row
+    return _until_restart(row, stop.end)
 
 
 def _with_disk_losses(index: CaseIndex, row: ImpactRow, losses: Sequence[DiskLoss]) -> ImpactRow:

@@ -13,6 +13,7 @@ criticality: low
 severity_reason: "the lock was removed and no longer blocks the guest"
 confidence: 0.95
 per: node
+merge: {within: 1m, by: [vmid]}
 find:
   - {as: lock, event: lock.stuck_lock_removed, on: same}
 diagnose:

@@ -1,0 +1,118 @@
+"""Finds the node, link or server whose return ended a disruption that no action ended."""
+
+from collections.abc import Iterable, Iterator
+from enum import Enum, auto
+
+from msgspec import Struct
+
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.disruptions import Disruption
+from pveforensics.model import Evidence, Interval
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.outages import Aspect, Capability, Effect
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
+
+_NOTICED_US = 30 * SECOND
+"""Corosync has formed a new membership, and pvestatd has polled again, within this time."""
+_STARTUP_US = 90 * SECOND
+"""systemd gives each unit of a boot this long to start."""
+_REMOUNT_US = 2 * MINUTE
+"""NFS retries once a minute, so a share can follow its network this much later."""
+
+
+class ComebackKind(Enum):
+    """What came back."""
+
+    NODE = auto()
+    """A node booted and joined the cluster."""
+    SERVICES = auto()
+    """A node booted, which started its services."""
+    LINK = auto()
+    UPLINK = auto()
+    QDEVICE = auto()
+    SERVER = auto()
+
+    @property
+    def is_boot(self) -> bool:
+        """Whether the logs show all of it. Somebody may have repaired a link or a server."""
+        return self in (ComebackKind.NODE, ComebackKind.SERVICES)
+
+
+class Comeback(Struct, frozen=True):
+    """A return with the disruption that it ended. `name` is that of a storage for a server, and otherwise of a node."""
+
+    kind: ComebackKind
+    name: str
+    at: Instant
+    evidence: tuple[Evidence, ...]
+    disruption: Disruption
+
+
+def find_comebacks(index: CaseIndex, disruptions: Iterable[Disruption], repairs_us: Iterable[int]) -> list[Comeback]:
+    """Return the comebacks in order of time. A share that follows one of them, or a repair, has none of its own."""
+    found = list(filter(None, (_find_comeback(index, disruption) for disruption in disruptions)))
+    others = [back for back in found if back.kind is not ComebackKind.SERVER]
+    earlier_us = {*repairs_us, *(back.at.us for back in others if not back.kind.is_boot)}
+    servers = (back for back in found if back.kind is ComebackKind.SERVER)
+    own = (back for back in servers if not any(-_NOTICED_US <= back.at.us - us <= _REMOUNT_US for us in earlier_us))
+    return sorted((*others, *own), key=lambda back: back.at.us)
+
+
+def _find_comeback(index: CaseIndex, disruption: Disruption) -> Comeback | None:
+    end = disruption.end
+    if end is None or disruption.is_side_effect:
+        return None
+    found: Iterable[Comeback] = ()
+    if disruption.resource.kind is ResourceKind.NODE:
+        found = _of_node(index, disruption, end)
+    elif disruption.resource.kind is ResourceKind.SERVICE:
+        found = _of_service(index, disruption, end)
+    elif disruption.aspect is Aspect.STORAGE:
+        storage = Capability(Aspect.STORAGE, disruption.resource.name, disruption.resource.node)
+        found = _of_outage(index, ComebackKind.SERVER, storage, disruption)
+    return next((back for back in found if back.evidence), None)
+
+
+def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[Comeback]:
+    """Yield what can have given a node its quorum or its network back, the best explanation first."""
+    node = disruption.resource.name
+    for name in (node, *index.nodes):
+        if _boot_before(index, name, disruption, end):
+            joins = index.joins_of(name).around(end, _NOTICED_US)
+            yield from (Comeback(ComebackKind.NODE, name, at, (line,), disruption) for at, line in joins)
+    yield from _of_outage(index, ComebackKind.UPLINK, Capability(Aspect.REACHABLE, node=node), disruption)
+    for loss in index.lost_last_links.touching(disruption.start_us - _NOTICED_US, end.us):
+        if loss.end and abs(end.us - loss.end.us) <= _NOTICED_US and node in loss.link[:2]:
+            lines = index.lines_at(loss.end, reversed(loss.evidence))
+            yield Comeback(ComebackKind.LINK, node, loss.end, lines[:1], disruption)
+    # Nothing logs the return of a QDevice, but its errors stop with the gain of quorum.
+    lost_vote = index.outages.latest(Capability(Aspect.QDEVICE, node=node), end.us)
+    if lost_vote and not lost_vote.is_open and abs(end.us - lost_vote.last_sign_us) <= _NOTICED_US:
+        lines = index.cited_lines_at(end, f"node:{node}", "inquorate")
+        yield Comeback(ComebackKind.QDEVICE, node, end.meant_as(Meaning.DETECTED), lines[-1:], disruption)
+
+
+def _of_service(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[Comeback]:
+    boot = _boot_before(index, disruption.resource.node, disruption, end)
+    if boot and boot.start and disruption.last_failure_us < boot.start.us:
+        yield Comeback(ComebackKind.SERVICES, boot.node, boot.start, boot.evidence[:1], disruption)
+
+
+def _boot_before(index: CaseIndex, node: str, disruption: Disruption, end: Instant) -> Interval | None:
+    """Return the boot of a node that began during a disruption, and was still starting up at its end."""
+    since_us = max(disruption.start_us, end.us - _STARTUP_US)
+    boots = index.series(f"node:{node}", "running").starts.touching(since_us, end.us)
+    return boots[-1] if boots else None
+
+
+def _of_outage(
+    index: CaseIndex, kind: ComebackKind, capability: Capability, disruption: Disruption
+) -> Iterator[Comeback]:
+    """Yield the dated return of something that could not be reached, if the disruption ended with it."""
+    outage = index.outages.latest(capability, disruption.end_us)
+    if outage is None or outage.worked_again is None or outage.restored_at is None:
+        return
+    was_away = any(failure.effect in (Effect.UNREACHABLE, Effect.HUNG) for failure in outage.failures)
+    if was_away and abs(disruption.end_us - outage.restored_at.us) <= _NOTICED_US:
+        lines = outage.worked_again.evidence[:1]
+        yield Comeback(kind, capability.name or capability.node, outage.restored_at, lines, disruption)

@@ -1,0 +1,60 @@
+"""Words the return of a node, a link or a server as a step of the response."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.incidents.comebacks import Comeback, ComebackKind
+from pveforensics.model import join_names
+from pveforensics.model.response import ActionResult, ResponseStep
+from pveforensics.model.wording import sort_names
+from pveforensics.timebase import MINUTE
+
+_MOST_STEPS = 6
+_MOST_NAMES = 4
+_CLAUSES = {
+    ComebackKind.NODE: "{names} finished booting and rejoined the cluster",
+    ComebackKind.SERVICES: "the boot of {names} restarted the failed services",
+    ComebackKind.LINK: "the corosync connection of {names} came back",
+    ComebackKind.UPLINK: "the network connection of {names} came back",
+    ComebackKind.QDEVICE: "{names} reached the QDevice again",
+    ComebackKind.SERVER: "storage{s} {names} came back online",
+}
+
+
+def write_comebacks(comebacks: Sequence[Comeback]) -> Iterator[ResponseStep]:
+    """Yield one step for the returns of a kind within a minute. Of a long series, the last ones matter."""
+    for group in _group(comebacks)[-_MOST_STEPS:]:
+        last = group[-1]
+        is_bound = last.at.meaning.is_latest
+        clause = _describe(group)
+        sentence = clause if _CLAUSES[last.kind].startswith("{") else clause[0].upper() + clause[1:]
+        yield ResponseStep(
+            at=last.at,
+            node=last.disruption.resource.node or last.name,
+            actor=None,
+            text=f"{sentence} by this time." if is_bound else f"{sentence}.",
+            result=ActionResult.ENDED,
+            basis="inferred" if is_bound else "logged",
+            evidence=last.evidence,
+            automatic=True,
+        )
+
+
+def describe_last_comeback(comebacks: Sequence[Comeback]) -> str:
+    """Return a clause such as `pve2 finished booting and rejoined the cluster`."""
+    return _describe(_group(comebacks)[-1])
+
+
+def _describe(group: Sequence[Comeback]) -> str:
+    names = sort_names({back.name for back in group})
+    return _CLAUSES[group[0].kind].format(names=join_names(names, _MOST_NAMES), s="s" if len(names) > 1 else "")
+
+
+def _group(comebacks: Sequence[Comeback]) -> list[list[Comeback]]:
+    groups: list[list[Comeback]] = []
+    latest: dict[ComebackKind, list[Comeback]] = {}
+    for back in comebacks:
+        if back.kind not in latest or back.at.us - latest[back.kind][0].at.us > MINUTE:
+            latest[back.kind] = []
+            groups.append(latest[back.kind])
+        latest[back.kind].append(back)
+    return groups
