@@ -1,18 +1,29 @@
-"""The measure for a failure that no notification could report."""
+"""The measure for a failure that went unnoticed for long."""
 
+from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Remedy
 from pveforensics.model.actions import Delivery
+from pveforensics.timebase import duration_words
 
-_ADD_TARGET = Remedy(
-    "Set up a notification target under Datacenter > Notifications. None was usable, so no alert could be sent.",
-    "later",
-)
+ALERTS = "alerts"
+_MONITOR = "Set up monitoring for this kind of failure"
+_ADD_TARGET = "Set up monitoring and a notification target"
 
 
 def advise_on_alerts(lead: AssessedIncident | None) -> list[AdvisedStep]:
-    """Return the step that adds a notification target, if there was none during the leading incident."""
-    notification = lead.response.notification if lead and lead.response else None
-    if lead is None or notification is None or notification.delivery is not Delivery.NO_TARGET:
+    """Return the step that sets up alerts, if none was sent and the wait alone made the outage a long one."""
+    if lead is None or lead.response is None or lead.long_standing:
         return []
-    return [AdvisedStep(_ADD_TARGET, "later", (lead.view.head.id,))]
+    milestones, notification = lead.response.milestones, lead.response.notification
+    has_no_target = notification is not None and notification.delivery is Delivery.NO_TARGET
+    # Without an action, only a missing target shows that nobody can have been alerted.
+    noticed = milestones.first_action or (milestones.restored if has_no_target else None)
+    if milestones.first_sign is None or noticed is None or (milestones.notified and not has_no_target):
+        return []
+    delay_s = noticed.seconds_since(milestones.first_sign)
+    if delay_s < LONG_OUTAGE_S:
+        return []
+    reason = "the first logged action came after" if milestones.first_action else "no action is logged for"
+    text = f"{_ADD_TARGET if has_no_target else _MONITOR}, because {reason} {duration_words(delay_s)}"
+    return [AdvisedStep(Remedy(text, "later", goal=ALERTS), "later", (lead.view.head.id,))]

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.advice.alerting import ALERTS
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, AdvisedStep, Finding, Purpose, Remedy
@@ -25,9 +26,15 @@ def choose_prevention(
     """
     if lead is None or not lead.is_outage:
         return tuple(steps)
+    alerts = [step for step in steps if step.remedy.goal == ALERTS]
     if _needs_bond(lead, done):
         bond, steps = _bond_uplink(steps, lead)
-        return _show_only(steps, [bond])
+        return _show_only(steps, [bond, *alerts])
+    others = [step for step in steps if step not in alerts]
+    return _show_only(steps, [*_choose_measures(others, lead), *alerts])
+
+
+def _choose_measures(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> list[AdvisedStep]:
     contributors = {finding.id for finding in (*lead.faults, *filter(lead.has_contributed, lead.risks))}
     has_failed_path = _has_failed_path(lead)
 
@@ -39,7 +46,7 @@ def choose_prevention(
     measures = [step for step in steps if step.purpose == Purpose.PREVENT and would_have_helped(step)]
     chosen = [step for step in measures if step.immediate]
     standalone = [step for step in measures if step.remedy.step == "later" and not step.remedy.follows_check]
-    return _show_only(steps, chosen or standalone[:1])
+    return chosen or standalone[:1]
 
 
 def _needs_bond(lead: AssessedIncident, done: Sequence[DoneMeasure]) -> bool:

@@ -5,6 +5,7 @@ from collections.abc import Collection, Sequence
 from msgspec.structs import replace
 
 from pveforensics.model import OutageRow
+from pveforensics.model.outages import Effect
 from pveforensics.timebase import Instant, Meaning
 
 
@@ -16,8 +17,9 @@ def mark_close_bounds(rows: Sequence[OutageRow]) -> list[OutageRow]:
 
 
 def _is_polled(row: OutageRow) -> bool:
-    """Return whether pvestatd checks the subject every few seconds. Stored metrics can be much coarser."""
-    return row.subject.startswith("storage:") and not any(line.derived for line in row.evidence)
+    """Return whether pvestatd, which checks every few seconds, logged an outage. Stored metrics can be much coarser."""
+    is_lost_storage = row.subject.startswith("storage:") and row.effect in (Effect.UNREACHABLE, Effect.HUNG)
+    return is_lost_storage and not any(line.derived for line in row.evidence[:1])
 
 
 def _is_close(edge: Instant | None, polls: Collection[Instant]) -> bool:

@@ -24,6 +24,8 @@ class ReportClock:
         self.wall = wall
         self.day = day
         self.span = span
+        self.is_rounded = False
+        """Whether times and durations are written without their seconds."""
         self._dates_every_time = False
         self._local_times: dict[int, datetime.datetime] = {}
         self._zone_names: dict[int, str] = {}
@@ -39,6 +41,12 @@ class ReportClock:
         clock = copy.copy(self)
         clock._dates_every_time = any(map(self.date_if_different, known))  # noqa: SLF001 - a copy of this object
         clock.utc = clock if self.is_utc else self.utc.for_list(known)
+        return clock
+
+    def rounded(self) -> "ReportClock":
+        """Return the clock for a reader to whom seconds do not matter."""
+        clock = copy.copy(self)
+        clock.is_rounded = True
         return clock
 
     def for_day(self, us: int) -> "ReportClock":
@@ -64,7 +72,7 @@ class ReportClock:
 
     def time(self, us: int, *, seconds: bool = False) -> str:
         """Return `02:16` or `02:16:05`."""
-        return time_words(Instant(us), self.wall, seconds=seconds)
+        return time_words(Instant(us), self.wall, seconds=seconds and not self.is_rounded)
 
     def zone_if_different(self, us: int) -> str:
         """Return ` CEST` for a time beyond a daylight saving change or in the hour that it repeats, else nothing."""
@@ -88,6 +96,13 @@ class ReportClock:
     def with_zone(self, us: int) -> str:
         """Return `02:31 CET`, or `15 Mar 02:31 CET` on another day than that of the report."""
         return f"{self.date_if_different(us)} {self.time(us)} {self._zone_name(us)}".lstrip()
+
+    def with_preposition(self, word: str, us: int, *, has_zone: bool = False) -> str:
+        """Return `at 02:31`, or `on 15 Mar at 02:31` on another day than that of the report."""
+        date = self.date_if_different(us)
+        zone = f" {self._zone_name(us)}" if has_zone else self.zone_if_different(us)
+        time = f"{word} {self.time(us)}{zone}"
+        return f"on {date} {time}" if date else time
 
     def with_utc(self, us: int) -> str:
         """Return `14 Mar 02:31 (01:31 UTC)`; the date is repeated if it is another one in UTC."""

@@ -1,7 +1,7 @@
 """Looks up the content that the page, the ticket and the terminal summary share in a JSON report."""
 
 import functools
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
@@ -16,10 +16,13 @@ from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phr
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
-from pveforensics.report.guest_groups import GuestGroup, group_guests
+from pveforensics.report.completeness import may_hide_something
+from pveforensics.report.data_loss import describe_data_loss
+from pveforensics.report.guest_groups import MOST_UNGROUPED, GuestGroup, group_guests
 from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATED_CAUSE, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import times_in
+from pveforensics.report.recovery import RecoveryTime, date_recovery, find_recovery
 from pveforensics.report.repairs import (
     DisplayedRepair,
     RepairSelection,
@@ -30,7 +33,7 @@ from pveforensics.report.repairs import (
 )
 from pveforensics.report.response import describe_note, quote_note, with_notes
 from pveforensics.report.stated_cause import close_questions, find_stated_causes
-from pveforensics.report.unavailable import UnavailableCells, is_relevant_to_guest, list_unavailable
+from pveforensics.report.unavailable import UnavailableCells, is_of_guest, is_relevant_to_guest, list_unavailable
 from pveforensics.report.what_to_do import (
     ActionGroup,
     AdvisedAction,
@@ -46,7 +49,7 @@ AnyDocument = Mapping[str, Any] | schema.Document
 _PROOF_LINES = 3
 _SEPARATE_INCIDENTS_US = 300 * SECOND
 
-_MOST_LONG_STANDING = 2
+_MOST_KNOWN_PROBLEMS = 3
 _MOST_NODE_NAMES = 5
 
 _MOST_DIFFS = 3
@@ -88,6 +91,12 @@ def paragraph_of_leads(
     return [paragraph._replace(label=LEADS) for paragraph in paragraphs_of(sentences, clock)]
 
 
+def count_earlier(incident: schema.IncidentSummary | None) -> list[schema.NarrativeSentence]:
+    """Return the sentence on earlier incidents of the same kind, which ends the events of a narrative."""
+    text = incident.earlier if incident else ""
+    return [schema.NarrativeSentence(role=NarrativeRole.EFFECT, text=text)] if text else []
+
+
 def _split_paragraphs(sentences: Sequence[schema.NarrativeSentence]) -> list[list[schema.NarrativeSentence]]:
     parts: list[list[schema.NarrativeSentence]] = []
     for sentence in sentences:
@@ -97,12 +106,16 @@ def _split_paragraphs(sentences: Sequence[schema.NarrativeSentence]) -> list[lis
     return parts
 
 
-def describe_long_standing(problems: Sequence[schema.OtherProblem]) -> str:
-    """Return the sentences about the worst long-standing trouble, and count the rest."""
-    texts = [problem.text for problem in problems if problem.long_standing]
-    if omitted := len(texts[_MOST_LONG_STANDING:]):
-        texts[_MOST_LONG_STANDING:] = [f"The full report lists {omitted} more."]
-    return " ".join(texts)
+def list_known_problems(problems: Iterable[schema.OtherProblem], findings: Iterable[schema.Finding]) -> list[str]:
+    """Return a line for each of the worst known problems and each diverged replica, and count the rest."""
+    known = [problem for problem in problems if problem.long_standing]
+    if len(known) <= _MOST_KNOWN_PROBLEMS + 1:
+        return [problem.text for problem in known]
+    diverged = {finding.id for finding in findings if finding.class_ == "replication_divergence"}
+    lines = [problem.text for problem in known[:_MOST_KNOWN_PROBLEMS]]
+    lines += (problem.text for problem in known[_MOST_KNOWN_PROBLEMS:] if not diverged.isdisjoint(problem.findings))
+    omitted = len(known) - len(lines)
+    return [*lines, f"The full report lists {omitted} more."] if omitted else lines
 
 
 class ReportContent:
@@ -114,7 +127,7 @@ class ReportContent:
         self.doc = doc = close_questions(stored, self.stated_causes)
         news = [problem for problem in doc.summary.other_problems if not problem.long_standing]
         self.summary = replace(doc.summary, status=doc.summary.news_status or doc.summary.status, other_problems=news)
-        """The summary as people read it. Long-standing trouble has only the line `long_standing`."""
+        """The summary as people read it. Known problems have only the lines of `known_problems`."""
         self.clock = clock_of(doc)
         self.findings = {finding.id: finding for finding in doc.findings}
         self.incidents = {incident.id: incident for incident in doc.incidents}
@@ -228,15 +241,20 @@ class ReportContent:
         return [] if self.doc.guest_story else group_guests(self.lead_impact)
 
     @property
-    def long_standing(self) -> str:
-        """Return the one line about the long-standing trouble that the headline does not name."""
-        return describe_long_standing(self.doc.summary.other_problems)
+    def known_problems(self) -> list[str]:
+        """Return the lines about the known problems that the headline does not name."""
+        return list_known_problems(self.doc.summary.other_problems, self.doc.findings)
+
+    @functools.cached_property
+    def known_findings(self) -> set[str]:
+        """The IDs of the findings of all known problems."""
+        incidents = (incident for incident in self.summary.incidents if incident.long_standing)
+        return {key for incident in incidents for role in incident.roles for key in role.findings}
 
     @property
     def repairs_of_news(self) -> RepairSelection:
         """Return the repairs for the short formats, which do not list those of long-standing trouble."""
-        incidents = (incident for incident in self.summary.incidents if incident.long_standing)
-        old = {key for incident in incidents for role in incident.roles for key in role.findings}
+        old = self.known_findings
         others = self.first_repairs.by_goal
         recent = [repair for repair in others if not (repair.findings and old.issuperset(repair.findings))]
         return self.first_repairs._replace(by_goal=recent)
@@ -245,6 +263,7 @@ class ReportContent:
     def paragraphs(self) -> list[Paragraph]:
         """Return the narrative of the leading incident, without the effects that the headline has word for word."""
         news = [sentence for sentence in self.summary.narrative if not self._repeats_headline(sentence)]
+        news += count_earlier(self.lead)
         leads = paragraph_of_leads(self.lead, self.clock, self.summary.facts)
         return self.with_stated_cause([*paragraphs_of(news, self.clock), *leads], self.lead_id)
 
@@ -324,9 +343,13 @@ class ReportContent:
         return (is_over or self.summary.status == Status.NO_FAILURE) and classes == {"guest_stopped"}
 
     @property
+    def _is_still_stopped(self) -> bool:
+        return any(map(is_lasting_stop, self.look_up(self.summary.findings)))
+
+    @property
     def status(self) -> str:
         """Return the status as a text states it. The part of a bundle that was not read could change it."""
-        return self.status_name if self.doc.complete else f"{self.status_name} (incomplete analysis)"
+        return f"{self.status_name} (incomplete analysis)" if self.is_incomplete else self.status_name
 
     @property
     def status_name(self) -> str:
@@ -335,8 +358,7 @@ class ReportContent:
         `is_own_output` recognizes a saved summary by these names, so it needs each new one.
         """
         if self._is_about_requested_stop:
-            is_lasting = any(map(is_lasting_stop, self.look_up(self.summary.findings)))
-            return "Still stopped" if is_lasting else "Running again"
+            return "Still stopped" if self._is_still_stopped else "Running again"
         if self.summary.news_status == Status.NO_FAILURE:
             return "No new failure"
         if self.summary.status == Status.RECOVERED and self.summary.other_problems and self.ongoing:
@@ -345,22 +367,42 @@ class ReportContent:
             return "No other failure"
         return label_of(STATUSES, self.summary.status)
 
+    @functools.cached_property
+    def is_incomplete(self) -> bool:
+        """Whether something that was not read could change the first screen."""
+        return may_hide_something(self.doc, self.lead)
+
+    def recovery_of(self, incident: schema.IncidentSummary | None) -> RecoveryTime | None:
+        """Return when an incident was over. For the owner of a guest that was out, only its return counts."""
+        if incident is None:
+            return None
+        outages = self.outages_of(incident.incident)
+        if self.doc.guest_story and any(map(is_of_guest, outages)):
+            return find_recovery(list(filter(is_of_guest, outages)), None)
+        return find_recovery(outages, incident.milestones.restored)
+
+    def date_status(self, status: str, incident: schema.IncidentSummary | None, clock: ReportClock) -> str:
+        """Return the words after the name of a status. A recovery has its own time before that of the check."""
+        end = self.end_of_logs
+        is_requested = incident is not None and self.may_be_mistake(incident.incident)
+        if status == Status.RECOVERED or (is_requested and not self._is_still_stopped):
+            return date_recovery(self.recovery_of(incident), end, clock)
+        return "" if end is None else f" {'at' if status == Status.ONGOING else 'as of'} {clock.with_zone(end)}"
+
     def status_heading(self, clock: ReportClock, *, is_labeled: bool = False) -> str:
         """Return the status with the time to which it applies, such as `Ongoing at 10:04 CET`."""
         name = self.status_name
-        # "Recovered at 10:04" would be read as the time of the recovery.
-        preposition = "at" if self.summary.status == Status.ONGOING else "as of"
         if self.summary.status == Status.UNKNOWN and not is_labeled:
             name = "Recovery not confirmed" if self.lead else "Status unknown"
-        end = self.end_of_logs
-        when = "" if end is None else f" {preposition} {clock.with_zone(end)}"
-        return f"{name}{when}{'' if self.doc.complete else ' (incomplete analysis)'}."
+        when = self.date_status(self.summary.status, self.lead, clock)
+        return f"{name}{when}{' (incomplete analysis)' if self.is_incomplete else ''}."
 
     @property
     def status_text(self) -> str:
         """Return what is true at the end of the logs, for use below the headline. Older reports have no brief form."""
         at_end = self.doc.at_end
-        return at_end.brief or f"{at_end.statement} {at_end.detail}".strip()
+        state = at_end.brief or f"{at_end.statement} {at_end.detail}"
+        return f"{self.summary.since_then} {state}".strip()
 
     @property
     def impact_line(self) -> str:
@@ -509,12 +551,29 @@ class ReportContent:
         """Return the impact rows of the first screen: those of the leading incident, or all of the one guest."""
         return self.impacts[self.lead_id] if self.doc.guest_story is None else self.doc.impact
 
-    def unavailable(self, incident: str) -> list[UnavailableCells]:
-        """Return the table of what was unavailable in an incident. A report about one guest omits the other guests."""
+    @property
+    def data_loss(self) -> str:
+        """Return the text of the box on lost data, or nothing."""
+        return describe_data_loss(self.lead_impact)
+
+    def outages_of(self, incident: str) -> list[schema.OutageRow]:
+        """Return the outages of an incident. A report about one guest omits the other guests."""
         rows = self.outages.get(incident, ()) if incident else ()
         focus = self.doc.guest_story
-        relevant = (row for row in rows if focus is None or is_relevant_to_guest(row, focus.guest))
-        return list_unavailable(relevant, may_be_mistake=incident == self.lead_id and self._is_about_requested_stop)
+        return [row for row in rows if focus is None or is_relevant_to_guest(row, focus.guest)]
+
+    def may_be_mistake(self, incident: str) -> bool:
+        """Return whether an incident is a stop that a user requested, but may not have meant."""
+        return incident == self.lead_id and self._is_about_requested_stop
+
+    def unavailable(self, incident: str) -> list[UnavailableCells]:
+        """Return the table of an incident. Guests that are so many that they are listed by outcome have no rows."""
+        impact = self.lead_impact if incident == self.lead_id else self.impacts[incident]
+        outages = self.outages_of(incident)
+        if len(impact) > MOST_UNGROUPED and self.doc.guest_story is None:
+            listed = {row.guest for row in impact}
+            return list_unavailable([row for row in outages if row.subject not in listed])
+        return list_unavailable(outages, impact, may_be_mistake=self.may_be_mistake(incident))
 
     @property
     def is_impact_in_story(self) -> bool:
@@ -543,6 +602,11 @@ class ReportContent:
             return self.lead.roles
         by_rule = group_by_key((each.rule, each.id) for each in self.look_up(self.summary.findings))
         return [FindingRole("", tuple(ids)) for ids in by_rule.values()]
+
+    @functools.cached_property
+    def log_paths(self) -> set[str]:
+        """The paths of the sources that are logs."""
+        return {source.path for source in self.doc.sources if source.format}
 
     def proof_of(self, finding: schema.Finding) -> list[str]:
         """Return the ids of the lines that prove a finding."""

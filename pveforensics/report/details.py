@@ -13,7 +13,7 @@ from pveforensics.model.backups import BackupState
 from pveforensics.model.wording import count_words, guest_label, sort_names, with_actor
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent, describe_occurrences
-from pveforensics.report.impact_table import impact_sentence, start_of_finding
+from pveforensics.report.impact_table import start_of_finding
 from pveforensics.report.labels import (
     BOOT_ENDS,
     CLASSES,
@@ -25,6 +25,7 @@ from pveforensics.report.labels import (
 )
 from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal, time_us
 from pveforensics.report.response import is_credited
+from pveforensics.report.unavailable import impact_sentence
 from pveforensics.timebase import duration_words
 
 MOST_ROWS = 200

@@ -1,4 +1,4 @@
-"""The rows of the impact table, as cells for the page and as sentences for the ticket and the terminal."""
+"""What an incident did to each guest, as the cells of a table."""
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
@@ -8,7 +8,7 @@ from pveforensics.incidents.durations import bound_of, duration_of
 from pveforensics.model import ImpactRow
 from pveforensics.model.wording import guest_label
 from pveforensics.report.clock import timestamp
-from pveforensics.report.phrases import as_sentence, known_times, time_us
+from pveforensics.report.phrases import known_times, time_us
 from pveforensics.timebase import SECOND, Meaning, duration_words, upper_bound_words
 
 UNKNOWN = "Unknown"
@@ -88,7 +88,7 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
         start=time_cell(row.start, row.start_bound),
         until=ONGOING if row.ongoing else time_cell(row.end, row.end_bound),
         duration=_duration_cell(row),
-        data_loss=_data_loss(row),
+        data_loss=data_loss_cell(row),
         last_backup=timestamp(row.last_backup, "No backup job" if row.lacks_backup_job else UNKNOWN),
         times=tuple(known_times(row.start, row.end, row.last_backup)),
     )
@@ -123,10 +123,10 @@ def start_of_finding(finding: schema.Finding) -> str:
     meaning = meanings.get(finding.start_meaning, Meaning.ITSELF)
     bound = bound_of(meaning)
     cell = time_cell(finding.start, bound)
-    return cell if bound == "exact" else _lower_first(cell)
+    return cell if bound == "exact" else lower_first(cell)
 
 
-def _data_loss(row: schema.ImpactRow) -> str:
+def data_loss_cell(row: schema.ImpactRow) -> str:
     """Return the period of data that may be lost, `Yes` for a loss of unknown size, or `Unknown`."""
     if row.newer_data_on:
         extent = f" by up to {upper_bound_words(row.data_age_s)}" if row.data_age_s else ""
@@ -137,7 +137,8 @@ def _data_loss(row: schema.ImpactRow) -> str:
     return "Yes" if row.effect == "data_lost" else UNKNOWN
 
 
-def _lower_first(cell: str) -> str:
+def lower_first(cell: str) -> str:
+    """Return a cell as a part of a sentence."""
     return cell[:1].lower() + cell[1:]
 
 
@@ -149,19 +150,3 @@ def worst_first(rows: Sequence[schema.ImpactRow]) -> list[schema.ImpactRow]:
         return row.ongoing, has_lost_data, row.duration_s or 0
 
     return sorted(rows, key=seriousness, reverse=True)
-
-
-def impact_sentence(row: schema.ImpactRow) -> str:
-    """Return a row as one line, without the cells that are unknown."""
-    cells = impact_cells(row)
-    data_label = "Data" if row.newer_data_on else "Data loss"
-    known = {
-        "From": cells.start if row.start is None else _lower_first(cells.start),
-        "Until": cells.until if cells.until == UNKNOWN else _lower_first(cells.until),
-        "Duration": cells.duration,
-        data_label: cells.data_loss if cells.data_loss == UNKNOWN else _lower_first(cells.data_loss),
-        "Last prior backup": timestamp(row.last_backup),
-    }
-    parts = [f"{name}: {value}." for name, value in known.items() if value != UNKNOWN]
-    effect = "The effect is unknown" if cells.effect == UNKNOWN else cells.effect
-    return " ".join((f"{guest_label(row.guest, row.name)}: {as_sentence(effect)}", *parts))

@@ -50,19 +50,17 @@ class IncidentPart:
         self.key_rows = [row for row in timeline if row.key]
         if incident == report.lead_id:
             impact, self.guest_groups = report.lead_impact, report.guest_groups
-            self.impact = _list_guests(impact, self.guest_groups)
+            self.impact = _list_guests(self.guest_groups)
         else:
             impact = report.impacts[incident]
             self.guest_groups = group_guests(impact)
             # The limit keeps dozens of other outages from swelling the page.
-            self.impact = _list_guests(impact, self.guest_groups)[:_MOST_GUESTS]
+            self.impact = _list_guests(self.guest_groups)[:_MOST_GUESTS]
         self.rows = _listed_rows(_without_restarts(timeline, impact) if self.guest_groups else timeline)
         self.rows_left_out = len(timeline) - len(self.rows)
         self.rows = with_notes(self.rows, _notes_of(report, incident))
         self.needs_caption = _needs_caption(report, impact, has_story=bool(self.paragraphs))
-        self.needs_caption |= incident in report.incidents_with_other_stops
-        self.only_repeats_outages = not self.guest_groups and _are_plain_downtimes(impact)
-        """Whether the table of outages has all that matters about each guest."""
+        self.table = report.unavailable(incident)
         self.guests_left_out = len(impact) - len(self.impact)
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
         open_lines = 3 if len(groups) <= 2 else 2
@@ -75,21 +73,14 @@ class IncidentPart:
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
 
 
-def _are_plain_downtimes(impact: Sequence[schema.ImpactRow]) -> bool:
-    """Return whether there are guests, and each was out for a time that is over without losing data."""
-    are_over = all(row.data_age_s is None and not row.ongoing for row in impact)
-    return bool(impact) and are_over and all(row.effect in ("down", "hung", "unreachable") for row in impact)
-
-
 def _notes_of(report: ReportContent, incident: str) -> list[schema.Annotation]:
     """Return the notes for the timeline of an incident. The leading one has all of them."""
     return [note for note in report.doc.annotations if incident in (note.incident, report.lead_id)]
 
 
-def _list_guests(impact: Sequence[schema.ImpactRow], groups: Sequence[GuestGroup]) -> list[ImpactCells]:
-    """Return the rows of the table, in the order of their groups if they have any."""
-    grouped = [impact_cells(row)._replace(outcome=group.outcome.title) for group in groups for row in group.rows]
-    return grouped or list(map(impact_cells, impact))
+def _list_guests(groups: Sequence[GuestGroup]) -> list[ImpactCells]:
+    """Return the searchable list of many guests, in the order of their groups."""
+    return [impact_cells(row)._replace(outcome=group.outcome.title) for group in groups for row in group.rows]
 
 
 def _needs_caption(report: ReportContent, impact: Sequence[schema.ImpactRow], *, has_story: bool) -> bool:

@@ -11,7 +11,7 @@ STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown"
 
 LEADS = "Leads"
 STATED_CAUSE = "Cause, as stated by the administrator"
-LONG_STANDING = "Long-standing"
+KNOWN_PROBLEMS = "Known problems"
 OTHER_PROBLEMS = "Also wrong now"
 
 TOPICS = {

@@ -44,7 +44,7 @@ def notebook_fragment(report: ReportContent) -> str:
     opening = {"headline": _headline(report), "verdict": shorten(plain_prose(verdict, report.clock), _LONGEST_TEXT)}
     while True:
         omitted = len(findings) - len(rows)
-        fragment = template.render(opening, rows=rows, omitted=omitted, is_complete=report.doc.complete)
+        fragment = template.render(opening, rows=rows, omitted=omitted, is_complete=not report.is_incomplete)
         if len(fragment.encode()) <= MOST_BYTES or not rows:
             return fragment
         rows.pop()

@@ -18,6 +18,7 @@ from pveforensics.report.overview import MOST_DATES, describe_other_outage, when
 from pveforensics.report.prose import Piece, split_prose
 from pveforensics.report.response import response_section
 from pveforensics.report.safe_text import show_hidden_characters
+from pveforensics.report.unavailable import COLUMNS
 from pveforensics.resources import templates_folder
 
 if TYPE_CHECKING:
@@ -81,6 +82,7 @@ def template_environment() -> Environment:
     environment.globals.update(
         when_words=when_words, most_dates=MOST_DATES, describe_other_outage=describe_other_outage
     )
+    environment.globals.update(table_columns=COLUMNS)
     environment.globals.update(filled_columns=filled_columns, response_section=response_section, style_of_step=style_of)
     return environment
 

@@ -118,7 +118,7 @@ class _Postmortem(MarkupWriter):
         level, reason, status = report.summary.impact_level, report.impact_reason, report.status
         if failure and len(self.outline.failures) > 1 and not self.guest:
             level, reason = failure.impact_level, failure.impact_reason
-            status = status_of_incident(failure) + ("" if report.doc.complete else " (incomplete analysis)")
+            status = status_of_incident(failure) + (" (incomplete analysis)" if report.is_incomplete else "")
         return {"Impact": self._prose(f"{capitalize(level)}. {reason}".rstrip()), "Status": _literal(status)}
 
     def _summary(self) -> Iterator[str]:
@@ -132,7 +132,7 @@ class _Postmortem(MarkupWriter):
         yield self._repair_in_brief()
         # A report about one guest cannot rule out an outage elsewhere. Its headline says what happened to the guest.
         yield "" if outline.has_outage or self.guest else self._no_outage()
-        if not report.doc.complete:
+        if report.is_incomplete:
             yield "Some files could not be read completely, so events may be missing. They are listed under Evidence."
         # A narrative states how certain each of its sentences is.
         yield from () if report.paragraphs else self._facts("confidence")

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import name_guests
 from pveforensics.report.clock import ReportClock
+from pveforensics.report.rounding import round_durations
 
 _SPECIAL = LazyPattern(
     r"`(?P<code>[^`]+)`"
@@ -28,10 +29,14 @@ def split_prose(text: str, clock: ReportClock, near: int | None = None) -> Itera
     position = 0
     may_be_special = "`" in text or "“" in text or " UTC" in text
     for found in _SPECIAL.finditer(text) if may_be_special else ():
-        yield Piece(name_guests(text[position : found.start()]))
+        yield _plain_piece(text[position : found.start()], clock)
         yield _special_piece(found, clock, near)
         position = found.end()
-    yield Piece(name_guests(text[position:]))
+    yield _plain_piece(text[position:], clock)
+
+
+def _plain_piece(text: str, clock: ReportClock) -> Piece:
+    return Piece(name_guests(round_durations(text) if clock.is_rounded else text))
 
 
 def _special_piece(found: re.Match[str], clock: ReportClock, near: int | None) -> Piece:

@@ -8,9 +8,8 @@ from pveforensics.model import Purpose, Status, join_names
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
-from pveforensics.report.impact_table import impact_sentence, worst_first
 from pveforensics.report.incidents import at_option
-from pveforensics.report.labels import LEADS, LONG_STANDING, OTHER_PROBLEMS, STATED_CAUSE, TOPICS, label_of
+from pveforensics.report.labels import KNOWN_PROBLEMS, LEADS, OTHER_PROBLEMS, STATED_CAUSE, TOPICS, label_of
 from pveforensics.report.overview import describe_later_warning, other_outages, overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
@@ -30,7 +29,7 @@ from pveforensics.report.text_screen import (
 from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 
 ANSWER_LINES = 39  # The path of the report follows.
-_MOST_GUESTS, _MOST_LINES, _MOST_ERRORS = 8, 5, 3
+_MOST_ROWS, _MOST_LINES, _MOST_ERRORS = 32, 5, 3
 _MOST_OUTAGES, _MOST_RULES = 5, 8
 _MOST_NAMED_GUESTS = 24
 _MOST_PROBLEMS = 5
@@ -80,7 +79,6 @@ def terminal_summary(
         screen.response(FIRST_SCREEN_STEPS),
         _section("OTHER INCIDENTS", screen.other_incidents()),
         _section("WHAT TO DO", screen.actions()),
-        _section("WHAT WAS UNAVAILABLE", screen.unavailable()),
         _section("IMPACT", screen.impact()),
         _section("TIMELINE", screen.timeline()),
         _section("EVIDENCE", screen.evidence()),
@@ -238,8 +236,16 @@ class _Screen(TextScreen):
         status = f"{heading} {report.status_text} {report.impact_line}"
         style = RED if report.summary.status == Status.ONGOING else BOLD
         context = self.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
-        old = [self.wrap(f"{LONG_STANDING}: {report.long_standing}")] if report.long_standing else []
-        yield "\n".join((self._paint(self.wrap(status, near=report.end_of_logs), style), *old, context))
+        yield "\n".join(
+            (self._paint(self.wrap(status, near=report.end_of_logs), style), context, *self._known_problems())
+        )
+
+    def _known_problems(self) -> list[str]:
+        """Return a line for each. A single one shares that of the label."""
+        problems = self.report.known_problems
+        if len(problems) <= 1:
+            return [self.wrap(f"{KNOWN_PROBLEMS}: {problem}") for problem in problems]
+        return [f"{KNOWN_PROBLEMS}:", *(self.wrap(problem, BULLET) for problem in problems)]
 
     def other_incidents(self) -> list[str]:
         lines = [self.wrap(line, BULLET) for line in overview_lines(self.report, _MOST_OUTAGES)]
@@ -248,11 +254,6 @@ class _Screen(TextScreen):
             subject = "that outage" if len(shown) == 1 else "the first of these"
             lines.append(self.wrap(f"For a report on {subject}, add --at={value}"))
         return lines
-
-    def unavailable(self) -> list[str]:
-        """Return a line for each outage of a node or of what it provides. The section on the impact has the guests."""
-        rows = self.report.unavailable(self.report.lead_id)
-        return [self.wrap(row.sentence, BULLET) for row in rows if not row.is_of_guests]
 
     def actions(self) -> Iterator[str]:
         report = self.report
@@ -317,17 +318,15 @@ class _Screen(TextScreen):
 
     def impact(self) -> Iterator[str]:
         report = self.report
-        if not report.summary.impact:
-            return
-        if len(report.lead_impact) > _MOST_GUESTS or not report.is_impact_in_story:
+        if report.summary.impact and (report.guest_groups or not report.is_impact_in_story):
             yield self.wrap(report.summary.impact)
-        if report.guest_groups:
-            yield from self.guest_groups(_MOST_NAMED_GUESTS)
-            return
-        guests = worst_first(report.lead_impact)
-        yield from (self.wrap(impact_sentence(row), BULLET) for row in guests[:_MOST_GUESTS])
-        if more := len(guests[_MOST_GUESTS:]):
-            yield self.wrap(f"The full report lists {count_words(more, 'more guest')}.")
+        yield from self.guest_groups(_MOST_NAMED_GUESTS)
+        rows = report.unavailable(report.lead_id)
+        clock = report.clock.for_list(time for row in rows for time in row.times)
+        for row in rows[:_MOST_ROWS]:
+            yield from wrap_lines(plain_prose(row.sentence, clock), self.prose_width, BULLET, " " * len(BULLET))
+        if more := len(rows[_MOST_ROWS:]):
+            yield self.wrap(f"The full report lists {count_words(more, 'more row')}.")
 
     def guest_groups(self, most_named: int) -> list[str]:
         return [self.wrap(f"{group.title}. {group.describe(most_named)}", BULLET) for group in self.report.guest_groups]

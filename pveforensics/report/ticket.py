@@ -8,8 +8,7 @@ from pveforensics.model import Status
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import ReportContent, describe_occurrences, location_of
-from pveforensics.report.impact_table import impact_sentence, worst_first
-from pveforensics.report.labels import LONG_STANDING, OTHER_PROBLEMS, TOPICS, label_of
+from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.markup import MarkupWriter, TextMarkup
 from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
@@ -113,7 +112,7 @@ class _Ticket(MarkupWriter):
             self._brief(report.summary.selection),
             self._other_problems(extent.problems),
             self._status_line(),
-            self._brief(f"{LONG_STANDING}: {report.long_standing}") if report.long_standing else "",
+            self._labeled_list(KNOWN_PROBLEMS, list(map(self._brief, report.known_problems))),
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
             self._story() if extent.has_story else self._brief(report.describe_stated_cause(report.lead_id)),
             self._notes(extent),
@@ -155,7 +154,10 @@ class _Ticket(MarkupWriter):
     def _other_problems(self, most: int) -> str:
         report = self.report
         items = [self._brief(problem.text, report.near(problem.findings)) for problem in report.other_problems(most)]
-        return "\n".join((self.markup.bold(f"{OTHER_PROBLEMS}:"), "", *self._list(items))) if items else ""
+        return self._labeled_list(OTHER_PROBLEMS, items)
+
+    def _labeled_list(self, label: str, items: Sequence[str]) -> str:
+        return "\n".join((self.markup.bold(f"{label}:"), "", *self._list(items))) if items else ""
 
     def _status_line(self) -> str:
         report = self.report
@@ -257,10 +259,10 @@ class _Ticket(MarkupWriter):
         if report.guest_groups:
             lines = (f"{group.title}. {group.describe(_MOST_NAMED_GUESTS)}" for group in report.guest_groups)
             return self._section("Impact", self._list([self._brief(line) for line in lines]))
-        guests = worst_first(report.lead_impact)
-        items = [self._brief(impact_sentence(row)) for row in guests[:most]]
+        guests = [row for row in report.unavailable(report.lead_id) if row.is_of_guests]
+        items = [self._brief(row.sentence) for row in guests[:most]]
         if items and len(guests) > most:
-            items.append(f"The full report lists {count_words(len(guests) - most, 'more guest')}.")
+            items.append(f"The full report lists {count_words(len(guests) - most, 'more row')}.")
         is_complete = len(guests) <= most
         caption = [] if is_complete and report.is_impact_in_story else [self._brief(report.summary.impact), ""]
         return self._section("Impact", [*caption, *self._list(items)])

@@ -151,7 +151,7 @@ def _write_step(group: _Group) -> ResponseStep:
 
 def _shorten_step(group: _Group) -> str:
     """Return a step for a reader who has the time of each recovery in a table."""
-    deed = describe_actions(list(map(_in_brief, group)))
+    deed = describe_actions([judged.action if judged.action.is_automatic else _in_brief(judged) for judged in group])
     outcome = "" if group[0].result is ActionResult.ENDED else _what_followed(group)
     return f"{deed}. {outcome}".rstrip()
 

@@ -7,7 +7,7 @@ from pveforensics.model.actions import Action, ActionTrace
 from pveforensics.model.wording import guest_label
 
 _HARMS = {
-    AddedHarm.OLD_REPLICA: "The data of {guest} was that old because {deed}.",
+    AddedHarm.OLD_REPLICA: "The replica of {guest} was outdated because {deed}.",
     AddedHarm.NO_REPLICA: "{deed}, although {guest} had no replica on {node}.",
     AddedHarm.WRONG_NODE: "{deed}. Afterward, HA could place {guest} on {node}, which lacked its disk.",
     AddedHarm.NO_NODE: "{deed}. Afterward, HA had no node on which it could recover {guest}.",

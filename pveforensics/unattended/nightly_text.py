@@ -12,8 +12,8 @@ from pveforensics.compare.reports import ComparedReport
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.wording import count_words, list_nodes, with_actor
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.content import describe_long_standing
-from pveforensics.report.labels import LONG_STANDING, OTHER_PROBLEMS
+from pveforensics.report.content import list_known_problems
+from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection, display_repairs, select_repairs
@@ -187,8 +187,8 @@ class _NewsScreen(TextScreen):
             yield from self._wrap(problem.text, BULLET)
         if omitted := problems[_MOST_ITEMS:]:
             yield from self._wrap(f"The report has {count_words(len(omitted), 'more problem')}.", BULLET)
-        if old := describe_long_standing(unreported):
-            yield from self._wrap(f"{LONG_STANDING}: {old}", BULLET)
+        if known := list_known_problems(unreported, self.document.findings):
+            yield from self._wrap(f"{KNOWN_PROBLEMS}: {' '.join(known)}", BULLET)
 
     def actions(self) -> Iterator[str]:
         steps = self._steps()

@@ -11,9 +11,14 @@ sentences:
   - text: "The replica is on {replica_nodes}, but HA does not consider disks when it chooses a node."
     when: [rule=started-without-its-disk, moved]
   - role: effect
+    text: "The start of {guests} on {start_failed} failed {start_failed.at}[[ with {start_error}]]."
+    when: [rule=started-without-its-disk, moved]
+    link: failed
+    topic: detail
+  - role: effect
     text:
-      - {text: "The start of {guests} on {start_failed} failed {start_failed.at}[[ with {start_error}]].", when: moved}
-      - "{start_failed.at}, HA failed to start {guests} on {start_failed}[[ with the error {start_error}]]."
+      - {text: "The start of {guests} on {start_failed} failed {start_failed.at}[[ with {start_error}]].", when: moved, unless: rule=started-without-its-disk}
+      - {text: "{start_failed.at}, HA failed to start {guests} on {start_failed}[[ with the error {start_error}]].", unless: moved}
     link: failed
   - role: effect
     text: "HA then relocated {guests} to {retry_failed}, where the last start failed {retry_failed.at}."

@@ -6,12 +6,17 @@ sentences:
     text: "{lock.fields.user} had started a {lock.fields.task} task for {guests} at {lock.fields.began}."
     cite: lock
     link: had started
+    topic: detail
   - text:
-      - {text: "That task waited for {lock.fields.storage} and kept the guest locked.", when: lock.fields.why=storage}
-      - {text: "That task failed with “{lock.fields.error}”, and left its lock behind.", when: lock.fields.why=failed}
-      - {text: "That task was interrupted before it could remove its lock.", when: lock.fields.why=interrupted}
-      - "That task did not finish, and it held the lock of the guest while it waited."
+      - {text: "The {lock.fields.task} task waited for {lock.fields.storage} and kept the guest locked.", when: lock.fields.why=storage}
+      - {text: "The {lock.fields.task} task failed with “{lock.fields.error}”, and left its lock behind.", when: lock.fields.why=failed}
+      - "The {lock.fields.task} task did not finish, and it held the lock of the guest while it waited."
+    unless: lock.fields.why=interrupted
     cite: lock
+  - text: "The {lock.fields.task} task was interrupted before it could remove its lock."
+    when: lock.fields.why=interrupted
+    cite: lock
+    topic: failure
   - role: effect
     text: "{failure.at}, {guests} could not be {lock.fields.refused} because of this lock."
     link: because of this lock

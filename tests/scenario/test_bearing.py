@@ -273,10 +273,16 @@ def test_the_repair_section_begins_with_what_ended_the_outage():
         assert f"HOW IT WAS REPAIRED\n{opening[:20]}" in terminal_summary(make_document(report))
 
 
-def test_a_missing_notification_target_is_one_item_of_prevention():
+@pytest.mark.parametrize(("first_action_s", "purposes"), [(900, []), (1800, ["prevent"])])
+def test_a_missing_notification_target_matters_only_after_a_late_response(first_action_s, purposes):
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.task(180, "qmshutdown", 100)
+    log.task(200, "qmstart", 100, "bo@pve", "storage 'nas' is not online")
+    log.task(first_action_s, "qmstart", 100)
     targets = query_output("alpha", "notification_targets", [{"type": "sendmail", "state": "no_recipient"}])
-    report = case(failed_start().files() | {"alpha/commands/notification-targets.txt": targets})
-    assert [step.purpose for step in report.steps if "notification target" in step.remedy.text] == ["prevent"]
+    report = case(log.files() | {"alpha/commands/notification-targets.txt": targets})
+    assert [step.purpose for step in report.steps if "notification target" in step.remedy.text] == purposes
     assert "target" not in leading_incident(report).detection
 
 

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from pveforensics.report.brief.content import BriefStep
-from pveforensics.report.brief.rows import BriefRow
+from pveforensics.report.brief.rows import BAR_STYLES, BriefRow
+from pveforensics.report.brief.steps import BriefStep
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.drawing.action_marks import ActionMark, spread_marks
 from pveforensics.report.drawing.canvas import NARROW, Canvas, plan_axis
@@ -22,6 +22,8 @@ class BriefChart(NamedTuple):
     marks: dict[int, tuple[float, float]]
     """The time of each step, and where its number is. Close numbers are moved apart."""
     ticks: list[tuple[float, str]]
+    legend: dict[str, str]
+    """The meaning of each style of bar that the chart has."""
 
 
 def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: ReportClock) -> BriefChart | None:
@@ -45,7 +47,12 @@ def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: Repo
         bars={number: stretch(span) for number, span in spans.items()},
         marks={mark.number: (percent(canvas.x(mark.us)), percent(x)) for mark, x in zip(marks, positions, strict=True)},
         ticks=[(percent(tick.x), tick.label) for tick in canvas.ticks() if tick.label],
+        legend=_legend(rows),
     )
+
+
+def _legend(rows: Sequence[BriefRow]) -> dict[str, str]:
+    return {row.style: BAR_STYLES[row.style] for row in rows if row.span}
 
 
 def _window(rows: Sequence[BriefRow], marks: Sequence[ActionMark]) -> tuple[int, int]:

@@ -14,7 +14,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
 from pveforensics.report.page_parts import inline_asset, policy_hash, prose_html, template_environment
 from pveforensics.report.phrases import time_us
-from pveforensics.report.prose import plain_prose
+from pveforensics.report.prose import plain_prose, times_in
 
 
 class BriefDrafts(NamedTuple):
@@ -54,6 +54,7 @@ def _render_body(report: ReportContent, brief: Brief, *, is_draft: bool = False)
     steps = brief.steps
     times = [*(edge for row in brief.rows for edge in row.span or ()), *(time_us(step.at) for step in steps)]
     list_clock = brief.clock.for_list(times)
+    story_clock = brief.clock.for_list(time for text in brief.story for time in times_in(text, brief.clock))
     body = template_environment().get_template("brief/body.html.j2")
     return Markup(  # noqa: S704 - The template escapes every value.
         body.render(
@@ -63,6 +64,7 @@ def _render_body(report: ReportContent, brief: Brief, *, is_draft: bool = False)
             is_draft=is_draft,
             chart=draw_brief(brief.rows, steps, list_clock),
             prose=functools.partial(_local_prose, brief.clock, near=brief.near),
+            story_prose=functools.partial(_local_prose, story_clock, near=brief.near),
             cell=functools.partial(_local_prose, list_clock, near=brief.near),
         )
     )

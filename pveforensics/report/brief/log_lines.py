@@ -1,16 +1,20 @@
 """Selects the few log lines of a brief, and leaves out those parts of them that say nothing to its reader."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.model import NarrativeRole, NarrativeTopic
 from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.content import ReportContent
+from pveforensics.report.phrases import time_us
+from pveforensics.report.recovery import RecoveryTime
 from pveforensics.report.safe_text import shorten
 from pveforensics.rulepack.reasons import shorten_command
+from pveforensics.timebase import SECOND
 
-_MOST_LINES = 4
 _LONGEST_LINE = 320
 _END_OF_MESSAGE = 24
 """Lines that end in this many equal characters are one message, as several logs or repeats have it."""
@@ -19,22 +23,65 @@ _TASK_ID = LazyPattern(r"(?<=UPID:)[\w.-]+(?::[0-9A-F]{8,9}){3}(?=:)")
 _SUDO_CONTEXT = LazyPattern(r"(?:TTY|PWD)=.*?(?= ; COMMAND=)")
 
 
-def select_lines(cited: Sequence[schema.Evidence], private: Anonymizer, *, needs_first: bool) -> list[schema.Evidence]:
-    """Return the first of these lines in order of time, each with its text as the brief shows it."""
-    useful = _prefer_dated([line for line in cited if not line.derived], needs_first=needs_first)
-    by_message = {line.text[-_END_OF_MESSAGE:]: line for line in reversed(useful)}
-    distinct = (line for line in useful if line in by_message.values())
-    shown = [replace(line, text=text) for line in distinct if (text := _abridge(private.log_line(line.text)))]
-    return sorted(shown[:_MOST_LINES], key=lambda line: (line.at is None, line.at or ""))
+_Lines = Sequence[schema.Evidence]
 
 
-def _prefer_dated(lines: list[schema.Evidence], *, needs_first: bool) -> list[schema.Evidence]:
-    """Return the lines with a timestamp. With `needs_first`, the first one also stays if it is from the log of a task."""
-    of_task = [line for line in lines[:1] if needs_first and _TASK_FOLDER in line.path]
-    # The result of a job only says that one of its guests failed.
-    dated = (line for line in lines if line.written and not line.text.endswith(": job errors"))
-    # A row of a command's output means little without its heading, so it is the last resort.
-    return [*of_task, *dated] or lines
+def find_proofs(report: ReportContent, incident: schema.IncidentSummary, recovery: RecoveryTime | None) -> list[_Lines]:
+    """Return the lines that could prove the cause, the main failure and the recovery, each with the best first."""
+    opening = [sentence for sentence in incident.narrative if sentence.topic != NarrativeTopic.DETAIL][:1]
+    of_cause = [*_lines_of(report, opening), *_proof_of(report, incident.cause.finding)]
+    of_recovery = _prove_recovery(report, incident, recovery) if recovery else []
+    of_faults = (
+        [line for line in lines if line not in of_recovery] for lines in (of_cause, _proof_of(report, incident.head))
+    )
+    return _prefer_logs([*of_faults, of_recovery], report.log_paths)
+
+
+def _lines_of(report: ReportContent, claims: Iterable[schema.NarrativeSentence | RecoveryTime]) -> _Lines:
+    return [report.doc.evidence[key] for claim in claims for key in claim.evidence if key in report.doc.evidence]
+
+
+def _proof_of(report: ReportContent, finding_id: str) -> _Lines:
+    return [report.doc.evidence[key] for finding in report.look_up([finding_id]) for key in report.proof_of(finding)]
+
+
+def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, recovery: RecoveryTime) -> _Lines:
+    """Return the lines from the time of the recovery. An outage whose end is only inferred has none."""
+    sentences = (sentence for sentence in incident.narrative if sentence.role == NarrativeRole.RECOVERY)
+    lines = (*reversed(_lines_of(report, [recovery])), *_lines_of(report, sentences))
+    return [line for line in lines if _is_at(line, recovery.us, report)]
+
+
+def _prefer_logs(proofs: list[_Lines], logs: Collection[str]) -> list[_Lines]:
+    """Leave out the rows of command output, which mean little without their heading, unless nothing else is cited."""
+
+    def is_logged(line: schema.Evidence) -> bool:
+        return _TASK_FOLDER in line.path or (bool(line.written) and line.path in logs)
+
+    logged: list[_Lines] = [list(filter(is_logged, lines)) for lines in proofs]
+    return logged if any(logged) else proofs
+
+
+def _is_at(line: schema.Evidence, us: int, report: ReportContent) -> bool:
+    """Return whether a line was written at a time of the common clock."""
+    offset_s = next((node.clock_offset_s for node in report.doc.nodes if node.name == line.node), 0)
+    written_us = time_us(line.at)
+    return written_us is not None and abs(written_us - offset_s * SECOND - us) <= SECOND
+
+
+def select_lines(proofs: Iterable[_Lines], private: Anonymizer) -> list[schema.Evidence]:
+    """Return one line of each proof in order of time, with its text as the brief shows it."""
+    by_message: dict[str, schema.Evidence] = {}
+    for lines in proofs:
+        shown = (replace(line, text=_abridge(private.log_line(line.text))) for line in filter(_is_quotable, lines))
+        if best := next((line for line in shown if line.text), None):
+            by_message.setdefault(best.text[-_END_OF_MESSAGE:], best)
+    return sorted(by_message.values(), key=lambda line: line.at or "")
+
+
+def _is_quotable(line: schema.Evidence) -> bool:
+    """Return False for a derived text, and for the result of a job, which only says that one of its guests failed."""
+    return not line.derived and not line.text.endswith(": job errors")
 
 
 def _abridge(text: str) -> str:

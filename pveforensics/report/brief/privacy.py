@@ -15,10 +15,17 @@ _ROLE_NAMES = frozenset(
     {"root", "admin", "administrator", "backup", "nobody", "operator", "service", "support", "user"}
 )
 """These accounts are also words, as in `root file system`, so only their place in a sentence shows that they are meant."""
+_WORDS_OF_REPORTS = _ROLE_NAMES.union(
+    ("backups", "bridge", "ceph", "cluster", "data", "database", "file", "files", "firewall", "gateway", "guest", "ha"),
+    ("host", "log", "logs", "mail", "monitor", "monitoring", "network", "nfs", "node", "qdevice", "server", "share"),
+    ("storage", "switch", "system", "test", "time", "vm", "ct", "web"),
+)
+"""A guest can have such a name, which identifies nobody. Alone in one of our sentences, it is the word."""
 _NOT_AFTER_ARTICLE = r"(?<!\bthe )(?<!\ba )(?<!\ban )(?<!storage )(?<!node )(?<!pool )"
 _AS_ACTOR = r"(?=[.,;:)]|$| (?:\w+ed|ran|set|took|put|shut|reset|began|made|was|were|had|and|on|at|from|in|with)\b)"
 
 _QUOTED = LazyPattern(r"(`[^`]+`|“[^”]*”)")
+_TOKEN = LazyPattern(r"[\w/](?:[\w./:@-]*\w)?")
 _SENTENCE = LazyPattern(r"(?=\S)(?:`[^`]+`|“[^”]*”|.)*?(?:[.!?](?=\s|$)|$)")
 _LOGIN_ORIGIN = LazyPattern(r"(?<=logged in) from [\w.:%-]*\w")
 _PEOPLE = LazyPattern(rf"{PERSON}(?:(?:, | and ){PERSON})+")
@@ -93,6 +100,7 @@ class Anonymizer:
         self._own_number = number_of(focus.guest) if focus else ""
         self._other_numbers = {number_of(guest) for guest, _ in guests if focus} - {self._own_number}
         other_names = {name for _, name in guests if focus and name not in ("", focus.name)}
+        self._own_names = {focus.name, *doc.cluster.nodes} if focus else set()
         self._other_name = re.compile(_any_name(other_names - {*doc.cluster.nodes}), re.IGNORECASE)
 
     def prose(self, text: str) -> str:
@@ -136,9 +144,23 @@ class Anonymizer:
         # The owner of a file is an account, and often that of a service.
         text = text.replace(f"owner {PERSON}", f"owner {_ACCOUNT}")
         text = _LOGINS.sub("administrators were logged in", _PEOPLE.sub("administrators", text))
+        return self.label(text)
+
+    def label(self, text: str) -> str:
+        """Return words that name no person without the other guests, after which even a storage can be named."""
         if not self._own_number:
             return text
-        return self._without_other_numbers(_GUEST_LIST.sub(self._shorten_list, text))
+        text = self._without_other_numbers(_GUEST_LIST.sub(self._shorten_list, text))
+        return _TOKEN.sub(self._without_other_names, text)
+
+    def _without_other_names(self, token: re.Match[str]) -> str:
+        """Replace the names of other guests, also within those of files, datasets, rules and jobs."""
+        is_ordinary_word = token[0].lower() in _WORDS_OF_REPORTS
+        return (
+            token[0]
+            if is_ordinary_word or token[0] in self._own_names
+            else self._other_name.sub(_OTHER_GUEST, token[0])
+        )
 
     def _quotation(self, text: str) -> str:
         text = self._without_people(text, _ACCOUNT)

@@ -24,7 +24,7 @@ and the terminal output and Markdown of `whatif`."""
 _STATUS = LazyPattern(
     r"\n\n\*{0,2}(?:Status: )?(?:Ongoing|Recovered(?: from this incident)?|Unknown|Recovery not confirmed|Status unknown"
     r"|No (?:other |new )?failure|Still stopped|Running again)"
-    r"(?:\s(?:at|as\sof)\s[^.]{5,40})?(?:\s\(incomplete\sanalysis\))?\."
+    r"(?:(?:\s(?:at|by|on|as\sof)|,\slast\schecked)\s[^.]{5,100})?(?:\s\(incomplete\sanalysis\))?\."
 )
 _ACTIONS = LazyPattern(r"\n(?:WHAT TO DO|(?:###|h3\.) What to do)\n")
 """The terminal summary and the tickets have both a status and this heading."""

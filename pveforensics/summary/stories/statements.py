@@ -82,4 +82,6 @@ def without_repeated_times(statements: Iterable[Statement]) -> Iterator[Statemen
         preposition = opening.removesuffix(f" {statement.at.utc_words()}") if statement.at else ""
         is_repeated = opening == previous and preposition in _SAME_TIME
         yield replace(statement, text=f"{_SAME_TIME[preposition]}, {rest}") if is_repeated else statement
-        previous = opening
+        # The brief omits some statements, so no other one can refer to their time.
+        may_be_omitted = _is_recovery(statement) or statement.topic in (NarrativeTopic.DETAIL, NarrativeTopic.FAILURE)
+        previous = "" if may_be_omitted else opening

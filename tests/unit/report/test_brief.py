@@ -18,13 +18,18 @@ from pveforensics.model.evidence import TIME_LIMIT, NotRead
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.brief.log_lines import select_lines
 from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.completeness import may_lack_logs
 from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 
 REPORT = schema.Document(
     schema=schema.SCHEMA,
     nodes=[schema.Node(name="hv1", addresses=["10.0.0.1"])],
-    backups=[schema.GuestBackup(guest="vm:100", name="erp"), schema.GuestBackup(guest="ct:201", name="files")],
+    backups=[
+        schema.GuestBackup(guest="vm:100", name="erp"),
+        schema.GuestBackup(guest="ct:201", name="files"),
+        schema.GuestBackup(guest="vm:202", name="globex"),
+    ],
     changes=[schema.Change(actor=actor) for actor in ("ines@pve", "jo@corp!deploy", "backup", "HA")],
     events=[schema.Event(id="login", kind="session.opened", fields={"user": "kofi", "address": "10.0.0.90"})],
 )
@@ -80,6 +85,11 @@ def test_a_log_line_has_no_account_or_client_that_the_report_does_not_even_list(
         ("vm:201 filled the pool, which has 3 files.", "Another guest filled the pool, which has 3 files."),
         ("VM 100 is back. The data of CT 201 was old.", "VM 100 is back."),
         ("Job 201-0 and tap201i0 held it for 201 ms.", "Job [ID]-0 and tap[ID]i0 held it for 201 ms."),
+        ("It removed /dump/files-export.raw.", "It removed /dump/[another guest]-export.raw."),
+        (
+            "Storage globex and rule keep_Globex failed.",
+            "Storage [another guest] and rule keep_[another guest] failed.",
+        ),
         ("“Moved files and CT 201 to erp”", "“Moved [another guest] and [another guest] to erp”"),
     ],
 )
@@ -99,7 +109,7 @@ def test_the_brief_of_a_recording_is_static_and_has_no_account_or_client():
     assert "root was logged in from 10.170.0.1" in report_html(document)
     page = brief_html(document)
     assert re.findall(r"\broot\b|10\.170\.0\.1\b", text_of(page)) == []
-    assert "an administrator was logged in" in page
+    assert "was restarted" in page
     assert re.findall(r"<script|script-src|href=|src=", page) == []
 
 
@@ -148,7 +158,7 @@ def test_notes_and_the_cause_are_marked_and_those_of_other_incidents_are_left_ou
     text = text_of(brief_html(replace(document, annotations=notes)))
     assert "“Replaced the <cable>”" in text
     assert "The switch rebooted. (stated by the administrator)" in text
-    assert [words for words in ("Earlier work", "Still unknown", "Find the underlying") if words in text] == []
+    assert [words for words in ("Earlier work", "Still unknown", "To determine") if words in text] == []
 
 
 @pytest.mark.slow
@@ -166,7 +176,7 @@ def test_a_long_command_keeps_its_result_and_a_task_loses_its_numbers():
         "hv1 vzdump[9]: <root@pam> end task UPID:hv1:000004F1:00008A22:6B3447A7:vzdump::root@pam: job errors",
     )
     cited = [schema.Evidence(path="syslog", text=text, written="Mar 14 02:00:00") for text in texts]
-    command, task = (line.text for line in select_lines(cited, Anonymizer(REPORT), needs_first=False))
+    command, task = (line.text for line in select_lines([[line] for line in cited], Anonymizer(REPORT)))
     assert command.endswith("failed: exit code 255")
     assert task.endswith("UPID:…:qmstart:100:[account]: timeout")
 
@@ -175,6 +185,16 @@ def test_a_long_command_keeps_its_result_and_a_task_loses_its_numbers():
 def test_only_an_incomplete_log_casts_doubt_on_the_events(path, is_warned):
     document = replace(make_document(cases.fenced()), complete=False, not_read=[NotRead(path, TIME_LIMIT)])
     assert ("events may be missing" in brief_html(document)) is is_warned
+
+
+@pytest.mark.slow
+def test_the_limit_on_findings_is_no_unread_log(monkeypatch):
+    monkeypatch.setattr("pveforensics.findings.detect.FINDINGS_PER_RULE", 0)
+    document = pveforensics.analyze(archive_of("power-cut"), jobs=1).document
+    assert not document.complete
+    assert not may_lack_logs(document)
+    too_large = NotRead(document.bundles[0].name, "limit: the bundle has more than 9 files, so the rest was not read")
+    assert may_lack_logs(replace(document, not_read=[*document.not_read, too_large]))
 
 
 def test_a_report_of_an_earlier_release_has_the_short_form_of_its_cause():

@@ -44,7 +44,13 @@ def test_every_outage_can_be_read_on_the_page(report, past_outages):
         part = page.partition(f'id="{outage.incident}"')[2].partition("Findings and evidence")[0]
         cause = outage.cause.brief or "Unknown."
         assert f"Root cause:</b> {prose_html(report.clock, cause, time_us(outage.start))}" in part
-        for element in ('class="headline"', 'class="guests"', 'class="story"', 'class="pane', "--at 2026-12-27T"):
+        for element in (
+            'class="headline"',
+            'class="guests unavailable"',
+            'class="story"',
+            'class="pane',
+            "--at 2026-12-27T",
+        ):
             assert element in part
 
 

@@ -28,7 +28,7 @@ def test_the_impact_table_has_only_columns_with_a_value():
     report = complete_document(make_document(cases.fenced()))
     row = replace(report.impact[0], name="", data_age_s=60, last_backup=None)
     page = report_html(replace(report, impact=[row]))
-    assert headings(page, "guests") == ["Guest", "Effect", "From", "Until", "Duration", "Data loss"]
+    assert headings(page, "guests unavailable") == ["What", "Effect", "From", "Until", "Duration", "Data loss"]
     assert "<h2>Impact</h2>" in page
 
 

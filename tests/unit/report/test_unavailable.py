@@ -1,4 +1,4 @@
-"""The rows of "What was unavailable" join only the outages that one row describes truthfully."""
+"""The rows of the impact table join only the outages that one row describes truthfully."""
 
 import pytest
 
@@ -36,3 +36,49 @@ def test_of_many_guests_the_worst_come_first_and_no_lesser_one_is_singled_out(st
     rows = list_unavailable([*brief, longer, *lasting])
     assert [row.subjects[0] for row in rows] == ["vm:300", "vm:200", "vm:100"]
     assert ("200" in rows[1].what) is is_named
+
+
+def test_a_guest_comes_first_and_has_its_periods_and_its_lost_data_once():
+    outages = [
+        outage("node:oak", "10:00", "11:00"),
+        outage("vm:100", "10:00", "12:00"),
+        outage("vm:100", "20:00", "22:00"),
+    ]
+    rows = list_unavailable(outages, [schema.ImpactRow(guest="vm:100", effect="down", data_age_s=300)])
+    assert [(*row.subjects, row.data_loss) for row in rows] == [
+        ("vm:100", ""),
+        ("vm:100", "Up to 5 min"),
+        ("node:oak", ""),
+    ]
+
+
+def test_a_guest_without_a_known_outage_keeps_its_row():
+    (row,) = list_unavailable([], [schema.ImpactRow(guest="vm:100", text="Start failed")])
+    assert (row.what, row.effect) == ("VM 100", "Start failed")
+
+
+@pytest.mark.parametrize(
+    ("subject", "fields", "effect"),
+    [
+        ("storage:lvm@oak", {"effect": "unreachable", "condition": "full"}, "Full"),
+        ("storage:nas@oak", {"effect": "unreachable", "condition": "of a later release"}, "Unreachable"),
+        ("node:oak", {"effect": "unreachable", "condition": "left_cluster"}, "Cut off from the cluster"),
+        ("vm:100", {"effect": "down", "during_repair": True}, "Down during the repair"),
+    ],
+)
+def test_the_effect_is_the_most_exact_one(subject, fields, effect):
+    assert [row.effect for row in list_unavailable([outage(subject, "10:00", "11:00", **fields)])] == [effect]
+
+
+def test_a_row_of_many_periods_does_not_read_as_one():
+    flaps = [outage("vm:100", f"{minute}:00", f"{minute}:30", duration_s=30) for minute in range(10, 50, 2)]
+    (row,) = list_unavailable(flaps)
+    assert (row.effect, row.duration) == ("Failing, 20 times", "30 s each time")
+
+
+def test_the_durations_of_a_table_have_the_same_units():
+    outages = [
+        outage("node:oak", "10:00", "11:52", duration_s=112),
+        outage("node:elm", "20:00", "22:18", duration_s=138),
+    ]
+    assert [row.duration for row in list_unavailable(outages)] == ["1 min 52 s", "2 min 18 s"]

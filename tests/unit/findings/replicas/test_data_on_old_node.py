@@ -8,7 +8,7 @@ from pveforensics.case.document import case_document
 from pveforensics.case.schema import Document
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
-from pveforensics.report.impact_table import impact_sentence
+from pveforensics.report.unavailable import impact_sentence
 
 DISK = "rpool/data/vm-100-disk-0"
 GUID = "1111111111111111111"

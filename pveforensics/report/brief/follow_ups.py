@@ -1,0 +1,76 @@
+"""Chooses the follow-ups of a brief: what is left, what would have prevented the outage, and the next test."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import zip_longest
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.model import NarrativeTopic, Purpose
+from pveforensics.report.brief.privacy import split_sentences
+from pveforensics.report.content import ReportContent
+from pveforensics.report.phrases import as_sentence
+from pveforensics.report.what_to_do import AdvisedAction
+
+_MOST_FOLLOW_UPS = 3
+
+
+class FollowUp(NamedTuple):
+    """A goal. A stated cause makes a test needless, and a change must not be made without its steps and cautions."""
+
+    text: str
+    is_test: bool = False
+    is_change: bool = False
+
+
+def choose_follow_ups(
+    report: ReportContent, incident: schema.IncidentSummary, concerns_reader: Callable[[str], bool], *, is_open: bool
+) -> list[FollowUp]:
+    """Return the best of each kind, and further ones while there is space. `is_open` applies to the cause."""
+    remaining, prevention, tests = (
+        [goal for goal in dict.fromkeys(kind) if concerns_reader(goal.text)]
+        for kind in _find_candidates(report, incident)
+    )
+    tests = tests[:1] if is_open else []
+    in_turns = [goal for turn in zip_longest(remaining, prevention, tests) for goal in turn if goal]
+    return [goal for goal in (*remaining, *tests, *prevention) if goal in in_turns[:_MOST_FOLLOW_UPS]]
+
+
+def _find_candidates(report: ReportContent, incident: schema.IncidentSummary) -> tuple[Iterator[FollowUp], ...]:
+    """Return what is left, the prevention and the tests of one incident."""
+    findings = {key for role in incident.roles for key in role.findings}
+    own = [action for action in filter(_is_goal, report.actions) if not findings.isdisjoint(action.finding_ids)]
+    # Only the leading incident has steps on the first screen.
+    is_lead = incident.incident == report.lead_id
+    prominent = [action for action in own if action.is_immediate or not (is_lead or action.is_check)]
+    repairs = [repair for repair in report.doc.repairs or () if not findings.isdisjoint(repair.findings)]
+    done = [measure.text for measure in report.doc.prevention_done if measure.incident == incident.incident]
+    return _left_to_do(repairs, prominent), _prevention(prominent, done), _tests(incident, own)
+
+
+def _is_goal(action: AdvisedAction) -> bool:
+    """Return False for a prohibition, and for advice about this tool, which is only for the team."""
+    return not action.is_caution and "pveforensics" not in action.command
+
+
+def _left_to_do(repairs: Iterable[schema.Repair], actions: Iterable[AdvisedAction]) -> Iterator[FollowUp]:
+    """Yield the repairs in their order. A step that somebody might take at once keeps its caution."""
+    yield from (FollowUp(as_sentence(repair.goal), is_change=True) for repair in repairs if not repair.alternative_to)
+    for action in actions:
+        if action.purpose == Purpose.NOW and "`" not in action.text_with_caution:
+            yield FollowUp(action.text_with_caution, is_change=not action.is_check)
+
+
+def _prevention(actions: Iterable[AdvisedAction], done: Iterable[str]) -> Iterator[FollowUp]:
+    """Yield the measures without the sentences that justify them, because the story does that."""
+    for action in actions:
+        if action.purpose == Purpose.PREVENT:
+            yield from (FollowUp(goal, is_change=bool(action.caution)) for goal in split_sentences(action.text)[:1])
+    yield from (FollowUp(f"Done: {as_sentence(text)}") for text in done)
+
+
+def _tests(incident: schema.IncidentSummary, actions: Sequence[AdvisedAction]) -> Iterator[FollowUp]:
+    """Yield the evidence that would decide between the causes, and then the checks of the first fault."""
+    deciding = (sentence.text for sentence in incident.narrative if sentence.topic == NarrativeTopic.NEXT_TEST)
+    checks = (action for action in actions if action.purpose == Purpose.DIAGNOSE and action.is_check)
+    ordered = sorted(checks, key=lambda check: incident.cause.finding not in check.finding_ids)
+    yield from (FollowUp(text, is_test=True) for text in (*deciding, *(check.text for check in ordered)))

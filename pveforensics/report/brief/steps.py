@@ -1,0 +1,72 @@
+"""The steps of the repair as the brief lists them. Attempts that did not help share a line."""
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.model import join_names
+from pveforensics.model.response import ActionResult
+from pveforensics.model.wording import count_words
+from pveforensics.report.brief.privacy import split_sentences
+from pveforensics.report.drawing.action_marks import style_of
+from pveforensics.report.phrases import capitalize, time_us
+from pveforensics.report.response import is_credited
+from pveforensics.timebase import SECOND
+
+_MOST_STEPS = 8
+_MOST_ATTEMPTS = 5
+
+
+class BriefStep(NamedTuple):
+    """A step of the repair. `style` is the CSS class of its result."""
+
+    at: str | None
+    text: str
+    style: str
+    is_credited: bool
+
+
+def select_steps(response: Sequence[schema.ResponseStep], recovered_us: int | None) -> list[BriefStep]:
+    """Return the steps up to the recovery. The retries of HA and systemd are part of the failure."""
+    steps = [step for step in response if is_credited(step) or not step.automatic]
+    if recovered_us is not None:
+        steps = [step for step in steps if (time_us(step.at) or 0) <= recovered_us + SECOND]
+    lines = list(_share_lines(steps))
+    newest_first = lines[::-1]
+    shown = sorted(newest_first, key=lambda line: _dispensability(line[0]))[:_MOST_STEPS]
+    return [
+        BriefStep(line[0].at, _describe_line(line), style_of(line[0]), is_credited(line[0]))
+        for line in lines
+        if line in shown
+    ]
+
+
+def _share_lines(steps: Sequence[schema.ResponseStep]) -> Iterator[list[schema.ResponseStep]]:
+    """Yield the steps of each line in order of time. Only a part of the repair separates futile attempts."""
+    for _, run in groupby(steps, key=is_credited):
+        members = list(run)
+        attempts = [step for step in members if step.result == ActionResult.NO_EFFECT]
+        for step in members:
+            if step not in attempts:
+                yield [step]
+            elif step is attempts[0]:
+                yield attempts
+
+
+def _dispensability(step: schema.ResponseStep) -> tuple[bool, bool]:
+    return step.automatic, step.result == ActionResult.UNKNOWN
+
+
+def _describe_line(steps: Sequence[schema.ResponseStep]) -> str:
+    first = steps[0]
+    if all(step.attempt for step in steps):
+        attempts = list(dict.fromkeys(step.attempt for step in steps))
+        if omitted := len(attempts[_MOST_ATTEMPTS:]):
+            attempts[_MOST_ATTEMPTS:] = [count_words(omitted, "more attempt")]
+        return f"{capitalize(join_names(attempts, None))} did not help."
+    if len(steps) == 1:
+        return first.short or first.text
+    # A stored report has only whole sentences, each followed by its outcome.
+    deeds = dict.fromkeys(deed for step in steps for deed in split_sentences(step.text)[:1])
+    return f"{' '.join(deeds)} None of this helped."

@@ -1,0 +1,51 @@
+"""Rewrites the durations in a text for its reader, as `prose` does with its times."""
+
+import math
+import re
+from collections.abc import Sequence
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.timebase import duration_words
+
+_DURATION = LazyPattern(
+    r"(?P<bound>\b(?:[Uu]p to|[Aa]t least|[Aa]bout|[Mm]ore than|[Oo]ver) )?"
+    r"(?<![\w.,])(?:(?P<minutes>\d{1,2}) min )?(?P<seconds>\d{1,3}) s\b"
+)
+_LOWER_BOUNDS = ("at least ", "more than ", "over ")
+_NEGLIGIBLE_SHARE = 0.1
+
+
+def round_durations(text: str) -> str:
+    """Return a text whose durations of a minute or more have no seconds. Every bound remains true."""
+    return _DURATION.sub(_round_to_minutes, text)
+
+
+def with_same_units(column: Sequence[str]) -> list[str]:
+    """Return the durations of a table with `1 min 52 s` for `112 s` if another one has minutes."""
+    if not any(" min" in cell for cell in column):
+        return list(column)
+    return [_DURATION.sub(_split_into_minutes, cell) for cell in column]
+
+
+def _seconds_of(found: re.Match[str]) -> int:
+    return 60 * int(found["minutes"] or 0) + int(found["seconds"])
+
+
+def _round_to_minutes(found: re.Match[str]) -> str:
+    exact, bound = _seconds_of(found) / 60, found["bound"] or ""
+    if exact < 1:
+        return found[0]
+    minutes = math.floor(exact if bound.lower() in _LOWER_BOUNDS else exact + 0.5)
+    breaks_upper_bound = bound.lower() == "up to " and minutes < exact
+    is_coarse = not bound and abs(minutes - exact) > _NEGLIGIBLE_SHARE * exact
+    hedge = "about " if breaks_upper_bound or is_coarse else ""
+    duration = "1 min" if minutes == 1 else duration_words(60 * minutes)
+    return f"{bound}{hedge}{duration}"
+
+
+def _split_into_minutes(found: re.Match[str]) -> str:
+    minutes, seconds = divmod(_seconds_of(found), 60)
+    if not minutes:
+        return found[0]
+    rest = f" {seconds} s" if seconds else ""
+    return f"{found['bound'] or ''}{minutes} min{rest}"

@@ -1,0 +1,171 @@
+"""The brief has each fact once, and every status has one time of recovery."""
+
+from pathlib import Path
+
+import pytest
+from msgspec.structs import replace
+from shared_cases import shared_case
+
+from pveforensics.case import schema
+from pveforensics.case.document import make_document
+from pveforensics.model import NotRead, WallClock
+from pveforensics.model.evidence import TIME_LIMIT
+from pveforensics.report.brief.content import Brief
+from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.brief.rows import select_rows
+from pveforensics.report.brief.steps import select_steps
+from pveforensics.report.brief.story import RepeatFilter
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.completeness import may_hide_something
+from pveforensics.report.content import ReportContent, list_known_problems
+from pveforensics.report.html import report_html
+from pveforensics.report.phrases import time_us
+from pveforensics.report.prose import plain_prose
+from pveforensics.report.recovery import date_recovery, find_recovery
+from pveforensics.sources.saved_text.own_outputs import is_own_output
+
+
+def at(time, day=14):
+    return f"2026-03-{day}T{time}:00.000Z"
+
+
+def outage(subject, start, end, **fields):
+    seconds = (time_us(end) - time_us(start)) / 1e6
+    return schema.OutageRow(subject=subject, start=start, end=end, duration_s=seconds, **fields)
+
+
+def brief_of(document):
+    report = ReportContent(document)
+    return Brief(report, report.lead, Anonymizer(report.doc))
+
+
+CLOCK = ReportClock(WallClock(), time_us(at("02:00")))
+
+
+@pytest.fixture(scope="module")
+def fenced():
+    return make_document(shared_case(Path(__file__).parents[3] / "demo" / "demo-cluster.tgz"))
+
+
+@pytest.mark.parametrize(
+    ("exact", "rounded"),
+    [
+        ("for 33 min 40 s from 2026-03-14 02:10:59 UTC", "for 34 min from 02:10"),
+        ("112 s, 2 min 18 s and 41 s", "2 min, about 2 min and 41 s"),
+        ("at least 5 min 50 s", "at least 5 min"),
+        ("up to 5 min 50 s, or up to 5 min 10 s", "up to 6 min, or up to about 5 min"),
+        ("59 min 50 s", "1 h"),
+        ("“timeout after 90 s” and 0.125 s", "“timeout after 90 s” and 0.125 s"),
+    ],
+)
+def test_rounding_keeps_bounds_true_and_quotations_unchanged(exact, rounded):
+    assert plain_prose(exact, CLOCK.rounded()) == rounded
+
+
+@pytest.mark.parametrize(
+    ("end", "fields", "checked", "words"),
+    [
+        (at("02:13"), {}, at("02:40"), " at 02:13 UTC, last checked at 02:40"),
+        (at("02:13"), {}, at("02:13"), " at 02:13 UTC"),
+        (at("02:13"), {"end_bound": "latest"}, at("02:40"), " by 02:13 UTC, last checked at 02:40"),
+        (at("02:13"), {"end_bound": "earliest"}, at("02:40"), ", last checked at 02:40 UTC"),
+        (at("01:00", 15), {}, at("08:00", 15), " on 15 Mar at 01:00 UTC, last checked at 08:00"),
+        (at("23:00"), {}, at("08:00", 15), " on 14 Mar at 23:00 UTC, last checked on 15 Mar at 08:00"),
+    ],
+)
+def test_the_status_has_the_return_of_the_last_guest_and_then_the_check(end, fields, checked, words):
+    outages = [outage("node:oak", at("02:00"), at("02:05")), outage("vm:100", at("02:00"), end, **fields)]
+    assert date_recovery(find_recovery(outages, at("02:05")), time_us(checked), CLOCK) == words
+    assert is_own_output(f"oak failed.\n\nStatus: Recovered{words}.\n\nWHAT TO DO\n".encode())
+
+
+@pytest.mark.parametrize(("is_close", "duration"), [(True, "about 30 min"), (False, "at least 30 min")])
+def test_only_a_bound_within_a_poll_is_about(is_close, duration):
+    lost = outage(
+        "storage:nas@oak", at("02:00"), at("02:30"), start_bound="latest", bound="at_least", start_close=is_close
+    )
+    (row,), _ = select_rows([lost], None)
+    assert row.cells.duration == duration
+
+
+@pytest.mark.parametrize(("stopped", "effects"), [("02:30", ["Hung, then down"]), ("02:32", ["Hung", "Down"])])
+def test_only_periods_without_a_gap_share_a_row(stopped, effects):
+    hung = outage("vm:100", at("02:00"), at("02:30"), effect="hung")
+    rows, _ = select_rows([hung, outage("vm:100", at(stopped), at("02:34"), effect="down")], None)
+    assert [row.cells.effect for row in rows] == effects
+
+
+def test_futile_attempts_share_a_line_and_later_work_is_no_repair():
+    futile = ("rebooting VM 100", "rebooting oak", "rebooting VM 100")
+    steps = [schema.ResponseStep(at=at("02:10"), result="no_effect", attempt=attempt) for attempt in futile]
+    steps += [schema.ResponseStep(at=at(time), result="ended", text=f"Step of {time}.") for time in ("02:20", "02:30")]
+    lines = [step.text for step in select_steps(steps, time_us(at("02:20")))]
+    assert lines == ["Rebooting VM 100 and rebooting oak did not help.", "Step of 02:20."]
+
+
+def test_one_new_word_keeps_a_sentence():
+    texts = ["At 2026-03-14 02:00:00 UTC, NIC eno1 lost its link.", "NIC eno2 lost its link."]
+    assert RepeatFilter("oak was reset because NIC eno1 lost its link.").add_new(texts) == texts[1:]
+
+
+@pytest.mark.slow
+def test_the_brief_of_a_fence_has_its_mechanism_its_proof_and_no_repetition(fenced):
+    brief = brief_of(fenced)
+    narrative = fenced.summary.narrative
+    repeated = {each.text for each in narrative if each.role == "recovery" or each.topic == "failure"}
+    assert len(repeated) > 1
+    assert repeated.isdisjoint(brief.story)
+    assert " ".join((*brief.headline, *brief.story, *brief.causes)).count("lost its link") == 1
+    assert any("quorum" in sentence for sentence in brief.story)
+    assert len(brief.follow_ups) <= 3
+    cause, _, recovery = (line.text for line in brief.lines)
+    assert "Link is Down" in cause
+    assert "primary component" in recovery
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "storage"), [("switch-reboots", ("", True)), ("nas-share-full", ("full", False))])
+def test_a_storage_has_its_condition_and_only_a_poll_dates_it_closely(name, storage):
+    outages = shared_case(Path(__file__).parents[2] / "fixtures" / "episodes" / f"{name}.tar.xz").outages
+    assert {(row.condition, row.start_close) for row in outages if row.subject.startswith("storage:")} == {storage}
+
+
+@pytest.mark.slow
+def test_a_stated_cause_replaces_the_next_test(fenced):
+    cause = schema.Annotation(text="A typo.", incident=fenced.summary.incident, kind="cause")
+    briefs = map(brief_of, (fenced, replace(fenced, annotations=[cause])))
+    assert [sum(goal.is_test for goal in brief.follow_ups) for brief in briefs] == [1, 0]
+
+
+@pytest.mark.slow
+def test_the_page_has_one_table_and_the_box_for_lost_data(fenced):
+    page = report_html(replace(fenced, impact=[replace(row, data_age_s=300) for row in fenced.impact]))
+    first_screen = page.partition("<h2>Timeline")[0]
+    assert (first_screen.count('<table class="guests'), first_screen.count('class="loss"')) == (1, 1)
+
+
+@pytest.mark.parametrize(
+    ("command", "status", "is_warned"),
+    [
+        ("zpool-status", "recovered", False),
+        ("zpool-status", "unknown", True),
+        ("zpool-status", "no_failure", True),
+        ("pvecm-status", "unknown", False),
+        ("journal", "recovered", True),
+    ],
+)
+def test_a_command_that_timed_out_matters_only_if_it_could_change_the_result(command, status, is_warned):
+    document = schema.Document(
+        schema=schema.SCHEMA,
+        complete=False,
+        not_read=[NotRead(f"oak/commands/{command}.txt", TIME_LIMIT)],
+        findings=[schema.Finding(id="f-1", class_="storage_failure")],
+    )
+    lead = schema.IncidentSummary(incident="i-1", status=status, roles=[schema.FindingRole("failure", ("f-1",))])
+    assert may_hide_something(document, lead) is is_warned
+
+
+def test_a_diverged_replica_is_never_cut_from_the_known_problems():
+    problems = [schema.OtherProblem(text=name, findings=[name], long_standing=True) for name in "abcdef"]
+    lines = list_known_problems(problems, [schema.Finding(id="f", class_="replication_divergence")])
+    assert lines == [*"abcf", "The full report lists 2 more."]
