@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -10,6 +9,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import NodeEpisodes, events_of_kinds, is_due_to_shutdown
 from pveforensics.history.nodes.devices import losses_by_hub
 from pveforensics.history.storage.damaged_data import damage_of_all_copies
+from pveforensics.history.storage.smart_reports import SECTORS, smart_problems
 from pveforensics.history.undated_lines import uptime_us
 from pveforensics.index.by_node import (
     boot_end_after,
@@ -102,9 +102,6 @@ def _with_osds(view: TimelineIndex, node: str, disk: Interval) -> Interval:
     uses = (listed.fields for listed in view.snapshots_of(node, "osd_devices"))
     osds = {use["osd"] for use in uses if _disk_of_partition(use["device"]) == disk.fields["dev"]}
     return replace(disk, fields={**disk.fields, "osds": join_names(sorted(osds), 4)}) if osds else disk
-
-
-_SECTORS = {"pending": "pending sectors", "uncorrectable": "offline uncorrectable sectors"}
 
 
 def _with_location(disk: Interval) -> Interval:
@@ -432,7 +429,7 @@ def _disk_of_partition(name: str) -> str:
     return found["disk"] if found else short
 
 
-WORST_FIRST = ("failing", "sectors", "self_test", "worn", "errors", "hot", "silent")
+WORST_FIRST = ("failing", "sectors", "damaged", "self_test", "worn", "errors", "hot", "silent")
 
 
 def _join_sources(logged: Iterable[Interval], reported: Iterable[Interval]) -> Iterator[Interval]:
@@ -478,7 +475,7 @@ def _from_log(view: TimelineIndex, node: str) -> list[Interval]:
             sector_counts.setdefault(dev, {})[counter] = event.fields.get("count", "")
         details_by_kind = {
             "sectors": " and ".join(
-                f"{count} {_SECTORS[name]}" for name, count in sorted(sector_counts.get(dev, {}).items())
+                f"{count} {SECTORS[name]}" for name, count in sorted(sector_counts.get(dev, {}).items())
             ),
             "hot": f"{event.fields.get('degrees')} °C",
         }
@@ -496,7 +493,7 @@ def _from_reports(view: TimelineIndex, node: str) -> Iterator[Interval]:
     for report in view.snapshots_of(node, "disk_health"):
         latest[report.fields.get("serial") or report.fields.get("dev", "")] = report
     for report in latest.values():
-        signs = list(_smart_problems(report.fields))
+        signs = list(smart_problems(report.fields))
         if not signs:
             continue
         dev = _disk_of_partition(report.fields.get("dev", "")) or report.fields.get("serial") or "(unnamed)"
@@ -512,41 +509,3 @@ def _from_reports(view: TimelineIndex, node: str) -> Iterator[Interval]:
         }
         lines = lines_of_rows(report, *rows)
         yield Interval(f"disk:{dev}@{node}", "unhealthy", None, None, fields, lines or report.evidence)
-
-
-class _SmartProblem(NamedTuple):
-    """A bad value in a SMART report: its `name`, its kind from `WORST_FIRST`, and a description."""
-
-    name: str
-    how: str
-    detail: str
-
-
-def _smart_problems(fields: Mapping[str, str]) -> Iterator[_SmartProblem]:
-    """Yield the values of a SMART report that indicate a problem."""
-    health = fields.get("health", "")
-    if health and not health.upper().startswith(("PASSED", "OK", "UNKNOWN")):
-        yield _SmartProblem("health", "failing", f"SMART health {health.rstrip('!')}")
-    if fields.get("failing"):
-        yield _SmartProblem("failing", "failing", f"{fields['failing']} has crossed its failure threshold")
-    if int(fields.get("warning") or "0", 0):
-        yield _SmartProblem("warning", "failing", f"critical warning {fields['warning']}")
-    if _number(fields, "used") >= 100:
-        yield _SmartProblem("used", "worn", f"{fields['used']}% of rated endurance used")
-    for name in ("pending", "uncorrectable"):
-        if _number(fields, name):
-            yield _SmartProblem(name, "sectors", f"{fields[name]} {_SECTORS[name]}")
-    if fields.get("self_test"):
-        # A self-test also fails for electrical and servo faults, which say nothing about sectors.
-        if "read failure" in fields["self_test"].lower():
-            yield _SmartProblem("self_test", "sectors", "a failed self-test")
-        else:
-            yield _SmartProblem("self_test", "self_test", fields["self_test"])
-    if _number(fields, "media_errors"):
-        yield _SmartProblem("media_errors", "errors", f"{fields['media_errors']} media errors")
-
-
-def _number(fields: Mapping[str, str], name: str) -> int:
-    """Return a counter of a SMART report without its thousands separators, or 0 if it is not a number."""
-    digits = re.sub(r"[,.]", "", fields.get(name) or "0")
-    return int(digits) if digits.isdecimal() else 0

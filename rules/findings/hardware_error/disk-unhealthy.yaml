@@ -12,6 +12,7 @@ phrases:
   disk.fields.how:
     failing: "failing health"
     sectors: "unreadable sectors"
+    damaged: "many bad sectors"
     self_test: "a failed self-test"
     worn: "worn-out media"
     errors: "errors"
@@ -22,7 +23,7 @@ kind: state
 criticality: high
 severity_reason: "SMART reports a sign of disk failure"
 criticality_when:
-  - {to: medium, because: "SMART shows a warning sign, but does not report the disk as failed", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [sectors, self_test, worn, hot, silent]}, on: same}}
+  - {to: medium, because: "SMART shows a warning sign, but does not report the disk as failed", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [sectors, damaged, self_test, worn, hot, silent]}, on: same}}
   - {to: low, because: "SMART shows only error counts", when: {state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: errors}, on: same}}
 confidence: 0.95
 check:

@@ -47,7 +47,7 @@ def read(page: DocumentPage) -> DocumentReading:
             dev = _disk_of_command(text, command["dev"] or command["heading"])
             continue
         banner = _BEGIN.match(text)
-        values = {key: found[1].strip()[:100] for key, pattern in _FIELDS.items() if (found := pattern.match(text))}
+        values = _values_in(text)
         if banner or (values and not output.dumps):
             output.begin(dev=(banner and banner["dev"]) or dev)
             dev = ""
@@ -57,6 +57,10 @@ def read(page: DocumentPage) -> DocumentReading:
                 output.add({"name": key})
     _complete_device_names(output.dumps, page.name)
     return output.reading(KIND)
+
+
+def _values_in(line: str) -> dict[str, str]:
+    return {key: found[1].strip()[:100] for key, pattern in _FIELDS.items() if (found := pattern.match(line))}
 
 
 def _complete_device_names(disks: list[DumpDraft], file_name: str) -> None:
@@ -85,6 +89,13 @@ def _smart_report(page: DocumentPage) -> Mapping[str, Any]:
     return value if isinstance(value, dict) and "device" in value and "smartctl" in value else {}
 
 
+def _as_table_row(attribute: Mapping[str, Any]) -> str:
+    """Return an attribute with the columns of the text output that the patterns read."""
+    raw = as_texts(attribute.get("raw"))
+    normalized = str(attribute.get("value", "-")).zfill(3)
+    return f"{attribute.get('id')} {attribute.get('name')} - {normalized} - {raw.get('string') or raw.get('value')}"
+
+
 def read_json(page: DocumentPage) -> DocumentReading:
     """Return the same snapshot for the JSON output as `read` does for the text."""
     report = _smart_report(page)
@@ -93,7 +104,8 @@ def read_json(page: DocumentPage) -> DocumentReading:
     values |= {
         "firmware": report.get("firmware_version") or report.get("scsi_revision"),
         "warning": log.get("critical_warning"),
-        "used": log.get("percentage_used"),
+        "used": log.get("percentage_used") or report.get("scsi_percentage_used_endurance_indicator"),
+        "grown_defects": report.get("scsi_grown_defect_list"),
         "media_errors": log.get("media_errors"),
     }
     passed = report.get("smart_status", {}).get("passed")
@@ -103,6 +115,7 @@ def read_json(page: DocumentPage) -> DocumentReading:
             values["failing"] = each["name"]
         if each.get("id") in _ATTRIBUTES:
             values[_ATTRIBUTES[each["id"]]] = each["raw"]["value"]
+        values |= _values_in(_as_table_row(each))
     fields = {key: str(value)[:100] for key, value in values.items() if value not in ("", None)}
     dev = str(report["device"].get("name", "")).removeprefix("/dev/")
     output = CommandOutput(page)
