@@ -13,6 +13,8 @@ _MARKS = (
 )
 _NARROWEST = 40
 _MIN_LINES = 3
+_ENDING = 30
+"""Lines that agree in this many final characters are one complete message."""
 _WITHIN_WORDS = LazyPattern(r"(?:[\w:=/,-]|\.\.\.)$")
 _LAST_HEADING = LazyPattern(r"^\s*[A-Z].* (?:USED|AVAIL|REFER|WRITTEN|GUID|CREATION|VOLSIZE|RATIO|[PV]Free|%)$")
 """This matches a heading that ends with the full name of a right-aligned column, so that all rows have its width."""
@@ -21,7 +23,9 @@ _RECORD = LazyPattern(r"\s*[A-Z_]+=|(?:info|noti|warn|erro|emai) +\d+ ")
 _CONTINUATION_INDENT = " " * 8
 """A line with this indent continues the value or message of the line above."""
 _STAMPED = LazyPattern(rf"""(?<!\w){STAMP}(?: \S+ |["']?[,;|\t])""")
-_NUMBER = LazyPattern(r"\b(?:[0-9a-f]+|\w*\d\w*|Mon|Tue|Wed|Thu|Fri|Sat|Sun|[A-Z][a-z]{2}(?= [ \d]\d )|[A-Z]{2,4}T)\b")
+_NUMBER = LazyPattern(
+    r"\b(?:[0-9a-f]+|\w*\d\w*|[sv]d[a-z]{1,2}|Mon|Tue|Wed|Thu|Fri|Sat|Sun|[A-Z][a-z]{2}(?= [ \d]\d )|[A-Z]{2,4}T)\b"
+)
 """This matches what varies between the rows of a fixed-width table: numbers and the words of a date."""
 
 
@@ -95,8 +99,9 @@ def are_records_cut(lines: list[str], *, of_export: bool = False, of_wrapped: bo
 
 
 def _count_kinds_of_messages(lines: list[str], length: int) -> int:
-    """Count the different messages of this length, since one message can recur with other numbers and hosts."""
-    return len({_kind_of_message(line) for line in lines if len(line) == length})
+    """Count the different messages of this length, since one message can recur with other numbers, hosts and disks."""
+    alike = [line for line in lines if len(line) == length]
+    return min(len(set(map(_kind_of_message, alike))), len({line[-_ENDING:] for line in alike}))
 
 
 def _required_kinds(width: int, *, of_export: bool, of_wrapped: bool) -> int:

@@ -82,6 +82,8 @@ def _find_wrapped_table(sample: list[str], pairs: list[_Break]) -> LineChange | 
     if is_broken_by_terminal and not all(_begins_record(pair.before) for pair in full):
         return functools.partial(join_parts, "", lambda parts, _: len(parts[-1]) == widest)
     rests = [after for before, after in pairs if has_no_room(before, after, widest)]
+    if any(map(stamp_of, rests)):
+        return None  # Two messages that alternate only look like rows and their rests.
     if widest in _WIDTHS and len(rests) * 5 >= len(pairs) * 2 and _are_rests_of_rows(rests, widest):
         return functools.partial(join_parts, " ", lambda parts, line: has_no_room(parts[-1], line, widest))
     return None
