@@ -10,9 +10,19 @@ from pveforensics.history.nodes.last_period import CURRENT_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure, runs_twice
 from pveforensics.incidents.reported_outages import find_stated_outages
-from pveforensics.model import NODE_ENDING_CLASSES, POSSIBLE, AtEnd, Course, Ending, Finding, NodeAtEnd, NodeState
+from pveforensics.model import (
+    NODE_ENDING_CLASSES,
+    POSSIBLE,
+    AtEnd,
+    Course,
+    Coverage,
+    Ending,
+    Finding,
+    NodeAtEnd,
+    NodeState,
+)
 from pveforensics.model.outages import Aspect, Capability, Outage, Outages, SeenIn
-from pveforensics.timebase import Instant
+from pveforensics.timebase import HOUR, Instant
 
 _NEED_A_RUNNING_NODE = frozenset({"replication_failure", "task_failure", "service_failure", "clock_jump"})
 _STATES_AFTER_RETURN = (NodeState.ONLINE, NodeState.SHUT_DOWN, NodeState.CLUSTER_STOPPED)
@@ -124,10 +134,22 @@ def _would_log_end(index: CaseIndex, finding: Finding, node: str) -> bool:
     # Without details of the individual logs, the caller's check of the node's log as a whole has to suffice.
     if not logs or index.end is None:
         return True
-    current = [log for log in logs if index.end.us - log.end.us < CURRENT_US]
+    current = [log for log in logs if not _hides_recovery(index, finding, log)]
     cited = {line.path for line in finding.evidence}
     reporters = {program for log in logs if log.path in cited for program in log.programs}
     if finding.class_ == "service_failure":
         reporters.discard("kernel")  # The kernel logs the crash of a service, but not its next start.
         current = [log for log in current if not log.is_kernel_only]
     return any(log.whole or log.path in cited or log.programs & reporters for log in current)
+
+
+def _hides_recovery(index: CaseIndex, failure: Finding, log: Coverage) -> bool:
+    """Return whether a log ends early, or has only errors and does not repeat those of a failure until its end."""
+    if index.end and index.end.us - log.end.us >= CURRENT_US:
+        return True
+    silence_us = log.end.us - max((line.at.us for line in failure.evidence if line.at), default=log.end.us)
+    if log.has_only_errors:
+        return silence_us > CURRENT_US
+    # An unfiltered log has a line of cron every hour, and the starts of units.
+    is_suspect = failure.class_ == "service_failure" and silence_us > HOUR and "CRON" not in log.programs
+    return is_suspect and "systemd" in log.programs and not index.events(log.node, "service.started", "timer.run")

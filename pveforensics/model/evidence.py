@@ -271,6 +271,9 @@ class Coverage(Struct, frozen=True):
     """The number of the period's first line, unless the lines of the file had to be reordered."""
     lacks_records: bool = False
     """True for an export with only part of a search result. The missing lines may be from any time."""
+    has_only_errors: bool = False
+    follows_network_restart: bool = False
+    """True for the end of a log that a terminal session printed after a restart of the network had been typed."""
 
 
 def latest_line(spans: Iterable[Coverage]) -> Evidence | None:

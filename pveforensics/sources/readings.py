@@ -163,6 +163,10 @@ class ScannedLog(Struct, frozen=True):
     """True if the limit of time hints was reached."""
     prompt_lines: tuple[int, ...] = ()
     """The lines with a shell prompt in a saved terminal session. Each begins an excerpt with its own order of time."""
+    has_only_errors: bool = False
+    """True if the typed command selected errors, so that the log cannot show a recovery."""
+    network_restart_line: int = 0
+    """The last line in which a restart of the network was typed, if any."""
     has_skipped_alike: bool = False
     """True if only a sample of the unrecognized errors that begin with the same words was kept."""
     blocks: tuple[LineBlock, ...] = ()

@@ -234,6 +234,8 @@ def _coverage(scan: ScannedLog, clock: FileClock, naming: NodeNames, rotation: R
             lines=run.last_line - run.first_line + 1,
             is_kernel_only=scan.is_kernel_only,
             lacks_records=scan.lacks_records,
+            has_only_errors=scan.has_only_errors,
+            follows_network_restart=0 < scan.network_restart_line < run.last_line and run is scan.runs[-1],
             first_line=None if scan.moved_lines else run.first_line,
         )
 

@@ -350,7 +350,7 @@ def _ends_at_restarted_node(view: TimelineIndex, node: str, event: Event, lost_u
 
 @remembered
 def _reloads(view: TimelineIndex, node: str) -> tuple[tuple[int, int], ...]:
-    """Return the spans in which network settings were applied in the web interface, which resets the changed NICs."""
+    """Return the spans in which network settings were applied, which resets the changed NICs."""
     tasks = [
         (at.us, event.fields["upid"], event.kind)
         for at, event in view.dated_events(node, "task.start", "task.end")
@@ -358,9 +358,12 @@ def _reloads(view: TimelineIndex, node: str) -> tuple[tuple[int, int], ...]:
     ]
     ends = {upid: at for at, upid, kind in tasks if kind == "task.end"}
     # A NIC needs a few seconds to negotiate its link, and its driver may log that late.
-    return tuple(
+    logged = (
         (at - SECOND, ends.get(upid, at + MINUTE) + 10 * SECOND) for at, upid, kind in tasks if kind == "task.start"
     )
+    # A typed command has no time, but the log that is printed next ends with its effects.
+    typed = ((log.end.us - MINUTE, log.end.us) for log in view.coverage_of(node) if log.follows_network_restart)
+    return (*logged, *typed)
 
 
 def _cards_losing_ports_together(view: TimelineIndex, node: str) -> Iterator[Interval]:

@@ -104,6 +104,15 @@ def _introduced_command(line: str) -> tuple[str, str] | None:
     return (prompt_command(line) if may_be_prompt else None) or caption_command(line)
 
 
+_SHOWS_LOG = LazyPattern(r"\b(?:journalctl|dmesg|systemctl status)\b|/var/log/")
+_ONLY_ERRORS = LazyPattern(
+    r"\bjournalctl\b[^|]*\s(?:-[a-z]{0,4}p ?|--priority[ =])(?:\w+\.\.)?(?:emerg|alert|crit|err|warning|[0-4])(?![\w.])"
+    r"|\be?grep(?: -[iEa]+)* ['\"]?(?:(?i:err|error|fail|failed|crit|warn|warning)\\?\|?)+['\"]?(?: |$)"
+)
+_RESTARTS_NETWORK = LazyPattern(
+    r"(?:sudo )?(?:systemctl (?:restart|reload) networking|(?:service |/etc/init\.d/)networking re"
+    r"|ifreload (?!.*(?:-[a-z]*[sn]\b|--syntax|--no-act))|ifdown |ip link set .* down\b)"
+)
 _MOST_LINES = 100
 _ODD_DAY = LazyPattern(r"(?<!\d)(20\d\d)[./](\d\d)[./](\d\d)(?=[ T]\d\d:)")
 _CLOCK_TIME = LazyPattern(r"\d:\d\d")
@@ -123,15 +132,26 @@ def heed_words_above(scan: ScannedLog, head: bytes) -> ScannedLog:
     """
     node = "" if scan.hosts else node_of_prompts(head)
     hosts = {node: scan.lines} if node else scan.hosts
-    prompt_lines = () if scan.moved_lines else _prompt_lines(head)
-    return replace(scan, hosts=hosts, hints=(*scan.hints, *_newest_date_above(head)), prompt_lines=prompt_lines)
+    commands = _typed_commands(head)
+    queries = [command for command in commands.values() if _SHOWS_LOG.search(command)]
+    has_only_errors = bool(queries) and all(map(_ONLY_ERRORS.search, queries))
+    restarts = (number for number, command in commands.items() if _RESTARTS_NETWORK.match(command))
+    return replace(
+        scan,
+        hosts=hosts,
+        hints=(*scan.hints, *_newest_date_above(head)),
+        prompt_lines=() if scan.moved_lines else tuple(commands),
+        whole=scan.whole and not has_only_errors,
+        has_only_errors=has_only_errors,
+        network_restart_line=0 if scan.moved_lines else max(restarts, default=0),
+    )
 
 
-def _prompt_lines(head: bytes) -> tuple[int, ...]:
-    """Return the numbers of the lines in which a command was typed."""
+def _typed_commands(head: bytes) -> dict[int, str]:
+    """Return the commands that were typed, by the number of their line."""
     lines = head.decode("utf-8", "replace").split("\n")
     candidates = ((number, line) for number, line in enumerate(lines, 1) if "#" in line or "$" in line)
-    return tuple(number for number, line in candidates if prompt_command(line.rstrip()))
+    return {number: prompt[1] for number, line in candidates if (prompt := prompt_command(line.rstrip()))}
 
 
 def _newest_date_above(head: bytes) -> list[TimeHint]:
