@@ -363,9 +363,12 @@ def _network_edit(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]
 
 def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
     """Return a headline about the last restarts whose reason is not in the logs."""
-    restarts = last_round(list(filter(_is_unexplained_restart, index.case.findings)))
-    if not restarts:
+    unexplained = list(filter(_is_unexplained_restart, index.case.findings))
+    if not unexplained:
         return None
+    series = _restarts_of_last_week(unexplained)
+    restarts = series if len(series) > 1 else last_round(unexplained)
+    count = f" This happened {len(series)} times." if len(series) > 1 else ""
     # Each restart lies between the last line before it and the first line after it.
     starts = [restart.start for restart in restarts if restart.start is not None]
     ends = [restart.end for restart in restarts if restart.end is not None]
@@ -375,8 +378,15 @@ def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None
         when = times.at("at or after", min(starts))
     else:
         when = times.before(max(ends)) if ends else ()
-    headline = (Phrase(describe(restarts, index), strong=True), *when, Phrase("."))
+    headline = (Phrase(describe(restarts, index), strong=True), *when, Phrase(f".{count}"))
     return Opening(headline, Status.UNKNOWN, findings=restarts)
+
+
+def _restarts_of_last_week(restarts: Sequence[Finding]) -> list[Finding]:
+    """Return the restarts in the week up to the last one, if all of them are alike and of one node."""
+    last = restarts[-1]
+    recent = [each for each in restarts if each.end and last.end and last.end.us - each.end.us <= 7 * DAY]
+    return recent if all((each.rule, each.nodes) == (last.rule, last.nodes) for each in recent) else []
 
 
 def _is_unexplained_restart(finding: Finding) -> bool:
