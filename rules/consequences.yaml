@@ -806,6 +806,15 @@
   within: 1m
   because: a guest cannot start without write access to its disks
 
+- causes: kernel_crash
+  effects: service_failure
+  effect_rules: guest-not
+  except_rules: kernel-panicked
+  shared: same
+  within: 2m
+  logged_late: 1m
+  because: a VM stops responding if one of its threads is stuck in the kernel or was ended by it
+
 - causes: service_failure
   effects: stuck_lock
   cause_rules: pmxcfs-blocked

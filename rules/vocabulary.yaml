@@ -154,7 +154,7 @@ states:
     removed: {seen_by: any}
     kept_fenced: {seen_by: any}
     fallen_in_turn: {fields: guest}
-    kernel_fault: {fields: function module comm kernel rebooted}
+    kernel_fault: {fields: function module comm kernel rebooted scattered}
     paused: {fields: ms threshold}
     bmc_record: {fields: what part record}
     hung: {fields: by reset_by unit}
@@ -322,6 +322,7 @@ states:
   task:
     breaks_off: {}
     summed_up: {}
+    unfinished: {fields: guest operation}
     failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
 
   config:

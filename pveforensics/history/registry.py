@@ -30,7 +30,7 @@ from pveforensics.history.guests import (
 )
 from pveforensics.history.guests.data_ages import find_data_ages
 from pveforensics.history.guests.starts import find_failed_restarts
-from pveforensics.history.jobs import backup_runs, backup_server, failed_tasks, replication, zfs_send
+from pveforensics.history.jobs import backup_runs, backup_server, failed_tasks, replication, unfinished_tasks, zfs_send
 from pveforensics.history.network import (
     links,
     network_cards,
@@ -91,6 +91,7 @@ TRACKERS = (
     file_systems.track,
     devices.track,
     failed_tasks.track,
+    unfinished_tasks.track,
     replication.track,
     zfs_send.track,
     backup_server.track,

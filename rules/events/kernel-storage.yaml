@@ -539,6 +539,22 @@
   not:
     - 'Mar  4 02:14:31 alpha kernel: ata5.00: configured for UDMA/133'
     - 'Mar  4 02:14:31 alpha kernel: ata5.00: status: { DRDY ERR }'
+- id: scsi-command-failed
+  kind: storage.disk_error
+  says: A command to a disk failed on its way through the controller or the cable.
+  program: [kernel]
+  match: 'sd (?P<addr>\d+:\d+:\d+:\d+): \[(?P<dev>\w+)\] (?:tag#\d+ )?(?P<what>FAILED Result: hostbyte=(?:DID_(?:SOFT_ERROR|ERROR|TIME_OUT|ABORT|RESET|BUS_BUSY|PARITY|BAD_TARGET|NO_CONNECT)|DID_OK driverbyte=DRIVER_TIMEOUT)|Sense Key : Aborted Command)'
+  versions: all
+  source: 'torvalds/linux:drivers/scsi/scsi_logging.c'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: sd 3:0:0:0: [sdf] tag#7 FAILED Result: hostbyte=DID_TIME_OUT driverbyte=DRIVER_OK cmd_age=30s'
+      fields:
+        addr: '3:0:0:0'
+        dev: 'sdf'
+        what: 'FAILED Result: hostbyte=DID_TIME_OUT'
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: sd 3:0:0:0: [sdf] tag#7 FAILED Result: hostbyte=DID_OK driverbyte=DRIVER_OK cmd_age=0s'
 - id: ext4-write-lost
   kind: storage.fs_error
   says: Data could not be written to an ext4 file system.

@@ -26,6 +26,7 @@ LEAST_TIMEOUTS = 4
 """Fewer timeouts on one node within the window are normal while a VM starts or stops."""
 
 _QEMU_THREADS = ("kvm", "CPU ", "iou-wrk")
+_KERNEL_REPORTS = ("hung_task", "soft_lockup", "kernel_trace_process")
 _MOST_LINES = 10_000
 _ROUND_US = MINUTE
 _TIMEOUT = LazyPattern(r"got timeout|socket - timeout")
@@ -76,10 +77,10 @@ def _extend_if_repeated(episode: Episode, node_times: Sequence[int]) -> None:
 
 
 def _is_repeated_during_stall(view: TimelineIndex, node: str, episode: Episode) -> bool:
-    """Return whether a VM timed out more than once while the kernel reported a blocked QEMU process."""
+    """Return whether a VM timed out more than once while the kernel reported a blocked or faulting QEMU thread."""
     if episode.start is None or episode.last is None or episode.count < 2:
         return False
-    blocked = view.events_between(node, episode.start.us - QUIET_US, episode.last.us + QUIET_US, "hung_task")
+    blocked = view.events_between(node, episode.start.us - QUIET_US, episode.last.us + QUIET_US, *_KERNEL_REPORTS)
     return any(event.fields.get("comm", "").startswith(_QEMU_THREADS) for _, event in blocked)
 
 

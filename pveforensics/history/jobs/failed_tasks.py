@@ -355,10 +355,12 @@ def mark_ordinary_work(view: TimelineIndex, task: NodeTask) -> NodeTask:
     failed_at = task.end or task.start
     if is_unattended or "guest_stopped" in task.details or failed_at is None:
         return task
-    if _is_picked_by_user(view, task.node, failed_at):
-        return task
     known = look_up_error(task.reason)
     error_id = known.meaning.id if known else ""
+    # This refusal shows that the guest runs. It is the question only if it was pasted alone.
+    is_running = error_id == "guest-already-running" and len(tasks_of_node(view, task.node)) > 1
+    if not is_running and _is_picked_by_user(view, task.node, failed_at):
+        return task
     if not {"*", task.type}.isdisjoint(TASK_TABLE["invalid_requests"].get(error_id, "").split()):
         return replace(task, details={**task.details, "ordinary": "refused"})
     retry = _successful_retry(view, task, failed_at)

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import NodeEpisodes, events_of_kinds, is_due_to_shutdown, is_starting, is_stopping
 from pveforensics.index.by_node import (
     boot_end_after,
@@ -30,6 +31,12 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "hardware.driver_refused": ("refused", "refused"),
 }
 """The kind of device and of failure for each event kind. `few` marks errors that matter only in large numbers."""
+
+_FUNCTION = LazyPattern(r"(?P<card>(?:[0-9a-f]{4}:)?(?!00)[0-9a-f]{2}:[0-9a-f]{2})\.[0-7]")
+"""Matches a function of a PCI card. Those on bus 00 are unrelated parts of the chipset."""
+
+_SCATTERED_PLACES = 3
+"""A kernel bug strikes in the same code again, whereas bad memory strikes anywhere."""
 
 CRASHES, PROGRAMS, SHARE = 4, 3, 0.8
 """A core is suspect after this many crashes of this many programs, if it accounts for this share of all crashes.
@@ -63,12 +70,14 @@ def _failing_parts(view: TimelineIndex, node: str) -> Iterator[Interval]:
     minor errors become `corrected` for a PCIe device and `complaints` for a controller.
     """
     episodes = NodeEpisodes(view, node, HOUR, marks_startup=True)
+    cards = _cards_of_functions(view, node)
     first_name_by_kind: dict[str, str] = {}
     for at, event in events_of_kinds(view, node, *KINDS):
         if is_due_to_shutdown(view, node, at):
             continue
         kind, how = KINDS[event.kind]
-        name = first_field(event, "device", "device2", "device3", "port", "irq", "irq2", "controller")
+        name = _device_of(event)
+        name = cards.get((kind, name), name)
         # QEMU does not name the device, but a nearby kernel message does.
         name = name or first_name_by_kind.get(kind, "")
         first_name_by_kind.setdefault(kind, name)
@@ -80,6 +89,19 @@ def _failing_parts(view: TimelineIndex, node: str) -> Iterator[Interval]:
         has_many_minor_errors = failing.fields["how"] == "few" and int(failing.fields["count"]) >= 10
         how = "corrected" if failing.fields["kind"] == "pcie" else "complaints"
         yield replace(failing, fields={**failing.fields, "how": how}) if has_many_minor_errors else failing
+
+
+def _device_of(event: Event) -> str:
+    return first_field(event, "device", "device2", "device3", "port", "irq", "irq2", "controller")
+
+
+def _cards_of_functions(view: TimelineIndex, node: str) -> dict[tuple[str, str], str]:
+    """Return the address of the card for each kind of error and PCI function, if several of its functions had that."""
+    failed = {(KINDS[event.kind][0], _device_of(event)) for event in view.events_of(node, *KINDS)}
+    by_card = group_by_key(
+        ((kind, found["card"]), name) for kind, name in failed if (found := _FUNCTION.fullmatch(name))
+    )
+    return {(kind, name): card for (kind, card), names in by_card.items() if len(names) > 1 for name in names}
 
 
 def _suspect_core(view: TimelineIndex, node: str) -> Iterator[Interval]:
@@ -110,11 +132,25 @@ def _kernel_faults(view: TimelineIndex, node: str) -> Iterator[Interval]:
     `function` and `module` locate the fault, `comm` is the running process, and `kernel` is the kernel version.
     `rebooted` states whether that boot has ended.
     """
-    for report in _fault_reports(view, node):
+    reports = _fault_reports(view, node)
+    is_scattered = _are_scattered(view, node, reports)
+    for report in reports:
         fields, lines = _read_fault_report(report)
+        fields["scattered"] = "yes" if is_scattered else "no"
         at = report[0].at
         fields["rebooted"] = "yes" if boot_end_after(view, node, at) is not None else "no"
         yield Interval(f"node:{node}", "kernel_fault", at, at, fields, lines)
+
+
+def _are_scattered(view: TimelineIndex, node: str, reports: list[list[Event]]) -> bool:
+    """Return whether several boots had their first fault in unrelated code. Later ones may follow from the first."""
+    first_by_boot: dict[object, dict[str, str]] = {}
+    for report in reports:
+        fields, _ = _read_fault_report(report)
+        # An excerpt may lack the boots, but another kernel version implies one.
+        first_by_boot.setdefault((boot_end_after(view, node, report[0].at), fields.get("kernel")), fields)
+    places = {fields.get("module") or fields.get("function") for fields in first_by_boot.values()}
+    return len(places - {None, "sysrq_handle_crash"}) >= _SCATTERED_PLACES
 
 
 def _fault_reports(view: TimelineIndex, node: str) -> list[list[Event]]:

@@ -20,3 +20,6 @@ A file with at most 1,000 routine lines has all of them restored. Of other files
 - Starts and stops of services that have at most 200 of them in the file. This excludes monitoring agents and sessions
   that start every minute.
 """
+
+FEW = 1_000
+"""Up to this number of routine lines in a file, all are kept, because selecting would gain nothing."""

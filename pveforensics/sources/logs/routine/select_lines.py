@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from pveforensics.common.free_memory import return_free_memory
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.formats.line_reader import LineReader
+from pveforensics.sources.logs.routine import FEW
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Numbers, RoutineColumns
 from pveforensics.sources.logs.routine.guest_changes import LIVED, UPID, GuestChanges
@@ -23,9 +24,6 @@ from pveforensics.sources.logs.routine.sessions import find_session_lines, selec
 from pveforensics.sources.logs.scan.records import record_of_match
 from pveforensics.sources.readings import MatchedLine, ScannedLog, WrittenStamp
 from pveforensics.timebase import SECOND
-
-FEW = 1_000
-"""Up to this number of routine lines in a file, all are kept, because selecting would gain nothing."""
 
 BOOTS = frozenset({"boot_started", "boot_separator"})
 
