@@ -12,6 +12,7 @@ from pveforensics.timebase import DAY, Instant
 
 _PURPOSES = {
     "backup": "it was backed up in stop mode",
+    "migration": "it was migrated",
     "reboot": "it was rebooted",
     "stop": "it was stopped as planned",
 }

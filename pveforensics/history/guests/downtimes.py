@@ -26,6 +26,7 @@ from pveforensics.history.guests.guest_explanations import (
     GuestSetup,
     explain_downtime,
     explain_open_downtime,
+    explain_stop_of_container,
     states_for_rules,
 )
 from pveforensics.history.guests.guest_implied_changes import guest_kills, recorded_changes, with_implied_changes
@@ -143,7 +144,7 @@ def _explained_downtimes(
     for name, guest in guests.items():
         downs = [_with_missing_logs(view, _planned_with_node(view, down)) for down in guest.found]
         downs = [explain_downtime(view, down, _setup_during(view, name, down)) for down in downs]
-        downs = sampled[name].complete(downs)
+        downs = [explain_stop_of_container(view, down) for down in sampled[name].complete(downs)]
         if not downs:
             continue
         node = downs[-1].fields["node_before"]

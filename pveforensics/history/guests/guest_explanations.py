@@ -36,6 +36,7 @@ from pveforensics.sources.task_types import (
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _OTHER_CAUSES = ("guest.vcpu_stopped", "oom_kill", "host.oom_detail", "service.oom_killed")
+_STOPS_OF_CONTAINERS = {"vzmigrate": "migration", "vzdump": "backup"}
 _REBOOT_TAKES_S = 30
 """A guest that is back this soon without HA was rebooted from inside."""
 _MISSED_WITHIN_US = 7 * DAY
@@ -87,6 +88,17 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     if down.fields["planned"]:
         return down
     return _explain_exit(view, down, setup, since)
+
+
+def explain_stop_of_container(view: TimelineIndex, down: Interval) -> Interval:
+    """Return an unexplained downtime as planned if a migration or backup had just begun. Neither logs its stop."""
+    if down.start is None or down.fields["planned"] or not down.guest.startswith("ct:"):
+        return down
+    for task in requests_between(view, down.guest, down.start.us - ORDER_HOLDS_US["stop"], down.start.us)[-1:]:
+        is_running = task.end is None or task.end.us + SECOND >= down.start.us
+        if is_running and task.type in _STOPS_OF_CONTAINERS and down.fields["state"] == "ended":
+            return _with_fields(down, planned="yes", request=_STOPS_OF_CONTAINERS[task.type], actor=task.actor)
+    return down
 
 
 def _with_fields(down: Interval, **fields: str) -> Interval:
@@ -268,7 +280,8 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         return
     actor = down.fields.get("actor", "")
     is_stopped_by_user = down.fields.get("stays_down") == "stopped_on_request" and "@" in actor
-    is_recent = down.start is not None and end_of_logs_us(view) - down.start.us <= DAY
+    last_change = down.end or down.start
+    is_recent = last_change is not None and end_of_logs_us(view) - last_change.us <= DAY
     if is_stopped_by_user and is_recent and setup.should_run and not is_swapped_out(view, setup.guest, node):
         yield replace(down, subject=subject, state="left_stopped", fields={**fields, "actor": actor})
     elif is_recent and (why := _why_left_off(down, setup)):

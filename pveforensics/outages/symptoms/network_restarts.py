@@ -19,7 +19,7 @@ from pveforensics.setup.dependencies.guest_networks import network_devices
 from pveforensics.setup.dependencies.node_defects import is_in_this_boot
 from pveforensics.setup.parts import Guest, bridge_of, port_names
 from pveforensics.sources.task_types import STARTING_TASKS
-from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
 
 _UNIT = f"{NETWORKING}.service"
 _ATTACHING_TASKS = STARTING_TASKS | {"vzreboot"}  # The reboot of a VM is followed by a start task of its own.
@@ -54,7 +54,7 @@ def with_network_restart(view: TimelineIndex, cut: Interval, ports: Sequence[str
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `bridge:<name>@<n>` lost_guest for the ports that are attached again, if the kernel log lacks them.
 
-    Only the next start of the guest or the collection limits such an outage. One of over an hour is left out.
+    Only the next start of the guest or the collection limits such an outage.
     """
     restarts = {node: restart for node in view.nodes if (restart := last_restart(view, node))}
     homes = {guest.sid: guest.current_node for guest in configuration.guests.values()}
@@ -72,7 +72,7 @@ def _lost_ports(
     later = requests_between(view, guest.sid, restart.started.us, FOREVER_US)
     start = next((task for task in later if task.has_succeeded and task.type in _ATTACHING_TASKS), None)
     end = start.end if start else listed
-    if end is None or not 0 < end.us - restart.stopped.us <= HOUR:
+    if end is None or end <= restart.stopped:
         return
     for bridge, port in _silently_attached_ports(view, guest):
         subject = f"bridge:{bridge}@{guest.node}"
