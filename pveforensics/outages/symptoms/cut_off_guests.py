@@ -2,10 +2,13 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
+from operator import itemgetter
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.bridges import bridges_of_guest, bridges_without_uplink
+from pveforensics.history.guests.bridges import bridges_of_guest, bridges_without_uplink, last_port_message
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
@@ -21,10 +24,10 @@ from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.guest_networks import has_live_port, network_devices
 from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.setup.dependencies.network_users import is_inactive_uplink, networks_above
-from pveforensics.setup.dependencies.node_defects import NodeFunction
+from pveforensics.setup.dependencies.node_defects import NodeFunction, is_in_this_boot
 from pveforensics.setup.parts import Guest, bridge_of, is_set, name_guests, port_names
 from pveforensics.setup.references import parse_properties
-from pveforensics.timebase import Instant
+from pveforensics.timebase import MINUTE, Instant
 
 _MOST_NAMED = 9
 _MOST_LINES = 12
@@ -156,7 +159,20 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         if not is_logged and not is_fault_of_node and fault.how != "without_port":
             cut = _cut_off_interval(view, fault.bridge, fault.how, chains)
             ports = [unmet.defect.actual for unmet in chains]
-            yield with_network_restart(view, cut, ports) if fault.how == "unplugged" else cut
+            yield _date_detached_ports(view, cut, ports) if fault.how == "unplugged" else cut
+
+
+def _date_detached_ports(view: TimelineIndex, cut: Interval, ports: Sequence[str]) -> Interval:
+    """Date the loss of some ports by a restart of the network, or else by the kernel if they all left together."""
+    cut = with_network_restart(view, cut, ports)
+    messages = filter(None, (last_port_message(view, cut.node, port) for port in ports))
+    exits = [(event.at, event) for event in messages if event.at and event.fields.get("state") == "disabled"]
+    if cut.start is not None or len(exits) < len(ports):
+        return cut
+    first, event = min(exits, key=itemgetter(0))
+    if not is_in_this_boot(view, cut.node, first) or any(at.us - first.us > MINUTE for at, _ in exits):
+        return cut
+    return replace(cut, start=first, evidence=distinct_lines(*cut.evidence[:1], *event.evidence[:1], *cut.evidence))
 
 
 def _find_path_faults(
