@@ -19,6 +19,7 @@ SECOND = 1_000_000
 MINUTE = 60 * SECOND
 HOUR = 60 * MINUTE
 DAY = 24 * HOUR
+WEEK = 7 * DAY
 LONGEST_DAILY_PAUSE = DAY + 2 * HOUR  # A daily job can start late, and a day can have 25 hours.
 FOREVER_US = 1 << 60
 """A duration that never runs out, or a time after all others (about the year 38,500).

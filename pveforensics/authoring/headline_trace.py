@@ -11,6 +11,7 @@ from pveforensics.errors import InputError, UsageError
 from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.gravity import gravity_of
+from pveforensics.incidents.harm import kind_of_harm
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Finding, Options, Phrase
 from pveforensics.model.wording import name_guests
@@ -140,8 +141,9 @@ def _describe_lead(opening: Opening, incidents: Sequence[AssessedIncident]) -> I
 def _describe_incident(incident: AssessedIncident, *, is_leading: bool) -> Iterator[str]:
     view = incident.view
     facts = (
-        f"standing {incident.priority.standing.name.lower()}",
-        "latest" if incident.priority.is_latest else "",
+        f"tier {incident.tier.name.lower()}",
+        "known problem" if incident.long_standing else "",
+        f"harm {kind_of_harm(incident).name.lower()}",
         "stopped nothing" if view.depth is None else f"stopped {view.depth.name.lower()}",
         f"status {incident.status.value}",
         f"impact {incident.rating.level.value}",

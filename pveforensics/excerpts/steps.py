@@ -11,6 +11,8 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _SAME_FAULT_US = 30 * SECOND
 """The first error of a fault can precede its finding by this much."""
+_MOST_ROWS_AT_EACH_END = 30
+"""Of a failure that keeps coming back, the first and the last periods show all that the others would."""
 _BACKGROUND = frozenset({NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN})
 
 
@@ -77,6 +79,8 @@ class IncidentSteps:
         """Return the steps of an incident. Of an incident that does not lead the report, only the key rows count."""
         is_leading = incident == self._summary.incident
         rows = [row for row in self._rows[incident] if is_leading or row.key]
+        if len(rows) > 2 * _MOST_ROWS_AT_EACH_END:
+            del rows[_MOST_ROWS_AT_EACH_END:-_MOST_ROWS_AT_EACH_END]
         steps = [IncidentStep(row.at, row.evidence, row.text if row.basis == "logged" else "") for row in rows]
         sentences = list(self._summary.narrative) if is_leading else []
         sentences += self._narratives.get(incident, ())

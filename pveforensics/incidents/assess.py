@@ -33,7 +33,6 @@ from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.impact.impact_rows import find_impact
 from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
-from pveforensics.incidents.long_standing import mark_long_standing
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import (
     view_notable_finding,
@@ -43,6 +42,7 @@ from pveforensics.incidents.notable import (
     view_undone_stop,
 )
 from pveforensics.incidents.outages import is_management_outage, is_outage, outages_of_incident, period_of_failure
+from pveforensics.incidents.periods import find_relapses
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
@@ -73,7 +73,7 @@ def assess_case(case: Case) -> Assessment:
     elif any(incident.has_failed for incident in incidents):
         incidents += (assess_incident(index, view) for view in view_undated_errors(index, views))
     incidents += (assess_incident(index, view) for view in view_planned_round(index))
-    return Assessment(index, rank_incidents(index, mark_long_standing(index, incidents)))
+    return Assessment(index, rank_incidents(index, incidents))
 
 
 def findings_of_outages(case: Case) -> set[str]:
@@ -159,6 +159,8 @@ def assess_incident(
         holdup=find_holdup(index, view),
         aggravations=find_aggravations(index, view, impact),
         recurrence=find_recurrence(index, view.findings),
+        relapses=find_relapses(index, view),
+        long_standing=view.incident.long_standing,
     )
 
 
@@ -167,7 +169,7 @@ def _categorize(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow
         return IncidentCategory.PLANNED
     if status is Status.NO_FAILURE:
         return IncidentCategory.RISK
-    if is_failure(view.head) and is_planned_work(view, index.ongoing):
+    if is_failure(view.head) and is_planned_work(index, view):
         return IncidentCategory.PLANNED
     return IncidentCategory.OUTAGE if is_outage(view, impact) else IncidentCategory.WARNING
 

@@ -17,7 +17,7 @@ from pveforensics.history.nodes.last_period import CURRENT_US
 from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
-from pveforensics.incidents.failures import is_failure, role_of_requirement
+from pveforensics.incidents.failures import is_failed_start, is_failure, role_of_requirement
 from pveforensics.incidents.impact.disk_losses import DiskLoss, find_disk_losses
 from pveforensics.incidents.log_context import find_wall_clock
 from pveforensics.incidents.reported_outages import ReportedOutages
@@ -61,10 +61,14 @@ class CaseIndex:
         self._joins: dict[str, SpanIndex[tuple[Instant, Evidence]]] = {}
 
     def without_ongoing(self, findings: Collection[str]) -> Self:
-        """Return the index as if these findings were not ongoing. It shares the lookups of this one."""
+        """Return the index as if these findings were not ongoing and kept no guest down. It shares its lookups."""
         ongoing = tuple(key for key in self.case.at_end.ongoing if key not in findings)
         narrowed = copy.copy(self)
-        narrowed.case = replace(self.case, at_end=replace(self.case.at_end, ongoing=ongoing))
+        kept_down = {
+            guest for failure in self.look_up(findings) if is_failed_start(failure) for guest in failure.guests
+        }
+        guests = tuple(state for state in self.case.at_end.guests if state.guest not in kept_down)
+        narrowed.case = replace(self.case, at_end=replace(self.case.at_end, ongoing=ongoing, guests=guests))
         narrowed.ongoing = frozenset(ongoing)
         return narrowed
 
@@ -203,6 +207,16 @@ class CaseIndex:
     def incident_of(self, finding: str | None) -> Incident | None:
         """Return the incident that has the finding with this id."""
         return next(iter(self._incidents.get(finding or "", ())), None)
+
+    @cached_property
+    def during_repair(self) -> frozenset[str]:
+        """The IDs of the findings about what people stopped, rebooted or broke during a repair."""
+        return frozenset(key for incident in self.case.incidents for key in incident.during_repair)
+
+    @cached_property
+    def restarts_for_repairs(self) -> frozenset[tuple[str, Instant | None]]:
+        """Each guest that was stopped for a repair, with the time at which it ran again."""
+        return frozenset((down.guest, down.down_to) for down in self.case.guest_outages if down.is_repair)
 
     def failures_in(self, incident: str, guest: str) -> Sequence[Finding]:
         """Return the failures that name a guest in the incident with this id."""

@@ -1,6 +1,5 @@
 """The outages and guest downtimes of an incident in the one form against which actions are judged."""
 
-from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 
@@ -12,7 +11,7 @@ from pveforensics.model import Finding, ImpactRow
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Outage, SeenIn
 from pveforensics.setup.service_table import AUTOSTART
-from pveforensics.timebase import FOREVER_US, HOUR, SECOND, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
 
 _ASPECTS_OF_EFFECTS = {"down": Aspect.RUNNING, "hung": Aspect.UNPAUSED, "unreachable": Aspect.REACHABLE}
 _BETWEEN_TIMEOUTS_US = 30 * SECOND
@@ -69,8 +68,7 @@ def find_disruptions(
 ) -> list[Disruption]:
     """Return what was out in an incident. The downtime of a guest stands for its lock and its failed tasks."""
     reporters = {seen.capability: failure for failure in failures for seen in failure.observations}
-    own = _without_later_incidents(outages, failures)
-    reported = (found for outage in own for found in _of_outage(outage, reporters.get(outage.capability)))
+    reported = (found for outage in outages for found in _of_outage(outage, reporters.get(outage.capability)))
     by_resource = group_by_key((found.resource, found) for found in reported)
     downtimes = []
     for downtime in _downtimes(impact, first_sign):
@@ -87,17 +85,6 @@ def _follows_others(disruption: Disruption, first_fault: Finding) -> bool:
     if disruption.aspect is Aspect.JOB and first_fault.class_ == "replication_divergence":
         return False  # A diverged replica never recovers together with something else.
     return disruption.is_of_job or (disruption.resource.name == AUTOSTART and disruption.end is not None)
-
-
-def _without_later_incidents(outages: Sequence[Outage], failures: Sequence[Finding]) -> Iterator[Outage]:
-    """Yield the outages up to this incident. If a job fails each night, its repair belongs to the last of them."""
-    last_us = max((seen.last_us for failure in failures for seen in failure.observations), default=FOREVER_US)
-    for outage in outages:
-        count = bisect_right(outage.failures, last_us + HOUR, key=lambda failure: failure.at.us)
-        if 0 < count < len(outage.failures):
-            yield replace(outage, failures=(outage.failures[0], outage.failures[count - 1]), worked_again=None)
-        else:
-            yield outage
 
 
 def _downtimes(impact: Sequence[ImpactRow], first_sign: Instant) -> Iterator[Disruption]:

@@ -6,6 +6,7 @@ from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.guests.lock_holders import lock_in_error
 from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, FailureHarm, Finding, Interval
+from pveforensics.model.outages import Aspect
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
 HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss", "guest_stopped"})
@@ -116,7 +117,7 @@ def nodes_of(group: Sequence[Finding]) -> list[str]:
 
 def is_failed_start(failure: Finding) -> bool:
     """Return whether a failure is over only once its guest is running."""
-    return any(thing.startswith("running:") for thing in failure.needs_working)
+    return failure.breaks(Aspect.RUNNING)
 
 
 def is_current_failed_start(failure: Finding, unstarted: Interval | None) -> bool:

@@ -1,12 +1,18 @@
 """An incident with its main failure."""
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from functools import cached_property, partial
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.time_order import start_us
+from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import interrupts_web_interface, is_failed_start, is_only_observed, is_problem
+from pveforensics.incidents.failures import (
+    interrupts_web_interface,
+    is_failed_start,
+    is_only_observed,
+    is_problem,
+    nodes_of,
+)
 from pveforensics.incidents.gravity import Gravity, gravity_of
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.model import Course, Criticality, Ending, Finding, Incident
@@ -44,11 +50,16 @@ class IncidentView:
         self.problems = list(filter(is_problem, findings)) or list(findings[:1])
         self.effects_of = group_by_key((link.cause, link.effect) for link in incident.links)
         self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
+        self.during_repair = frozenset(incident.during_repair)
+        self.own_problems = self._without_effects_of_reboots()
+        own = {problem.id for problem in self.own_problems}
+        self._depths = depths = {key: depth for key, depth in depths.items() if key in own}
+        brief_depths = {key: depth for key, depth in brief_depths.items() if key in own}
         self.depth = min(depths.values(), default=None)
         deepest = self._deepest(depths) if depths else self._without_shallow_outages(brief_depths)
         gravest = max(deepest, key=_precedence_as_head)
-        self.head = self._explained_run(gravest) or self._first_failed_start(gravest) or gravest
-        self.group = [each for each in self.problems if is_same_failure(self.head, each)]
+        self.head = self._explained_run(gravest) or self._first_failed_start(gravest) or self._first_cut(gravest)
+        self.group = [each for each in self.own_problems if is_same_failure(self.head, each)]
         self.start = min(filter(None, (each.start for each in self.problems)), default=None)
         edges = (edge for each in self.problems for edge in (each.start, each.end))
         self.end = max(filter(None, edges), default=None)
@@ -99,11 +110,31 @@ class IncidentView:
         """Return those findings with these ids that the view includes."""
         return [self._by_id[key] for key in ids if key in self._by_id]
 
+    @cached_property
+    def failures_under_repair(self) -> list[Finding]:
+        """What people were repairing when they caused the main failure, on each of its nodes and the first one first."""
+        if not self.during_repair.issuperset(failure.id for failure in self.group):
+            return []
+        stopping = (failure for failure in self.look_up(self._depths) if failure.id not in self.during_repair)
+        earlier = [failure for failure in stopping if failure.start and start_us(failure) < start_us(self.head)]
+        earlier.sort(key=lambda failure: (self._depths[failure.id], start_us(failure)))
+        return [failure for failure in earlier if is_same_failure(earlier[0], failure)]
+
+    def _without_effects_of_reboots(self) -> list[Finding]:
+        """Return the problems without what the reboots of the repair were bound to cause, which is never the subject."""
+        attempts = (finding for finding in self.findings if finding.id in self.during_repair)
+        reboots = [attempt for attempt in attempts if attempt.class_ == "planned_shutdown"]
+        effects = (
+            (effect, reboot) for reboot in reboots for effect in self.look_up(self.effects_of.get(reboot.id, ()))
+        )
+        certain = {effect.id for effect, reboot in effects if _is_side_effect(effect, [reboot])} & self.during_repair
+        return [problem for problem in self.problems if problem.id not in certain] or self.problems
+
     def _deepest(self, depths: Mapping[str, Depth]) -> Sequence[Finding]:
         """Return the problems that stopped the most, and the causes that may be a better subject."""
         deepest = min(depths.values(), default=Depth.SERVICE)
         if deepest >= Depth.SERVICE:
-            return self.problems
+            return self.own_problems
         chosen = {key for key, depth in depths.items() if depth is deepest}
         if deepest is Depth.UPLINK and not any(map(is_only_observed, self.look_up(chosen))):
             # The loss of quorum has the votes, and its sentence names the NIC that failed as its cause.
@@ -112,12 +143,12 @@ class IncidentView:
         # Whatever led to the end of a node is its cause, however severe that is by itself.
         if deepest is not Depth.NODE:
             chosen |= reach_all(chosen, self.causes_of)
-        return [problem for problem in self.problems if problem.id in chosen]
+        return [problem for problem in self.own_problems if problem.id in chosen]
 
     def _without_shallow_outages(self, brief_depths: Mapping[str, Depth]) -> Sequence[Finding]:
         """Return the problems about the deepest brief outage, together with those that are about no outage."""
         deepest = {problem.id for problem in self._deepest(brief_depths)}
-        return [problem for problem in self.problems if problem.id in deepest or problem.id not in brief_depths]
+        return [problem for problem in self.own_problems if problem.id in deepest or problem.id not in brief_depths]
 
     def _explained_run(self, status: Finding) -> Finding | None:
         """Return the logged failure behind the status of a job if it has a cause. The status often has only an exit code."""
@@ -130,6 +161,16 @@ class IncidentView:
             if is_explained and not (began_before_logs and status.headline.because):
                 return run
         return None
+
+    def _first_cut(self, failure: Finding) -> Finding:
+        """Return the fault that had already cut off the guests of a network failure when that began, or else itself."""
+        if failure.impact.effect != "unreachable" or not failure.guests:
+            return failure
+        cuts = (
+            cut for cut in self.own_problems if (cut.impact.effect, cut.subject) == ("unreachable", failure.subject)
+        )
+        lasting = (cut for cut in cuts if cut.start and start_us(cut) < start_us(failure) <= end_us(cut))
+        return min((cut for cut in lasting if set(cut.guests) >= set(failure.guests)), key=start_us, default=failure)
 
     def _first_failed_start(self, task: Finding) -> Finding | None:
         """Return the failed start that had already left the guest of another kind of failed task down."""
@@ -199,28 +240,47 @@ def _depths_by_id(findings: Iterable[Finding], depth_of: Callable[[Finding], Dep
     return {finding.id: depth for finding in findings if (depth := depth_of(finding)) is not None}
 
 
-def is_planned_work(view: IncidentView, ongoing: Collection[str]) -> bool:
+def is_planned_work(index: CaseIndex, view: IncidentView) -> bool:
     """Return whether all problems were brief side effects of a planned shutdown that harmed no guest."""
     stops = {each.id: each for each in view.findings if each.class_ == "planned_shutdown"}
-    if view.guests or not stops:
+    if view.guests or not stops or not view.during_repair.isdisjoint(stops):
+        return False
+    if any(problem.class_ == "quorum_loss" for problem in view.problems) and not _is_quorum_given_up(index, view):
         return False
     explained = stops.keys() | {each.id for each in view.problems}
     for problem in view.problems:
         causes = set(view.causes_of.get(problem.id, ()))
-        if not causes or not causes <= explained or problem.id in ongoing:
+        if not causes or not causes <= explained or problem.id in index.ongoing:
             return False
         if not _is_side_effect(problem, [stops[cause] for cause in causes & stops.keys()]):
             return False
     return True
 
 
+def _is_quorum_given_up(index: CaseIndex, view: IncidentView) -> bool:
+    """Return whether reboots alone took too many votes away, as that of one of two nodes does, and no task met that."""
+    stops = [finding for finding in view.findings if finding.class_ == "planned_shutdown"]
+    if not all(map(_is_prompt_reboot, stops)) or any(problem.class_ == "task_failure" for problem in view.problems):
+        return False
+    size = index.count_nodes(view.start)
+    has_spare_vote = bool(index.case.history.cluster_at(view.start).qdevice)
+    losses = (problem for problem in view.problems if problem.class_ == "quorum_loss")
+    away = (nodes_of(view.look_up(view.causes_of.get(loss.id, ()))) for loss in losses)
+    return size > 0 and not has_spare_vote and all(2 * len(nodes) >= size for nodes in away)
+
+
+def _is_prompt_reboot(stop: Finding) -> bool:
+    is_reboot = any(match.first.fields.get("outcome") == "reboot" for match in stop.facts)
+    return is_reboot and stop.end is not None and stop.end.us - start_us(stop) <= _LONGEST_REBOOT_US
+
+
 def _is_side_effect(problem: Finding, stops: Iterable[Finding]) -> bool:
-    """Return whether a problem is minor, has ended, and fits the planned shutdowns that caused it.
+    """Return whether a problem is minor or a missing vote, has ended, and fits the planned shutdowns that caused it.
 
     If the end of those is known, the problem must begin before it and be over at most ten minutes after it.
     """
     is_minor = problem.class_ in _SIDE_EFFECTS and problem.criticality.rank <= Criticality.MEDIUM.rank
-    if not is_minor or problem.start is None or problem.end is None:
+    if not (is_minor or problem.class_ == "quorum_loss") or problem.start is None or problem.end is None:
         return False
     returned_at = max(filter(None, (stop.end for stop in stops)), default=None)
     return returned_at is None or (problem.start.us < returned_at.us and problem.end.us <= returned_at.us + _SETTLED_US)

@@ -1,14 +1,15 @@
 """What can lead a report although it is no failure: a requested stop, planned work, a risk, or an error without a time."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_lasting_stop, is_orderly_shutdown, is_undone_stop
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
-from pveforensics.model import Criticality, Finding, FindingKind
-from pveforensics.timebase import DAY, HOUR
+from pveforensics.incidents.record import AssessedIncident, Tier
+from pveforensics.model import Criticality, Finding, FindingKind, ImpactLevel, IncidentCategory, Status
+from pveforensics.timebase import DAY, HOUR, WEEK
 
 _MAINTENANCE_ROUND_US = 4 * HOUR
 """Planned shutdowns this close together are reported as one round."""
@@ -57,6 +58,51 @@ def view_notable_finding(index: CaseIndex) -> IncidentView | None:
         return None
     equals = (other for other in notable if is_same_failure(worst, other) and _is_same_round(other, worst))
     return _view_equals([worst, *(other for other in equals if other.id != worst.id)])
+
+
+def find_last_stop(tiers: Mapping[AssessedIncident, Tier]) -> AssessedIncident | None:
+    """Return the stop of a guest that leads although it is no failure, because nothing else explains the bundle.
+
+    One that lasts must be newer than every failure. One that was undone says more than a message, but not more than harm.
+    """
+    failures = [incident for incident, tier in tiers.items() if tier is not Tier.NOTHING_NEW]
+    if any(failure.ongoing for failure in failures):
+        return None
+    newest_us = max((failure.start_us for failure in failures), default=0)
+    stops = [stop for stop in tiers if stop.is_requested_stop and stop.start_us > newest_us]
+    if not stops and Tier.RECENT_HARM not in tiers.values():
+        stops = [stop for stop in tiers if stop.is_undone_stop]
+    return max(stops, key=lambda stop: stop.start_us, default=None)
+
+
+def is_outdated(incident: AssessedIncident, age_us: int) -> bool:
+    """Return whether a minor failure without an outage has been over for so long that it is no news."""
+    is_minor = not incident.is_outage and incident.rating.level.rank <= ImpactLevel.MINOR.rank
+    is_settled = incident.status is Status.RECOVERED or incident.view.head.criticality is Criticality.LOW
+    return is_minor and is_settled and not incident.ongoing and age_us > WEEK
+
+
+def is_followed_by_planned_work(index: CaseIndex, incident: AssessedIncident) -> bool:
+    """Return whether a small and outdated failure is of less interest than a later shutdown."""
+    if index.end is None or incident.end is None or incident.view.head.criticality is not Criticality.LOW:
+        return False
+    shutdowns = (finding for finding in index.case.findings if finding.class_ == "planned_shutdown")
+    is_followed = incident.end.us < max(map(start_us, shutdowns), default=0)
+    return is_followed and is_outdated(incident, index.end.us - incident.end.us)
+
+
+def interest_without_news(incident: AssessedIncident, age_us: int) -> tuple[bool, ...]:
+    """Return the sort key of what a report names if nothing new has failed. The highest comes first."""
+    is_risk = incident.category is IncidentCategory.RISK
+    return (
+        incident.long_standing,
+        incident.long_standing and incident.has_diverged_replica,
+        incident.has_failed and not incident.long_standing and age_us <= WEEK,
+        is_risk and incident.view.head.criticality.rank >= Criticality.HIGH.rank,
+        is_orderly_shutdown(incident.view.head),
+        incident.has_failed,
+        is_risk,
+    )
 
 
 def _view_equals(findings: Sequence[Finding]) -> IncidentView:

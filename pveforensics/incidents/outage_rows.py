@@ -6,15 +6,25 @@ from itertools import groupby
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.time_order import start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.close_bounds import mark_close_bounds
 from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
-from pveforensics.model import Case, Criticality, DowntimeRow, Finding, NodePeriod, NodeState, OutageRow
+from pveforensics.model import (
+    Case,
+    Criticality,
+    DowntimeRow,
+    Finding,
+    IncidentCategory,
+    NodePeriod,
+    NodeState,
+    OutageRow,
+)
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.model.outages import Aspect, Capability, Effect, Outage
+from pveforensics.model.outages import RELAPSE_US, Aspect, Capability, Effect, Outage
 from pveforensics.outages.depths import has_stopped_something
 from pveforensics.outages.groups import OutageGroup
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
@@ -59,7 +69,11 @@ def add_outages(case: Case, incidents: Sequence[AssessedIncident], index: CaseIn
     downtimes = tuple(
         replace(row, incident=claimed.get((row.guest, row.start), row.incident)) for row in case.downtimes
     )
-    return replace(case, downtimes=downtimes, outages=list_outages(index, downtimes, owners))
+    planned = {incident.id for incident in incidents if incident.category is IncidentCategory.PLANNED}
+    rows = (
+        replace(row, planned=True) if row.incident in planned else row for row in list_outages(index, downtimes, owners)
+    )
+    return replace(case, downtimes=downtimes, outages=tuple(rows))
 
 
 def list_outages(
@@ -85,9 +99,17 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
             is_ongoing = outage.worked_again is None and any(finding.id in index.ongoing for finding in reporters)
             row = _row_of_outage(index, outage, subject, is_ongoing=is_ongoing)
             row = replace(row, incident=incident, planned=reported.is_expected(outage) and not of_group)
-            yield row
+            is_of_repair = any(finding.id in index.during_repair for finding in _first_reports(outage, reporters))
+            yield replace(row, during_repair=is_of_repair)
             if down := outage.time_down:
-                yield replace(_row_of_outage(index, down, subject, is_ongoing=down.is_open), incident=incident)
+                row = _row_of_outage(index, down, subject, is_ongoing=down.is_open)
+                yield replace(row, incident=incident, during_repair=is_of_repair)
+
+
+def _first_reports(outage: Outage, reporters: Sequence[Finding]) -> list[Finding]:
+    """Return the first finding about an outage, unless that outage had begun well before it."""
+    first = sorted(reporters, key=time_order)[:1]
+    return [finding for finding in first if start_us(finding) - outage.start_us <= RELAPSE_US]
 
 
 def _rows_of_collected_state(index: CaseIndex, owners: Mapping[str, str]) -> Iterator[OutageRow]:
@@ -191,9 +213,11 @@ def _planned_row(
     if start is None:
         return
     stops = (stop for stop in index.dated_findings.around(start) if stop.class_ == "planned_shutdown")
-    incident = next((owners.get(stop.id) for stop in stops if node in stop.nodes), None)
+    request = next((stop.id for stop in stops if node in stop.nodes), "")
+    is_of_repair = request in index.during_repair
     subject = f"{_PLANNED_SUBJECTS[first.state]}:{node}"
-    row = OutageRow(subject, Effect.DOWN.value, planned=True, incident=incident, evidence=first.evidence)
+    row = OutageRow(subject, Effect.DOWN.value, incident=owners.get(request), evidence=first.evidence)
+    row = replace(row, planned=not is_of_repair, during_repair=is_of_repair)
     yield _with_times(index, row, start, periods[-1].end)
 
 
@@ -215,7 +239,14 @@ def _row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, 
         ongoing=downtime.ongoing,
         duration_s=downtime.duration_s,
         bound=bound_of_duration(downtime),
+        during_repair=_is_of_repair(index, downtime),
     )
+
+
+def _is_of_repair(index: CaseIndex, downtime: DowntimeRow) -> bool:
+    """Return whether a guest was stopped for a repair, or by what a repair broke."""
+    is_restart = downtime.effect == "down" and (downtime.guest, downtime.end) in index.restarts_for_repairs
+    return is_restart or downtime.finding in index.during_repair
 
 
 def _is_pause(index: CaseIndex, downtime: DowntimeRow) -> bool:

@@ -1,24 +1,18 @@
 """Whether an incident is an outage or only a warning, and how long it lasted."""
 
-from bisect import bisect_right
 from collections.abc import Sequence
 from typing import NamedTuple
-
-from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of_span, duration_between
 from pveforensics.incidents.failures import interrupts_web_interface, is_failed_start, is_failure, is_loss_for_guests
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import Course, Ending, Finding, GuestOutage, ImpactRow
-from pveforensics.model.outages import ANY_SIGN, Aspect, Capability, Depth, Outage
+from pveforensics.model.outages import Aspect, Capability, Depth, Outage
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning, merge_spans
 
-_SAME_FAILURE_US = 10 * SECOND
-"""A node and its peers log one failure up to this far apart."""
 SAME_SPAN_US = 15 * SECOND
 """Nodes poll in rounds of their own, so they log the edges of one outage up to this far apart."""
-_OF_NODES = (Aspect.ONLINE, Aspect.SERVICE, Aspect.PMXCFS, Aspect.WEB)
 
 
 class OutagePeriod(NamedTuple):
@@ -47,8 +41,7 @@ class OutagePeriod(NamedTuple):
 
 def outages_of_incident(index: CaseIndex, view: IncidentView) -> list[Outage]:
     """Return the outages that the failures of an incident report and those of its guests, in order of time."""
-    failures = list(filter(is_failure, view.findings))
-    outages = [_without_relapses(index, outage, failures) for outage in index.outages.of_findings(failures)]
+    outages = index.outages.of_findings([finding for finding in view.findings if is_failure(finding)])
     for down in view.guests:
         last_us = down.down_to.us - 1 if down.down_to else FOREVER_US
         outage = index.outages.latest(Capability(Aspect.RUNNING, down.guest), last_us)
@@ -56,19 +49,6 @@ def outages_of_incident(index: CaseIndex, view: IncidentView) -> list[Outage]:
             outages.append(outage)
     distinct = {(outage.capability, outage.start_us): outage for outage in outages}
     return sorted(distinct.values(), key=lambda outage: outage.start_us)
-
-
-def _without_relapses(index: CaseIndex, outage: Outage, failures: Sequence[Finding]) -> Outage:
-    """Return an outage up to the recovery from these failures. What failed again after that is another incident."""
-    if outage.capability.aspect not in _OF_NODES or any(failure.start is None for failure in failures):
-        return outage
-    last_us = max(seen.last_us for failure in failures for seen in failure.observations if seen.effect)
-    count = bisect_right(outage.failures, last_us + _SAME_FAILURE_US, key=lambda seen: seen.at.us)
-    own, later = outage.failures[:count], outage.failures[count:]
-    if not own or not later:
-        return outage
-    proof = index.outages.worked_after(max(own, key=lambda seen: seen.last_us), ANY_SIGN)
-    return replace(outage, failures=own, worked_again=proof) if proof and proof.at.us < later[0].at.us else outage
 
 
 def is_outage(view: IncidentView, impact: Sequence[ImpactRow]) -> bool:

@@ -1,8 +1,7 @@
 """The finished record of an incident. Every output selects among these records and decides nothing again."""
 
 import enum
-from collections.abc import Collection, Sequence
-from typing import NamedTuple
+from collections.abc import Collection, Iterable, Sequence
 
 from msgspec import Struct
 
@@ -21,7 +20,8 @@ from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutagePeriod
-from pveforensics.incidents.response import IncidentResponse
+from pveforensics.incidents.periods import FailurePeriod
+from pveforensics.incidents.response import IncidentResponse, has_changed_something
 from pveforensics.model import (
     Finding,
     FindingRole,
@@ -35,42 +35,13 @@ from pveforensics.model.outages import Depth, Outage
 from pveforensics.timebase import Instant, Meaning
 
 
-class Standing(enum.IntEnum):
-    """How likely an incident is the reason why the bundle was collected."""
+class Tier(enum.IntEnum):
+    """How likely an incident is the reason why the bundle was collected, the most likely first."""
 
-    BACKGROUND = 0  # It is earlier planned work, or a small failure of long ago.
-    RISK = 1
-    PLANNED = 2  # It is the planned work of the last day, and there is no serious risk.
-    OLD_TROUBLE = 3  # It is long-standing, and something else is newer.
-    PAST = 4  # It caused no outage and is over, or it is a message that has stopped.
-    SIDE_ISSUE = 5  # It may persist, but it stopped nothing, whereas another incident has recently done so.
-    FAILURE = 6  # It is an outage, or a failure that is not known to be repaired.
-    ONLY_TROUBLE = 7  # It is long-standing, and nothing is newer.
-    REQUESTED_STOP = 8  # A user stopped a guest, and no failure is newer or ongoing.
-    CRITICAL_NOW = 9
-
-
-class LongStandingTrouble(NamedTuple):
-    """A failure that has lasted for over a week. `newest` is the ID of the last incident that belongs to it."""
-
-    since: Instant
-    newest: str
-    days: int = 0
-    """On how many days it occurred, if it is a repeated event such as a failed job."""
-
-
-class Priority(NamedTuple):
-    """The sort key of an incident. The highest one leads the report."""
-
-    standing: Standing = Standing.BACKGROUND
-    is_latest: bool = False
-    """No incident of the same standing began clearly later. Those that overlap may be two views of one fault."""
-    may_do_harm_now: bool = False
-    """It is an outage without a recovery, or it persists and has a major impact."""
-    reach: int = 0
-    """How much depended on what it stopped. This is 0 if it stopped nothing."""
-    severity: int = 0
-    start_us: int = 0
+    URGENT = 1  # It keeps guests down, puts data at risk or leaves the cluster without quorum.
+    RECENT_HARM = 2
+    OTHER_FAILURE = 3
+    NOTHING_NEW = 4  # It is a known problem, planned work, a risk or a trifle.
 
 
 class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
@@ -129,8 +100,11 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     lost_uplinks: Sequence[LostUplink] = ()
     planned_downtimes: Sequence[ImpactRow] = ()
     """The downtimes of the other guests that a planned shutdown in it stopped."""
-    long_standing: LongStandingTrouble | None = None
-    priority: Priority = Priority()
+    relapses: Sequence[FailurePeriod] = ()
+    """All periods of its main failure, if that came back."""
+    long_standing: bool = False
+    """Whether it is a known problem."""
+    tier: Tier = Tier.NOTHING_NEW
     rank: int = 0
 
     def has_contributed(self, risk: Finding) -> bool:
@@ -187,9 +161,22 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return () if any(failure.id in main for failure in self.ongoing) else self.ongoing
 
     @property
+    def has_diverged_replica(self) -> bool:
+        """Whether a replica no longer shares a snapshot with its source."""
+        return any(problem.class_ == "replication_divergence" for problem in self.view.problems)
+
+    @property
+    def was_repaired_by_change(self) -> bool:
+        """Whether it took more than another attempt to end it."""
+        if self.correction or self.trigger or self.response is None:
+            return bool(self.correction or self.trigger)
+        unlogged = self.response.unlogged
+        return bool(unlogged and unlogged.change) or any(map(has_changed_something, self.response.actions))
+
+    @property
     def is_outage(self) -> bool:
-        """Whether a guest, a node, quorum, the web interface or the storage of guests was lost."""
-        return self.category is IncidentCategory.OUTAGE
+        """Whether a guest, a node, quorum, the web interface or the storage of guests was lost, and that is news."""
+        return self.category is IncidentCategory.OUTAGE and not self.long_standing
 
     @property
     def has_failed(self) -> bool:
@@ -233,3 +220,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         head = self.view.head
         ended = frozenset(end.nodes[:1] for end in self.view.group if end.is_node_end)
         return self.view.kind, ended, head.headline.subject, aspects_of(head)
+
+
+def findings_of_known_problems(incidents: Iterable[AssessedIncident]) -> set[str]:
+    """Return the IDs of the findings of those incidents that are known problems."""
+    return {finding.id for incident in incidents if incident.long_standing for finding in incident.view.findings}

@@ -1,11 +1,11 @@
-"""Relates findings to the outages that they report. Outages form incidents, and their findings explain them."""
+"""Relates findings to the outages that they report. Findings about one group of outages form one incident."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import pairwise, product
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
-from pveforensics.findings.failed_capabilities import has_logged_recovery
-from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.failures import (
     HARMLESS_CLASSES,
     failure_time,
@@ -22,13 +22,9 @@ from pveforensics.model.outages import Aspect, Capability, Depth, Effect, Outage
 from pveforensics.outages.depths import depth_of, has_stopped_something
 from pveforensics.outages.groups import OutageGroup, find_main_outage, group_outages
 from pveforensics.setup.service_table import PROXY
-from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Meaning
+from pveforensics.timebase import MINUTE, SECOND, Meaning
 
 _TOGETHER_US = 30 * SECOND
-_LONGEST_PAUSE_US = 12 * HOUR
-"""A repair can wait overnight. After a longer pause, another fault may have been added."""
-_LONGEST_RELAPSE_US = 5 * MINUTE
-"""A failure that begins later than this after a recovery is a new one, although no success may be logged between."""
 
 _ASPECTS_OF_EFFECTS = {"down": Aspect.RUNNING, "hung": Aspect.UNPAUSED, "unreachable": Aspect.REACHABLE}
 _OWN_TO_GUEST = (Effect.CANNOT_START, Effect.PAUSED)
@@ -116,18 +112,18 @@ class ReportedOutages:
         own, depth = self.depth_of(finding), depth_of(main.capability)
         return own is not None and own is not Depth.DATA and depth is not None and own <= depth
 
-    def pair_findings(self) -> Iterator[tuple[str, str]]:
-        """Yield pairs of IDs that chain the findings of each group of outages."""
+    def pair_findings(self, is_known: Callable[[Finding], bool]) -> Iterator[tuple[str, str]]:
+        """Yield pairs of IDs that chain the new findings of each group of outages, and put the known ones before each."""
         for group in self.groups:
-            in_order = sorted(
-                self.findings_of(group), key=lambda finding: finding.start.us if finding.start else FOREVER_US
-            )
-            latest = next(iter(in_order), None)
-            for finding in in_order[1:]:
-                if latest and _continues(latest, finding):
-                    yield latest.id, finding.id
-                if latest is None or end_us(finding) >= end_us(latest):
-                    latest = finding
+            in_order = sorted(self.findings_of(group), key=time_order)
+            news = [finding.id for finding in in_order if not is_known(finding)]
+            yield from pairwise(news)
+            newest_known = {finding.subject: finding.id for finding in in_order if is_known(finding)}
+            yield from product(newest_known.values(), news)
+
+    def named_by(self, failure: Finding) -> set[Capability]:
+        """Return what was out in the outages that a failure is about, as opposed to merely logged during."""
+        return {outage.capability for outage in _named_among(self.of_finding(failure), failure)}
 
     def _simultaneous_outages(self, failure: Finding) -> list[Outage]:
         """Return the outages that began and ended together with the messages of a failure, on one of its nodes."""
@@ -262,13 +258,3 @@ def _declared_depth(failure: Finding) -> Depth | None:
     if failure.class_ == "stuck_lock" and failure.guests and failure.course is not Course.EVENT:
         return Depth.LOCK
     return Depth.GUEST if failure.impact.effect in _ASPECTS_OF_EFFECTS else None
-
-
-def _continues(earlier: Finding, later: Finding) -> bool:
-    """Return whether a failure followed another soon. A guest that started in between has a new fault."""
-    if later.start is None:
-        return True
-    if is_failed_start(earlier) and earlier.recovered_by and earlier.recovered_by.us < later.start.us:
-        return False
-    longest_pause_us = _LONGEST_RELAPSE_US if has_logged_recovery(earlier) else _LONGEST_PAUSE_US
-    return start_us(later) - end_us(earlier) <= longest_pause_us

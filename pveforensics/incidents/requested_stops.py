@@ -1,7 +1,11 @@
 """Finds the requested stops that were no planned work: the guest could not start again, or the stop was a repair."""
 
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.findings.failed_capabilities import has_logged_recovery
 from pveforensics.findings.time_order import start_us
@@ -9,14 +13,11 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure
 from pveforensics.incidents.impact.downtime import RESTART_US
 from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
-from pveforensics.incidents.outages import is_loss
 from pveforensics.model import Course, Finding, GuestOutage
 from pveforensics.model.outages import PREPARATION_US
 from pveforensics.sources.task_types import REPLACING_TASKS
-from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
-_BEFORE_SHUTDOWN_US = 3 * MINUTE
-"""Trackers disregard the errors that precede a shutdown by up to this time."""
 _EARLY_S = 5.0
 """An effect may be logged this long before the first line about its cause."""
 _RESTART_REPORT_S = 30.0
@@ -24,7 +25,6 @@ _PROMPT_START_S = 120.0
 _RECOVERY_S = 600.0
 """Guests start within this time after their node has gained quorum."""
 _UNITS_THAT_START_GUESTS = ("service:pve-cluster@", "service:pve-guests@")
-_REPAIRED_BY_REBOOTS = ("service_failure", "storage_failure", "quorum_loss")
 
 
 class RequestedStops:
@@ -35,7 +35,6 @@ class RequestedStops:
         self._quorum_losses = quorum_losses
         failures = list(filter(is_failure, index.case.findings))
         self._failed_units = index_failures(index, filter(_prevents_start_at_boot, failures))
-        self._node_failures = index_failures(index, filter(_calls_for_reboot, failures))
 
     def reconsider(
         self, stop: GuestOutage, shutdown: Finding | None, naming: SpanIndex[Finding]
@@ -47,10 +46,10 @@ class RequestedStops:
             if failure := next(filter(None, (search(stop, naming) for search in searches)), None):
                 return unplanned, failure
             blocker = _late_failed_start(stop, naming) or self._quorum_lost_at_stop(stop)
-            repaired = _hang_before(stop, naming)
+            repaired = _hang_before(self._index, stop, naming)
         else:
             blocker = self._blocker_after_boot(stop, shutdown, naming)
-            repaired = self._failure_before_reboot(shutdown) if stop.down_to else None
+            repaired = self._failure_before_reboot(shutdown)
         if blocker := blocker or self._failed_autostart(stop) or _outage_until_start(stop, naming):
             was_planned = (stop.planned or shutdown is not None) and repaired is None
             return _split_at(blocker, unplanned) if was_planned else unplanned, blocker
@@ -58,10 +57,7 @@ class RequestedStops:
 
     def without_plan(self, finding: Finding) -> Finding:
         """Return a finding, which no longer calls a reboot planned if that was a step of a repair."""
-        has_no_trigger = finding.rule == "orderly-shutdown" and not any(
-            match.first.fields.get("trigger") for match in finding.facts
-        )
-        if not has_no_trigger or self._failure_before_reboot(finding) is None:
+        if finding.rule != "orderly-shutdown" or self._failure_before_reboot(finding) is None:
             return finding
         clause = "restarted during the outage"
         headline = replace(
@@ -112,34 +108,30 @@ class RequestedStops:
         return next((failure for failure in reversed(failures) if failure.subject == unit), None)
 
     def _failure_before_reboot(self, shutdown: Finding) -> Finding | None:
-        """Return the recent failure of a node that lasted until it was rebooted, unless other shutdowns had caused it."""
-        if shutdown.start is None or shutdown.end is None or shutdown.end.us - shutdown.start.us > RESTART_US:
+        """Return the first failure of the incident whose repair a reboot was a part of, if possible on that node."""
+        incident = self._index.incident_of(shutdown.id)
+        if incident is None or shutdown.id not in incident.during_repair:
             return None
-        for failure in self._node_failures.touching(shutdown.start.us - _BEFORE_SHUTDOWN_US, shutdown.start.us):
-            is_recent = MINUTE <= shutdown.start.us - start_us(failure) <= DAY
-            over = failure.end if has_logged_recovery(failure) else failure.recovered_by
-            has_lasted = over is None or over >= shutdown.start
-            if is_recent and has_lasted and shutdown.nodes[0] in failure.nodes and not self._is_maintenance(failure):
-                return failure
-        return None
+        failures = filter(is_failure, self._index.findings_of(incident))
+        return min(failures, key=lambda failure: shutdown.nodes[0] not in failure.nodes, default=None)
 
-    def _is_maintenance(self, failure: Finding) -> bool:
-        """Return whether a failure began during the planned shutdown that is its root cause."""
-        incident = self._index.incident_of(failure.id)
-        roots = self._index.look_up([incident.root] if incident else ())
-        work = (root for root in roots if root.class_ == "planned_shutdown")
-        return any(shutdown.end is None or start_us(failure) < shutdown.end.us for shutdown in work)
+
+def with_moves_back(downtimes: Sequence[GuestOutage]) -> Iterator[GuestOutage]:
+    """Yield the downtimes, which are sorted by guest. The return from a failover belongs to an incident that is open."""
+    ends_us = group_by_key((down.incident, down.down_to.us) for down in downtimes if down.down_to and not down.planned)
+    over_us = {incident: max(own_us) for incident, own_us in ends_us.items() if incident}
+    yield from downtimes[:1]
+    for failover, stop in pairwise(downtimes):
+        is_way_back = (stop.node_before, stop.node_after) == (failover.recovered_to, failover.node_before)
+        is_return = stop.guest == failover.guest and stop.planned and bool(failover.recovered_to) and is_way_back
+        if is_return and stop.down_from and stop.down_from.us < over_us.get(failover.incident, 0):
+            yield replace(stop, planned=False, is_repair=True, incident=failover.incident, caused_by=failover.caused_by)
+        else:
+            yield stop
 
 
 def _prevents_start_at_boot(failure: Finding) -> bool:
     return any(name.startswith(_UNITS_THAT_START_GUESTS) for name in (failure.subject, *failure.needs_working))
-
-
-def _calls_for_reboot(failure: Finding) -> bool:
-    """Return whether a failure is serious enough that a reboot during it is taken for its repair."""
-    if failure.class_ == "network_failure":
-        return failure.course is Course.FAULT and failure.impact.effect == "unreachable"
-    return failure.class_ in _REPAIRED_BY_REBOOTS and (is_loss(failure) or failure.traits.interrupts == "cluster")
 
 
 def _split_at(blocker: Finding, stop: GuestOutage) -> GuestOutage:
@@ -168,25 +160,26 @@ def _was_delayed_by(unit: Finding, stop: GuestOutage) -> bool:
     return is_in_time and stop.node_after in ("", stop.node_before)
 
 
-def _hang_before(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-    """Return the hang or the held lock that a restart of the guest was meant to end."""
-    if stop.down_from is None or stop.down_to is None or stop.down_to.us - stop.down_from.us > RESTART_US:
+def _hang_before(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the hang, the lost disk or the held lock that a restart of the guest was meant to end."""
+    if stop.down_from is None or stop.down_to is None:
         return None
     if stop.interval.fields.get("request") not in ("stop", "reboot"):
         return None
     for failure in naming.touching(stop.down_from.us - MINUTE, stop.down_from.us):
-        is_stuck = failure.class_ == "stuck_lock" or failure.impact.effect in ("hung", "unreachable")
+        has_lost_disk = bool(index.disk_losses(stop.guest, [failure]))
+        is_stuck = has_lost_disk or failure.class_ == "stuck_lock" or failure.impact.effect in ("hung", "unreachable")
         # A guest also misses some queries while it shuts down.
-        if is_stuck and MINUTE <= stop.down_from.us - start_us(failure) <= DAY:
+        if is_stuck and failure.start and stop.down_from.us - failure.start.us >= MINUTE:
             return failure
     return None
 
 
 def _late_failed_start(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-    """Return the first failed start of a guest that had been off for a while, if it was then brought up within a day."""
+    """Return the first failed start of a guest that had been off for a while, if it was then brought up."""
     if not stop.planned or stop.down_from is None or stop.down_to is None:
         return None
-    during = naming.touching(max(stop.down_from.us, stop.down_to.us - DAY), stop.down_to.us)
+    during = naming.touching(stop.down_from.us, stop.down_to.us)
     return next((start for start in filter(is_failed_start, during) if _is_within(stop, start_us(start))), None)
 
 

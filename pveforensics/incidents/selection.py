@@ -5,11 +5,13 @@ from collections.abc import Collection, Iterable, Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Event, Finding, GuestOutage, NodeEndQuery
 from pveforensics.model.findings import ErrorRelevance
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, parse_moment
 
+_MILLISECOND = SECOND // 1000
 NEAR_US = 15 * MINUTE
 """How far from a failure, or from the time of `--at`, something can be and still count as close to it."""
 
@@ -26,15 +28,28 @@ def find_requested(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> A
 def find_incident_at(incidents: Sequence[AssessedIncident], moment: Instant) -> AssessedIncident | None:
     """Return the incident that was in progress at a time and began last, or else the nearest one."""
     dated = [incident for incident in incidents if incident.has_happened]
+    if named := _find_by_own_time(dated, moment):
+        return named
 
     def nearest_first(incident: AssessedIncident) -> tuple[bool, int, int, int]:
         # A stop that was undone is usually routine, so it yields to a failure that the time narrowly misses.
         distance = distance_us(incident, moment) + (MINUTE if incident.is_undone_stop else 0)
-        # Long-standing trouble is in progress at any time, and must not hide an incident that was narrowly missed.
+        # A known problem is in progress at any time, and must not hide an incident that was narrowly missed.
         is_near_news = not incident.long_standing and distance <= HOUR
         return not is_near_news, distance, -_first_sign_us(incident), incident.rank
 
     return min(dated, key=nearest_first, default=None)
+
+
+def _find_by_own_time(incidents: Sequence[AssessedIncident], moment: Instant) -> AssessedIncident | None:
+    """Return the incident whose main failure has exactly this time, as a report prints it for `--at`."""
+    if moment.us % MINUTE == 0:
+        return None
+    precision_us = _MILLISECOND if moment.us % SECOND else SECOND
+    for unit_us in (precision_us, SECOND):
+        if named := [incident for incident in incidents if incident.start_us // unit_us == moment.us // unit_us]:
+            return first_ranked(named)
+    return None
 
 
 def distance_us(incident: AssessedIncident, moment: Instant) -> int:

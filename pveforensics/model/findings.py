@@ -12,7 +12,7 @@ from pveforensics.model.advice import AdvisedStep, Remedy
 from pveforensics.model.basics import NO_FIELDS, Criticality, content_id
 from pveforensics.model.evidence import Event, Evidence
 from pveforensics.model.incidents import RequirementRow
-from pveforensics.model.outages import Observation
+from pveforensics.model.outages import Aspect, Capability, Observation
 from pveforensics.model.subjects import HasSubject
 from pveforensics.timebase import Instant
 
@@ -259,6 +259,10 @@ class Finding(Struct, HasSubject, frozen=True, dict=True):
         subjects = (*self.nodes[:1], *self.guests, *self.storages, *self.jobs, *self.devices)
         rule = self.published_rule or self.rule
         return content_id("f", rule, *subjects, moment.us if (moment := self.start or self.end) else "")
+
+    def breaks(self, aspect: Aspect) -> bool:
+        """Return whether this failure is over only once something works in that way again."""
+        return any(Capability.parse(need).aspect is aspect for need in self.needs_working if need.startswith(aspect))
 
     @property
     def is_node_end(self) -> bool:

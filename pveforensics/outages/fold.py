@@ -5,7 +5,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Finding, History
+from pveforensics.common.span_index import Span, SpanIndex
+from pveforensics.history.storage.storages import QUIET_US
+from pveforensics.model import Boot, Finding, History
 from pveforensics.model.outages import (
     ANY_SIGN,
     LONGEST_RETRY_US,
@@ -19,13 +21,18 @@ from pveforensics.model.outages import (
 )
 from pveforensics.outages.observers.nodes import observe_nodes
 from pveforensics.outages.observers.states import observe_states
-from pveforensics.timebase import MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND
 
 _CAN_RELAPSE = (Aspect.ONLINE, Aspect.RUNNING, Aspect.STORAGE, Aspect.SERVICE, Aspect.PMXCFS, Aspect.WEB)
 """These must keep working. For the others, such as a task, a single success is enough."""
 
-_LONGEST_SILENCE_US = 30 * MINUTE
-"""After a longer silence, the next failure of something that is polled begins a new outage."""
+RELAPSE_WINDOW_US = 12 * HOUR
+"""What fails again within this time belongs to the same incident."""
+
+_STAY_BROKEN = (Aspect.RUNNING, Aspect.UNLOCKED, Aspect.BACKUP, Aspect.BACKUPS)
+"""Each success of these is logged, so without one they are still out, however rarely they are tried."""
+_UNWATCHED_US = 3 * MINUTE
+"""For this long before a node stops and after it boots, its errors are disregarded."""
 _LONGEST_SILENCE_OF_JOB_US = 4 * LONGEST_RETRY_US
 """A failed replication is retried regardless of its schedule, and a run can take a while."""
 
@@ -34,7 +41,7 @@ _SAME_MEMBERSHIP_US = 5 * SECOND
 """A node can rejoin while the nodes are being collected, so a list of members supersedes one that is this much older."""
 
 
-def fold_outages(observations: Iterable[Observation]) -> Outages:
+def fold_outages(observations: Iterable[Observation], boots: Iterable[Boot] = ()) -> Outages:
     """Return the outages that observations show, in whatever order they come.
 
     Bad output is a failure only if it has a `defect`, because a unit or a storage may be inactive on purpose.
@@ -45,11 +52,12 @@ def fold_outages(observations: Iterable[Observation]) -> Outages:
     failures = [seen for seen in ordered if seen.effect and (seen.source is not SeenIn.OUTPUT or seen.defect)]
     tracked = (failure for failure in failures if failure.source is SeenIn.STATE)
     observed = (failure for failure in failures if not failure.is_message)
+    reboots = SpanIndex(boots, _unwatched_span)
     return replace(
         known,
-        by_capability=_fold_each(failures, known),
-        observed=_fold_each(observed, known),
-        losses=_fold_each(tracked, known),
+        by_capability=_fold_each(failures, known, reboots),
+        observed=_fold_each(observed, known, reboots),
+        losses=_fold_each(tracked, known, reboots),
     )
 
 
@@ -61,13 +69,13 @@ def observe_history(history: History) -> Iterator[Observation]:
 
 def outages_of(history: History) -> Outages:
     """Return the outages of a history. One from a stored report has no observations, but its states still show some."""
-    return history.outages if history.outages.observations else fold_outages(observe_history(history))
+    return history.outages if history.outages.observations else fold_outages(observe_history(history), history.boots)
 
 
 def with_findings(history: History, findings: Iterable[Finding]) -> History:
     """Return the history with the failures that only the rules recognize."""
     reported = (seen for finding in findings for seen in finding.observations)
-    return replace(history, outages=fold_outages((*history.outages.observations, *reported)))
+    return replace(history, outages=fold_outages((*history.outages.observations, *reported), history.boots))
 
 
 def _undisputed_successes(ordered: Sequence[Observation]) -> Iterator[Observation]:
@@ -83,12 +91,16 @@ def _undisputed_successes(ordered: Sequence[Observation]) -> Iterator[Observatio
             yield seen
 
 
-def _fold_each(failures: Iterable[Observation], known: Outages) -> Mapping[Capability, Sequence[Outage]]:
+def _fold_each(
+    failures: Iterable[Observation], known: Outages, reboots: SpanIndex[Boot]
+) -> Mapping[Capability, Sequence[Outage]]:
     by_capability = group_by_key((failure.capability, failure) for failure in failures)
-    return {capability: list(_fold(capability, own, known)) for capability, own in by_capability.items()}
+    return {capability: list(_fold(capability, own, known, reboots)) for capability, own in by_capability.items()}
 
 
-def _fold(capability: Capability, failures: Sequence[Observation], known: Outages) -> Iterator[Outage]:
+def _fold(
+    capability: Capability, failures: Sequence[Observation], known: Outages, reboots: SpanIndex[Boot]
+) -> Iterator[Outage]:
     """Yield the outages of one capability. A failure begins a new one only if all earlier failures were over."""
     settled_us = RELAPSE_US if capability.aspect in _CAN_RELAPSE else 0
     current = [failures[0]]
@@ -96,7 +108,7 @@ def _fold(capability: Capability, failures: Sequence[Observation], known: Outage
     for failure in failures[1:]:
         proof = known.worked_after(latest, ANY_SIGN)
         has_recovered = proof is not None and proof.at.us + settled_us < (failure.noticed or failure.at).us
-        if has_recovered or _has_fallen_silent(latest, failure):
+        if has_recovered or _has_fallen_silent(latest, failure, reboots):
             yield _outage_of(current, proof if has_recovered else None, known)
             current = []
             latest = failure
@@ -109,12 +121,33 @@ def _fold(capability: Capability, failures: Sequence[Observation], known: Outage
     yield _outage_of(current, known.worked_after(latest, ANY_SIGN), known)
 
 
-def _has_fallen_silent(latest: Observation, failure: Observation) -> bool:
-    """Return whether something that logs each of its failures has logged none for long. Its successes are not logged."""
-    silence_us = 0 if latest.is_open else failure.at.us - latest.last_us
-    if latest.capability.aspect is Aspect.JOB:
-        return silence_us > _LONGEST_SILENCE_OF_JOB_US
-    return latest.capability.is_polled and silence_us > _LONGEST_SILENCE_US
+def _has_fallen_silent(latest: Observation, failure: Observation, reboots: SpanIndex[Boot]) -> bool:
+    """Return whether something whose successes are not logged has logged no failure for long, while its node was up."""
+    capability = latest.capability
+    longest_us = _longest_silence_us(capability)
+    first_us, last_us = latest.last_us, failure.at.us
+    if latest.is_open or last_us - first_us <= longest_us:
+        return False
+    own = (boot for boot in reboots.touching(first_us, last_us) if boot.node == (failure.node or capability.node))
+    # What began to fail only as its node went down may well have worked after the boot.
+    interrupting = (boot for boot in own if boot.end and boot.end.us - latest.at.us > MINUTE)
+    spans = filter(None, map(_unwatched_span, interrupting))
+    unwatched_us = sum(min(until_us, last_us) - max(since_us, first_us) for since_us, until_us in spans)
+    return last_us - first_us - unwatched_us > longest_us
+
+
+def _longest_silence_us(capability: Capability) -> int:
+    if capability.is_polled:
+        return QUIET_US
+    if capability.aspect is Aspect.JOB:
+        return _LONGEST_SILENCE_OF_JOB_US
+    return FOREVER_US if capability.aspect in _STAY_BROKEN else RELAPSE_WINDOW_US
+
+
+def _unwatched_span(boot: Boot) -> Span | None:
+    if boot.end is None or boot.next_start is None or boot.next_start < boot.end:
+        return None
+    return boot.end.us - _UNWATCHED_US, boot.next_start.us + _UNWATCHED_US
 
 
 def _outage_of(failures: Sequence[Observation], worked_again: Observation | None, known: Outages) -> Outage:

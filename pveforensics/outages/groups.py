@@ -32,7 +32,7 @@ def group_outages(outages: Outages, history: History) -> list[OutageGroup]:
     ranked = (own for capability, own in outages.observed.items() if depth_of(capability) is not None)
     every = sorted((outage for own in ranked for outage in own), key=lambda outage: outage.start_us)
     members = {outage: [outage] for outage in every}
-    for one, other in (*_dependent_pairs(every, history), *_simultaneous_pairs(every)):
+    for one, other in (*_dependent_pairs(every, history), *_simultaneous_pairs(every), *_isolated_pairs(every)):
         smaller, larger = sorted((members[one], members[other]), key=len)
         if smaller is not larger:
             larger += smaller
@@ -121,3 +121,14 @@ def _shared_kind(outage: Outage) -> tuple[Aspect, str] | None:
         return aspect, outage.node
     is_scheduled = outage.resource.kind is ResourceKind.GUEST or aspect is Aspect.BACKUPS
     return None if is_scheduled else (aspect, "")
+
+
+def _isolated_pairs(outages: Sequence[Outage]) -> Iterator[tuple[Outage, Outage]]:
+    """Yield each loss of quorum with the storages that its node lost for just as long. One network carried both."""
+    losses = (outage for outage in outages if outage.capability.aspect is Aspect.QUORUM)
+    by_start = SpanIndex(losses, lambda loss: (loss.start_us, loss.start_us))
+    for storage in (outage for outage in outages if outage.capability.aspect is Aspect.STORAGE):
+        for loss in by_start.around(storage.failures[0].at, _LEAD_US):
+            is_same_end = loss.is_open if storage.is_open else abs(loss.until_us - storage.last_sign_us) <= _SAME_END_US
+            if loss.node == storage.node and is_same_end:
+                yield loss, storage

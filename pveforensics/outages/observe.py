@@ -50,11 +50,12 @@ def add_observations(view: TimelineIndex, history: History, notes: list[str]) ->
     observations: list[Observation] = []
     for observe in OBSERVERS:
         observations += attempt(notes, (), observe, view, history.intervals)
-    outages = fold_outages(observations)
+    outages = fold_outages(observations, history.boots)
     intervals = (*close_failed_jobs(history.intervals, outages), *states_of_outages(outages))
     return replace(history, intervals=intervals, outages=outages)
 
 
 def add_tracked_outages(history: History) -> History:
     """Return the history with the outages of its states. These come last, because those of nodes rest on the output."""
-    return replace(history, outages=fold_outages((*history.outages.observations, *observe_history(history))))
+    observations = (*history.outages.observations, *observe_history(history))
+    return replace(history, outages=fold_outages(observations, history.boots))

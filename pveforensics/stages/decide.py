@@ -9,6 +9,7 @@ from pveforensics.advice.adapt import give_advice
 from pveforensics.advice.backup_server_steps import drop_node_steps
 from pveforensics.case.compile import compile_case
 from pveforensics.clocks.dating.window import parse_incident_time
+from pveforensics.common.span_index import span_of_times
 from pveforensics.findings.acceptance.accepted import AcceptEntry, accept_findings
 from pveforensics.incidents.assess import Assessment, assess_case, findings_of_outages
 from pveforensics.incidents.at_end import add_state_at_end
@@ -47,7 +48,8 @@ def decide(
 def form_incidents(given: DatedInput, explained: Explained, pack: RulePack, options: Options) -> Case:
     """Return the case with its incidents, and with what is still wrong at its end."""
     verdicts, history, timeline, known = explained
-    incidents = order_incidents(verdicts.findings, history, pack.consequences, known)
+    logs = span_of_times(*(edge for period in timeline.coverage for edge in (period.start, period.end)))
+    incidents = order_incidents(verdicts.findings, history, pack.consequences, known, logs)
     case = compile_case(given.sources, given.names, timeline, history, verdicts, incidents, options, pack.sha256)
     case = add_guest_outages(case)
     case = add_state_at_end(case)

@@ -25,10 +25,10 @@ from pveforensics.incidents.failures import failure_time, is_failure, is_risk
 from pveforensics.incidents.impact.downtime_rows import rows_of_planned_stops
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import view_alone
-from pveforensics.incidents.long_standing import findings_of_trouble, has_new_error
 from pveforensics.incidents.milestones import find_milestones
+from pveforensics.incidents.notable import is_followed_by_planned_work
 from pveforensics.incidents.rank import first_ranked
-from pveforensics.incidents.record import AssessedIncident, Standing
+from pveforensics.incidents.record import AssessedIncident, findings_of_known_problems
 from pveforensics.incidents.selection import find_requested, mark_background_errors
 from pveforensics.incidents.status import overall_status, rests_on_partial_export
 from pveforensics.model import (
@@ -58,16 +58,28 @@ from pveforensics.summary.headline_parts import StatedFacts, plain_text
 from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.key_facts import describe_needed_collection, describe_scope
-from pveforensics.summary.long_standing import NOTHING_NEW, defer_steps, write_own_headline
-from pveforensics.summary.other_problems import describe_selection, find_listed_aftermath, list_other_problems
+from pveforensics.summary.known_problems import defer_steps, write_own_headline
+from pveforensics.summary.other_problems import (
+    describe_selection,
+    describe_time_since,
+    find_listed_aftermath,
+    list_other_problems,
+)
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
 from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes, mark_relevant_changes
+from pveforensics.summary.repetitions import count_earlier_incidents
 from pveforensics.summary.requested_time import describe_requested_time
 from pveforensics.summary.status_line import write_brief_status, write_status_line
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.timeline_rows import write_timeline
 from pveforensics.summary.times import TimePhrases
-from pveforensics.summary.without_failure import Opening, admit_accepted_failures, open_without_failure
+from pveforensics.summary.without_failure import (
+    Opening,
+    admit_accepted_failures,
+    has_new_error,
+    open_with_known_problem,
+    open_without_failure,
+)
 from pveforensics.timebase import Instant
 
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Sequence[AssessedIncident]], Opening]
@@ -111,10 +123,12 @@ def describe_incidents(
     times = TimePhrases(index.clock, index.start, index.end)
     teller = teller or Storyteller()
     narrated = choose_narrated(incidents, opening.incident)
+    earlier = dict(count_earlier_incidents(index, incidents))
     summaries = []
     for incident in incidents:
         narrative = teller.write_narrative(index, incident) if incident.id in narrated else ()
-        summaries.append(summarize_incident(index, incident, times, narrative))
+        summary = summarize_incident(index, incident, times, narrative)
+        summaries.append(replace(summary, earlier=earlier.get(incident.id, "")))
     return replace(
         case,
         summary=Summary(incidents=tuple(summaries)),
@@ -140,7 +154,7 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     detail = f"{detail} {describe_ongoing_accepted(case)}".strip()
     summary = _summarize(index, opening, status, incidents, case.summary.incidents)
     summary = add_overview(index, summary, incidents, opening.counted)
-    old = findings_of_trouble(incident for incident in incidents if incident is not lead)
+    old = findings_of_known_problems(incident for incident in incidents if incident is not lead)
     news = index.without_ongoing(old)
     news_status = _status_of_lead(index, lead, status) or _status_of_news(news, opening, incidents)
     stated = _stated_above_status(opening, summary, incidents)
@@ -166,11 +180,11 @@ def _status_of_lead(index: CaseIndex, lead: AssessedIncident | None, overall: St
 
 
 def _status_of_news(news: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]) -> Status | None:
-    """Return the status without long-standing trouble, or None if there is no such trouble."""
+    """Return the status without the known problems, or None if there are none."""
     others = [incident.status for incident in incidents if not incident.long_standing]
     if len(others) == len(incidents):
         return None
-    if opening.incident and opening.incident.priority.standing is Standing.ONLY_TROUBLE:
+    if opening.incident and opening.incident.long_standing and opening.incident.rank == 1:
         return None if has_new_error(news) else Status.NO_FAILURE
     return overall_status(news, opening.status, others)
 
@@ -188,14 +202,16 @@ def choose_opening(index: CaseIndex, times: TimePhrases, incidents: Sequence[Ass
     if requested := find_requested(index, incidents):
         return Opening.about(requested, write_own_headline(index, requested, times))
     lead = first_ranked(incidents)
-    if lead is None or lead.priority.standing <= Standing.PLANNED:
+    if lead is None or not (lead.has_failed or lead.is_requested_stop or lead.is_undone_stop):
         return open_without_failure(index, times, incidents)
     if lead.long_standing:
-        trouble = write_own_headline(index, lead, times)
-        return Opening.about(lead, trouble if has_new_error(index) else NOTHING_NEW + trouble)
+        return open_with_known_problem(index, times, lead)
+    if is_followed_by_planned_work(index, lead):
+        return open_without_failure(index, times, incidents)
     if counting := count_outages_in_headline(index, times, lead, incidents):
         return replace(Opening.about(lead, counting), counted=[each for each in incidents if each.is_outage])
-    return Opening.about(lead, write_headline(index, lead, times, count_times(_repeats_of(lead, incidents))))
+    repeats = "" if lead.relapses else count_times(_repeats_of(lead, incidents))
+    return Opening.about(lead, write_headline(index, lead, times, repeats))
 
 
 def _repeats_of(lead: AssessedIncident, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
@@ -257,6 +273,7 @@ def _summarize(
         facts=tuple(filter(None, (describe_requested_time(index, lead), *scope, *_key_facts(index, lead, incidents)))),
         incidents=described,
         other_problems=list_other_problems(index, incidents, lead, by_id),
+        since_then=describe_time_since(index, incidents, lead),
         selection=describe_selection(index.case.options.at, lead),
     )
     if lead is None:

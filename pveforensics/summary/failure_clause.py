@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import duration_between
 from pveforensics.incidents.failures import (
     failure_time,
@@ -16,14 +17,17 @@ from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import Course, Ending, Finding, Phrase
 from pveforensics.summary.clauses import describe, write_clause
 from pveforensics.summary.headline_parts import HeadlinePart, stated_by_failures
+from pveforensics.summary.repetitions import times_words, total_duration
 from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning, ordinal_word
 
 
 def state_main_failure(
     logs: LogContext, incident: AssessedIncident, times: TimePhrases, *, with_duration: bool = True
 ) -> HeadlinePart:
     """Return the main failure of an incident with the times of its outage, or else with those of its messages."""
+    if incident.relapses:
+        return _state_relapses(logs, incident, times, with_duration=with_duration)
     view, period = incident.view, incident.period
     since = view.first_report.start if view.first_report else None
     if since and (lasting := write_clause(view.group, "perfect", logs)):
@@ -36,6 +40,26 @@ def state_main_failure(
     else:
         return state_failure(logs, view.group, times)
     return HeadlinePart((Phrase(describe(view.group, logs), strong=True), *when))
+
+
+def _state_relapses(
+    logs: LogContext, incident: AssessedIncident, times: TimePhrases, *, with_duration: bool
+) -> HeadlinePart:
+    """Return a failure that came back with its count and its sum. One that lasts is stated from its last start."""
+    view, periods = incident.view, incident.relapses
+    first, last = periods[0], periods[-1]
+    lasting = [failure for failure in view.group if failure.id in logs.ongoing]
+    if lasting and last.end is None and (clause := write_clause(lasting, "perfect", logs)):
+        count = Phrase(f" for the {ordinal_word(len(periods))} time")
+        return HeadlinePart((Phrase(clause, strong=True), *times.since(last.start), count), stated_by_failures(lasting))
+    total = total_duration(periods) if view.head.course is not Course.EVENT else ""
+    # The count is that of one subject, so the sentence leaves out those that failed less often.
+    by_subject = group_by_key((failure.subject, failure) for failure in view.group)
+    equals = [own[0] for own in by_subject.values() if len(own) == len(by_subject[view.head.subject])]
+    statement = Phrase(f"{describe(equals, logs)} {times_words(len(periods))}", strong=True)
+    when = times.between(first.start, last.end if total and last.end else last.start)
+    length = (Phrase(f" for {total} in total", strong=True),) if total and with_duration else ()
+    return HeadlinePart((statement, *when, *length))
 
 
 def _during(failure: Finding, period: OutagePeriod, times: TimePhrases) -> Sentence:

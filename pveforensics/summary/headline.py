@@ -17,6 +17,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, Phrase
+from pveforensics.model.outages import Depth
 from pveforensics.model.wording import (
     guest_label,
     local_time,
@@ -41,6 +42,7 @@ from pveforensics.summary.remarks import (
     is_grave,
     remark_on_graver_effect,
     remarks_on_guests,
+    remarks_on_long_outage,
     remarks_on_present,
     urgent_remarks,
 )
@@ -59,7 +61,7 @@ def write_headline(
     If the failure, its reason and a second sentence do not all fit, the second sentence is dropped. The reason is
     shortened or dropped instead if that makes room for an urgent one. The last resort is the failure alone.
     """
-    if in_order := _after_interrupted_fault(logs, incident, times):
+    if in_order := _after_repair_attempt(logs, incident, times) or _after_interrupted_fault(logs, incident, times):
         return in_order
     *explained, bare = _forms_of_failure(logs, incident, times, with_duration=True)
     # The table of outages has the duration, so that gives way to the cause and to the guests.
@@ -74,6 +76,7 @@ def write_headline(
         ([full], [HeadlinePart(change) for change in headline_sentences(incident, times)]),
         (before_guests, remarks_on_guests(logs, incident)),
         ([full], remarks_on_present(logs, incident)),
+        (forms, remarks_on_long_outage(incident)),
     ]
     spare = most_words - count_headline_words(full.sentence)
     further = ([full], list(further_remarks(logs, incident, repeats, spare)))
@@ -89,6 +92,23 @@ def _do_guests_give_duration(incident: AssessedIncident) -> bool:
     if incident.period is None or any(row.disk_access for row in rows):
         return False
     return incident.period.text == joint_duration(rows)
+
+
+def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart | None:
+    """Return the failure that people were repairing, followed by the larger one that they caused, if both are over."""
+    view = incident.view
+    repaired = view.failures_under_repair
+    since = repaired[0].start if repaired else None
+    if since is None or incident.ongoing or incident.relapses or doubt_about(view.head):
+        return None
+    first = Phrase(without_parentheses(describe(repaired, logs)), strong=True)
+    second = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
+    both = HeadlinePart((first, *times.when(since), Phrase(f". During the repair, {second}.", strong=True)))
+    remarks = [*urgent_remarks(logs, incident), *remarks_on_guests(logs, incident), *downtime_in_brief(incident)]
+    options = [both + remark for remark in remarks]
+    if view.depth is Depth.DATA or not any(map(is_grave, incident.impact)):
+        options.append(both)
+    return next((option for option in options if count_headline_words(option.sentence) <= MOST_WORDS), None)
 
 
 def _after_interrupted_fault(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart | None:

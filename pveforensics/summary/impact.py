@@ -60,7 +60,11 @@ def describe_impact(rows: Sequence[ImpactRow], most_names: int = _MOST_NAMES) ->
 def group_by_outcome(rows: Sequence[ImpactRow]) -> list[Sequence[ImpactRow]]:
     """Return the rows that share a sentence of `describe_impact`, in its order."""
     groups = group_by_key((_outcome(row), row) for row in rows)
-    return [groups[outcome] for outcome in _SENTENCES if outcome in groups]
+    in_order = [groups[outcome] for outcome in _SENTENCES if outcome in groups]
+    # Of the outages that are over and cost no data, the longest matters most, whatever its kind.
+    finished = [group for group in in_order if _outcome(group[0]) in _FINISHED]
+    longest_first = iter(sorted(finished, key=lambda group: -max(row.affected_s for row in group)))
+    return [next(longest_first) if _outcome(group[0]) in _FINISHED else group for group in in_order]
 
 
 def describe_backup_coverage(rows: Sequence[ImpactRow]) -> list[str]:
@@ -112,8 +116,11 @@ _SENTENCES = {
     "unwritable": ("{guests} could not write new data.", "{guests} could not write new data."),
     "failing": ("{guests} was running on a failing disk.", "{guests} were running on a failing disk."),
     "was_unreachable": ("{guests} was unreachable{duration}.", "{guests} were unreachable{duration}."),
+    "still_unreachable": ("{guests} is still unreachable.", "{guests} are still unreachable."),
     "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
 }
+
+_FINISHED = ("was_down", "was_hung", "blocked", "unwritable", "was_unreachable")
 
 
 def _outcome(row: ImpactRow) -> str:
@@ -138,6 +145,8 @@ def _outcome(row: ImpactRow) -> str:
 def _outcome_while_running(row: ImpactRow) -> str:
     if row.effect == "unreachable" and row.end is not None:
         return "was_unreachable"
+    if row.effect == "unreachable" and row.ongoing:
+        return "still_unreachable"
     if row.effect == "hung" and row.end is not None and row.end_bound == "exact":
         return "was_hung"
     return "doubled" if row.restart == "doubled" else row.effect

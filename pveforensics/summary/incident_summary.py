@@ -21,7 +21,7 @@ from pveforensics.summary.impact import (
     describe_web_outage,
     describe_without_guests,
 )
-from pveforensics.summary.long_standing import write_own_headline
+from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.response import add_response
 from pveforensics.summary.times import TimePhrases
 
@@ -66,7 +66,7 @@ def summarize_incident(
         cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,
-        long_standing=incident.long_standing is not None,
+        long_standing=incident.long_standing,
     )
     return add_response(summary, incident.response, incident.restored_at) if incident.response else summary
 

@@ -23,7 +23,6 @@ from pveforensics.incidents.impact.downtime_rows import add_downtimes
 from pveforensics.incidents.impact.guest_outages import restore_outages
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import view_alone, view_incidents
-from pveforensics.incidents.long_standing import mark_long_standing
 from pveforensics.incidents.outage_rows import list_outages
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
@@ -39,6 +38,7 @@ from pveforensics.model import (
     Event,
     Finding,
     Headline,
+    IncidentCategory,
     Interval,
     NodeInfo,
     NodePeriod,
@@ -376,8 +376,10 @@ def assess_stored_incidents(index: CaseIndex) -> list[AssessedIncident]:
             view = view_alone([index.findings[stored.head]])
         if view is not None and view.incident.id == stored.incident:
             impact = impacts.get(stored.incident, [])
-            incidents.append(assess_incident(index, view, stored.status, impact))
-    return rank_incidents(index, mark_long_standing(index, incidents))
+            incident = assess_incident(index, view, stored.status, impact)
+            category = stored.category if stored.category is IncidentCategory.PLANNED else incident.category
+            incidents.append(replace(incident, category=category, long_standing=stored.long_standing))
+    return rank_incidents(index, incidents)
 
 
 def _with_stored_leader(incidents: Sequence[AssessedIncident], leader: str | None) -> list[AssessedIncident]:

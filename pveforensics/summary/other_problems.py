@@ -5,6 +5,7 @@ from operator import attrgetter
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.gravity import gravity_of
+from pveforensics.incidents.harm import counted_at_us
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -12,7 +13,7 @@ from pveforensics.incidents.selection import distance_us
 from pveforensics.model import Finding, FindingKind, IncidentSummary, OtherProblem, Status
 from pveforensics.model.wording import count_words
 from pveforensics.summary.clauses import as_sentence, write_clause
-from pveforensics.timebase import SECOND, duration_words, parse_moment
+from pveforensics.timebase import DAY, SECOND, duration_words, parse_moment
 
 _MOST_OF_ONE_KIND = 2
 
@@ -27,7 +28,7 @@ def list_other_problems(
     current = filter(_is_current, incidents)
     others = sorted((incident for incident in current if incident is not lead), key=attrgetter("rank"))
     problems = []
-    by_kind = group_by_key(((incident.view.head.rule, bool(incident.long_standing)), incident) for incident in others)
+    by_kind = group_by_key(((incident.view.head.rule, incident.long_standing), incident) for incident in others)
     for alike in by_kind.values():
         shown = alike if len(alike) <= _MOST_OF_ONE_KIND else alike[:1]
         rest = len(alike) - len(shown)
@@ -37,12 +38,14 @@ def list_other_problems(
             is_in_doubt = not incident.ongoing and _is_undated_failure(incident)
             doubt = " It is unknown whether this persists." if is_in_doubt else ""
             text = (_state_aftermath(logs, incident) or described[incident.id].headline) + doubt + remark
-            problems.append(OtherProblem(text, incident.id, findings, bool(incident.long_standing)))
+            problems.append(OtherProblem(text, incident.id, findings, incident.long_standing))
     return tuple(problems)
 
 
 def find_listed_aftermath(incident: AssessedIncident) -> list[Finding]:
     """Return the worst failure that persists, if the incident's headline would name only what is over."""
+    if incident.long_standing:
+        return []
     reason = incident.cause.reason
     in_headline = (reason.finding if reason else None, incident.later_fault)
     is_headline_current = any(failure in in_headline for failure in incident.aftermath)
@@ -60,7 +63,7 @@ def _state_aftermath(logs: LogContext, incident: AssessedIncident) -> str:
 
 def _is_current(incident: AssessedIncident) -> bool:
     if incident.long_standing:
-        return incident.id == incident.long_standing.newest
+        return True
     return bool(incident.ongoing) or incident.is_requested_stop or _is_undated_failure(incident)
 
 
@@ -86,3 +89,21 @@ def describe_selection(at: str | None, lead: AssessedIncident | None) -> str:
     gap = duration_words(max(distance / SECOND, 1))
     relation = f"began {gap} later" if lead.start_us > moment.us else f"was last logged {gap} earlier"
     return f"This report is about the incident nearest to {when}, which {relation}."
+
+
+def describe_time_since(logs: LogContext, incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> str:
+    """Return how long ago the leading incident ended and what was found since, if that is more than a day."""
+    if lead is None or logs.end is None or not lead.has_failed or lead.ongoing or lead.long_standing:
+        return ""
+    now_us = logs.end.us
+    ended_us = counted_at_us(lead, now_us)
+    if now_us - ended_us <= DAY:
+        return ""
+    news = (other for other in incidents if other.has_failed and not other.long_standing)
+    count = sum(counted_at_us(other, now_us) > ended_us for other in news)
+    verb = "ended" if lead.status is Status.RECOVERED else "was last logged"
+    age = count_words(round((now_us - ended_us) / DAY), "day")
+    found = (
+        f"The logs show {count_words(count, 'other failure')} since." if count else "No new failure was found since."
+    )
+    return f"This incident {verb} about {age} before the end of the logs. {found}"

@@ -13,8 +13,10 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.failures import interrupts_web_interface
+from pveforensics.incidents.harm import counted_at_us
 from pveforensics.incidents.impact.impact_level import outage_rows
-from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.rank import first_ranked
+from pveforensics.incidents.record import AssessedIncident, Tier, findings_of_known_problems
 from pveforensics.model import Finding, ImpactLevel, IncidentCategory, Overview, OverviewRow, Phrase, Status, Summary
 from pveforensics.model.wording import WEEKDAYS, count_words, date_words, local_time, time_words
 from pveforensics.summary.cause import word_cause
@@ -23,7 +25,7 @@ from pveforensics.summary.headline import write_headline
 from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, count_headline_words
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.times import TimePhrases
-from pveforensics.timebase import DAY, HOUR, MINUTE, Instant
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, Instant
 
 _LEAST_REPEATS = 3
 """Two failures share a weekday by chance in one case of seven."""
@@ -47,14 +49,25 @@ def add_overview(
     """
     if index.case.guest_story is not None:
         return summary
-    failures = [incident for incident in incidents if incident.has_failed]
-    summary = replace(summary, overview=_write_overview(index, failures))
+    summary = replace(summary, overview=_write_overview(index, [each for each in incidents if each.has_failed]))
+    failures = [incident for incident in incidents if incident.has_failed and not incident.long_standing]
     if summary.selection:  # The user asked about one incident.
         return summary
+    if newer := _find_displaced(failures, summary):
+        return replace(summary, worse_outage=_introduce(index, newer))
     worst = max(counted or _recent_outages(failures, summary), key=_harm, default=None)
     if worst is None or worst.id == summary.incident or not _is_worse(worst, summary):
         return _with_other_downtime(summary, failures)
     return replace(summary, worse_outage=_introduce(index, worst))
+
+
+def _find_displaced(failures: Sequence[AssessedIncident], summary: Summary) -> AssessedIncident | None:
+    """Return the newest incident of its tier if that gave way to the leading one. An ongoing one is listed anyway."""
+    lead = next((incident for incident in failures if incident.id == summary.incident), None)
+    if lead is None or not (lead.tier is Tier.RECENT_HARM or (lead.tier is Tier.OTHER_FAILURE and lead.is_outage)):
+        return None
+    past = (other for other in failures if other.tier is lead.tier and not other.ongoing)
+    return first_ranked([other for other in past if counted_at_us(other, 0) > counted_at_us(lead, FOREVER_US)])
 
 
 def _recent_outages(failures: Sequence[AssessedIncident], summary: Summary) -> list[AssessedIncident]:
@@ -88,7 +101,8 @@ def _introduce(index: CaseIndex, outage: AssessedIncident) -> str:
     clause = in_mid_sentence(_title(index, outage), index.nodes)
     at = outage.at
     when = f" on {date_words(at, index.clock)} at about {time_words(at, index.clock)}" if at else ""
-    return f"In a separate outage{when} (impact: {outage.rating.level}), {clause}."
+    kind = "outage" if outage.is_outage else "incident"
+    return f"In a separate {kind}{when} (impact: {outage.rating.level}), {clause}."
 
 
 def _write_overview(index: CaseIndex, failures: Sequence[AssessedIncident]) -> Overview:
@@ -156,7 +170,7 @@ def _title(index: CaseIndex, incident: AssessedIncident) -> str:
     """Return the name of a row. It adds what kept the guests down, or what persists after the main failure."""
     view = incident.view
     is_web_down = view.head in incident.ongoing and interrupts_web_interface(view.head)
-    failure = describe(view.group, index, is_state=is_web_down or not incident.is_outage)
+    failure = describe(view.group, index, is_state=is_web_down or (bool(incident.ongoing) and not incident.is_outage))
     graver = describe(incident.graver_effects, index) if incident.graver_effects else ""
     if remaining := _remaining_failure(index, incident) or graver:
         failure = f"{failure}, and {in_mid_sentence(remaining, index.nodes)}"
@@ -219,7 +233,8 @@ def count_outages_in_headline(
     outages = _dated_outages(incidents)
     is_countable = _count_periods(outages) == sum(incident.is_outage for incident in incidents) > 1
     is_grave = lead.rating.level is ImpactLevel.CRITICAL or any(row.data_age_s for row in lead.impact)
-    if not is_countable or not _is_most_recent(lead, outages) or index.ongoing or is_grave:
+    is_anything_new_ongoing = bool(index.ongoing - findings_of_known_problems(incidents))
+    if not is_countable or not _is_most_recent(lead, outages) or is_anything_new_ongoing or is_grave:
         return None
     span_us = lead.start_us - outages[0].start_us
     # A single earlier outage of another kind is no pattern, and the list of other incidents has it.
@@ -246,7 +261,8 @@ def _is_most_recent(lead: AssessedIncident, outages: Sequence[AssessedIncident])
 
 def count_times(repeats: Sequence[AssessedIncident]) -> str:
     """Return how often an incident happened, such as `3 times`, or nothing if it happened once."""
-    count = len({incident.at for incident in repeats})
+    starts = (period.start for incident in repeats for period in incident.relapses[1:])
+    count = len({*(incident.at for incident in repeats), *starts})
     if count < 2:
         return ""
     # The limit applies to a rule, so the omitted occurrences may have been on other nodes.

@@ -6,13 +6,14 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
+from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.failures import (
     REQUIREMENT_RULE,
     is_failed_start,
     role_of_requirement,
 )
 from pveforensics.incidents.gravity import gravity_of
-from pveforensics.incidents.impact.impact_level import find_threats_to_data
+from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S, find_threats_to_data, outage_rows
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure
 from pveforensics.incidents.linking.grouping import daemon_family
 from pveforensics.incidents.linking.links import HA_CLASSES
@@ -31,6 +32,8 @@ from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, g
 from pveforensics.summary.quotes import quote_log
 from pveforensics.timebase import SECOND, Instant
 
+_STANDS_OUT = 3
+"""A guest that was out this many times as long as any other is not summed up with them."""
 _OLD_DATA_S = 3600
 """From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
 
@@ -99,6 +102,9 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[H
     # The story says why a guest stays down.
     described = [replace(row, stays_down="") if row.ongoing else row for row in rows]
     stated = stated_by_rows(next(iter(group_by_outcome(rows)), ()))
+    if worst := list(_worst_guest(rows)):
+        yield from worst
+        return
     for most_names in (3, 1):
         for sentence in describe_impact(described, most_names)[:1]:
             yield remark(sentence, stated)
@@ -108,6 +114,25 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[H
     if rows and is_slightly_old:
         source = "an older replica" if len(rows) == 1 else "older replicas"
         yield remark(f"{list_guests(row.guest for row in rows)} restarted from {source}.")
+
+
+def remarks_on_long_outage(incident: AssessedIncident) -> list[HeadlinePart]:
+    """Return the sentences on a guest whose long outage stands out. Unless it is named, that outweighs the reason."""
+    is_long = any(row.affected_s >= LONG_OUTAGE_S for row in incident.impact)
+    return list(_worst_guest(incident.impact)) if is_long and not incident.view.head.is_about("guest") else []
+
+
+def _worst_guest(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
+    """Yield the one guest that was out far longer than all others, if every outage is over and cost no data."""
+    known = sorted((row for row in rows if row.has_known_effect), key=lambda row: row.affected_s, reverse=True)
+    if len(known) < 2 or known != outage_rows(known) or not all(row.end and row.duration_s for row in known):
+        return
+    worst, second, *_ = known
+    if worst.affected_s >= _STANDS_OUT * second.affected_s and not any(map(is_grave, known)):
+        state = "down" if worst.effect == "down" else "unavailable"
+        clause = f"{list_guests([worst.guest])} was {state} for {duration_of(worst)}"
+        yield remark(f"{clause}, the longest of {len(known):,} guests.")
+        yield remark(f"{clause}.")
 
 
 def downtime_in_brief(incident: AssessedIncident) -> Iterator[HeadlinePart]:

@@ -51,6 +51,7 @@ from pveforensics.summary.headline_parts import (
     count_headline_words,
     first_that_fits,
 )
+from pveforensics.summary.known_problems import NOTHING_NEW, state_known_problem
 from pveforensics.summary.planned_stops import (
     describe_planned_stops,
     find_planned_stops,
@@ -118,6 +119,29 @@ def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequen
         or _nothing_checked(index)
         or _healthy_logs(index, times)
     )
+
+
+def open_with_known_problem(index: CaseIndex, times: TimePhrases, problem: AssessedIncident) -> Opening:
+    """Return that nothing new has failed, with the planned work of the last day and the worst known problem."""
+    doubt = _network_restart(index, times) or _unconfirmed_uplink(index)
+    if doubt := doubt or (None if problem.absent_nodes else _unreachable_nodes(index)):
+        return doubt
+    statements = list(state_known_problem(index, problem))
+    if has_new_error(index):
+        return Opening.about(problem, first_that_fits(statements, MOST_WORDS))
+    prefaces = [NOTHING_NEW]
+    if stops := _recent_planned_round(index):
+        prefaces.insert(0, NOTHING_NEW.followed_by(f"{_name_planned_work(index, stops)} "))
+    options = [preface + statement for preface in prefaces for statement in statements]
+    return Opening.about(problem, first_that_fits(options, MOST_WORDS))
+
+
+def has_new_error(index: CaseIndex) -> bool:
+    """Return whether an unrecognized error or an unexplained restart of the last day may be a new failure."""
+    day_ago_us = index.end.us - DAY if index.end else 0
+    times = [error.at for error in index.case.unresolved_errors]
+    times += (restart.end for restart in filter(_is_unexplained_restart, index.case.findings))
+    return any(at is None or at.us > day_ago_us for at in times)
 
 
 def admit_accepted_failures(opening: Opening) -> Opening:
@@ -252,7 +276,7 @@ def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[Assess
     is_in_doubt = bool(index.case.unresolved_errors) or any(map(_is_unexplained_restart, index.case.findings))
     if index.end is None or is_in_doubt or any(incident.has_failed for incident in incidents):
         return alone
-    stops = [stop for stop in _last_planned_round(index) if index.end.us - start_us(stop) <= DAY]
+    stops = _recent_planned_round(index)
     work = f" {_name_planned_work(index, stops)}" if stops else ""
     for preface, named in ((f".{work} ", stops), (". ", [])):
         begin = (_NOTHING_FAILED, Phrase(preface))
@@ -297,6 +321,10 @@ def _is_power_off(stop: Finding) -> bool:
 
 def _last_planned_round(index: CaseIndex) -> list[Finding]:
     return last_round([stop for stop in index.case.findings if stop.class_ == "planned_shutdown" and stop.start])
+
+
+def _recent_planned_round(index: CaseIndex) -> list[Finding]:
+    return [stop for stop in _last_planned_round(index) if index.end and index.end.us - start_us(stop) <= DAY]
 
 
 def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:

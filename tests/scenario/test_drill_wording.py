@@ -45,7 +45,7 @@ EFFECTS = (
     Wording("the management of the node", "nftables-without-web-port"),
     Wording("cluster management", "scheduler-stopped", ("nftables-without-web-port",)),
     Wording("happened repeatedly", "open-vswitch-in-userspace", ("link-flaps-then-stays-down",)),
-    Wording("This happened 2 times", "corosync-switch-rebooted"),
+    Wording("twice between", "corosync-switch-rebooted"),
 )
 RECOVERIES = (
     Wording("Now: Nothing. The logs show the recovery.", "power-cut"),

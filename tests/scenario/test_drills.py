@@ -1,7 +1,7 @@
 """Outages and healthy setups from the lab. `fixtures/drills/README.md` says how they were recorded."""
 
 import pytest
-from case_facts import leading_impact, leading_incident, time_of_day
+from case_facts import leading_impact, leading_incident, leading_rows, time_of_day
 from drill_recordings import DrillFacts, drill_case, drill_names, first_screen, read_drill
 from invariants import find_contradictions
 
@@ -106,7 +106,8 @@ def test_the_key_rows_of_a_fence_leave_out_the_quorum_losses_that_passed():
 def test_a_fence_of_one_node_is_no_repeat_of_a_failed_switch():
     case = drill_case("corosync-switch-rebooted")
     (row,) = (row for row in case.summary.overview.rows if case.summary.incident in row.incidents)
-    assert len(row.incidents) == 2
+    resets = [row.subject for row in leading_rows(case) if row.subject.startswith("node:")]
+    assert (row.incidents, sorted(resets)) == ((case.summary.incident,), ["node:pve1"] * 2 + ["node:pve2"] * 2)
 
 
 def test_nodes_that_were_stopped_one_after_another_do_not_share_one_time():

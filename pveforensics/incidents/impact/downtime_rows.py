@@ -12,7 +12,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime import row_of_outages
 from pveforensics.incidents.impact.exposed_guests import NodeOutage, find_node_outages
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
-from pveforensics.incidents.impact.impact_rows import complete_row, row_of_findings
+from pveforensics.incidents.impact.impact_rows import complete_row, find_periods, row_of_findings
 from pveforensics.model import Case, DowntimeRow, Evidence, Finding, GuestOutage, GuestState, ImpactRow
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
@@ -52,8 +52,9 @@ def add_downtimes(case: Case) -> Case:
 
 
 def _with_hidden_outage(index: CaseIndex, row: ImpactRow) -> Iterator[ImpactRow]:
-    """Yield a row of the impact table, and the hang or loss of network that its lost data has displaced there."""
-    yield row
+    """Yield each period of a row of the impact table, and the hang or lost network that its lost data has displaced."""
+    periods = find_periods(index, row, index.failures_in(row.incident, row.guest)) if row.outage_count > 1 else []
+    yield from [complete_row(index, replace(period, duration_s=None)) for period in periods] or [row]
     failures = index.failures_in(row.incident, row.guest) if row.effect == "data_lost" else ()
     if others := [failure for failure in failures if failure.impact.effect in _UNAVAILABLE]:
         yield complete_row(index, row_of_findings(index, row.incident, row.guest, others))

@@ -22,7 +22,7 @@ from pveforensics.incidents.impact.guest_surroundings import (
 )
 from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.incidents.impact.last_backups import backups_by_guest, last_backups, lasting_losses
-from pveforensics.incidents.requested_stops import RequestedStops
+from pveforensics.incidents.requested_stops import RequestedStops, with_moves_back
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     Case,
@@ -153,7 +153,8 @@ class _OutageFinder:
 
     def find_all(self) -> tuple[GuestOutage, ...]:
         """Return the downtimes of all guests."""
-        return tuple(outage for guest in sorted(self._index.guests) for outage in self._of_guest(guest))
+        downtimes = [outage for guest in sorted(self._index.guests) for outage in self._of_guest(guest)]
+        return tuple(with_moves_back(downtimes))
 
     def _of_guest(self, guest: str) -> Iterator[GuestOutage]:
         """Yield every downtime of a guest in order of time, including those that are planned or in no incident."""

@@ -1,6 +1,6 @@
 """The impact table: one row for each guest and incident."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from msgspec.structs import replace
 
@@ -14,6 +14,7 @@ from pveforensics.incidents.impact.disk_losses import DiskLoss
 from pveforensics.incidents.impact.downtime import row_of_outages
 from pveforensics.incidents.impact.exposed_guests import rows_of_exposed_guests
 from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS, find_state_of_guest
+from pveforensics.incidents.impact.repeated_effects import separate_periods, sum_periods
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import (
     LAPSED_AT,
@@ -189,6 +190,8 @@ def _row_of_named_guest(
     of a disk, or else from a planned `stop` during the incident after which the guest was not started again.
     """
     row = row_of_findings(index, view.incident.id, guest, findings)
+    if periods := find_periods(index, row, findings):
+        return sum_periods(periods)
     if row.effect == "data_lost":
         return _with_age_of_replica(row, findings)
     if row.effect == "unknown":
@@ -210,6 +213,17 @@ def _through_stop(index: CaseIndex, row: ImpactRow) -> ImpactRow:
     if stop is None or stop.start != row.end or stop.fields.get("start_basis") == "node_end":
         return row
     return _until_restart(row, stop.end)
+
+
+def find_periods(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding]) -> list[ImpactRow]:
+    """Return a row for each period in which a running guest had the effect of a row, if several reports show it."""
+    if row.disk_access:
+        parts = [_with_disk_losses(index, row, [loss]) for loss in index.disk_losses(row.guest, findings)]
+    else:
+        alike = (finding for finding in findings if finding.impact.effect == row.effect in ("hung", "unreachable"))
+        parts = [row_of_findings(index, row.incident, row.guest, [finding]) for finding in alike]
+    is_any_undated = any(part.ongoing and part.start is None for part in parts)
+    return separate_periods(parts) if len(parts) > 1 and not is_any_undated else []
 
 
 def _with_disk_losses(index: CaseIndex, row: ImpactRow, losses: Sequence[DiskLoss]) -> ImpactRow:
@@ -291,7 +305,7 @@ def row_of_findings(index: CaseIndex, incident: str, guest: str, findings: Seque
 
     The row has times only if they apply to this guest: those of its own timeouts, or those of a logged finding.
     """
-    finding = min(findings, key=_worst_effect_first)
+    finding = min(findings, key=lambda finding: _worst_effect_first(finding, index.ongoing))
     effect = finding.impact.effect
     row = ImpactRow(
         guest=guest,
@@ -323,11 +337,12 @@ def _is_kept_down(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> 
     return is_down and any(is_current_failed_start(failure, index.record_of(guest).unstarted) for failure in findings)
 
 
-def _worst_effect_first(finding: Finding) -> tuple[int, bool, bool, bool]:
-    """Return a sort key. Among equal effects, a text counts first, then a failed start, then the guest's own time."""
+def _worst_effect_first(finding: Finding, ongoing: Collection[str]) -> tuple[int, ...]:
+    """Return a sort key. Among equal effects, a lasting cut counts first, then a text, then a failed start."""
     is_failed_start = finding.rule == "guest-start-failed"
     effect = _EFFECTS.index(finding.impact.effect)
-    return effect, not finding.impact.text, not is_failed_start, _gathers_guests_of_runs(finding)
+    is_still_cut_off = finding.impact.effect == "unreachable" and finding.id in ongoing
+    return effect, not is_still_cut_off, not finding.impact.text, not is_failed_start, _gathers_guests_of_runs(finding)
 
 
 def _gathers_guests_of_runs(finding: Finding) -> bool:

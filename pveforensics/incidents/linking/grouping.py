@@ -2,18 +2,17 @@
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cache, partial
 from itertools import pairwise, product
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.resources import are_unrelated
-from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, is_active_between, time_of_findings
-from pveforensics.incidents.linking.separation import join_findings
 from pveforensics.model import Criticality, Ending, Finding
 from pveforensics.model.dependencies import Dependencies
 from pveforensics.timebase import DAY, MINUTE, SECOND
@@ -31,19 +30,14 @@ NO_FAILURES = ("misconfiguration", "evidence_gap", "planned_shutdown")
 _MARGIN_US = MINUTE  # An informational finding can belong to an incident that is at most this far from it.
 
 
-def group_findings(
-    findings: Sequence[Finding],
-    pairs: Iterable[tuple[str, str]],
-    periods: CausePeriods,
-    dependencies: Dependencies,
-    continuations: Collection[tuple[str, str]],
-) -> list[list[Finding]]:
-    """Return the findings that `pairs` connect or that describe one failure as groups, each in order of time."""
+def pair_same_failures(
+    findings: Sequence[Finding], periods: CausePeriods, dependencies: Dependencies
+) -> Sequence[tuple[str, str]]:
+    """Return the pairs of IDs of findings that describe one failure."""
     failures = [
         each for each in findings if each.class_ not in NO_FAILURES and each.criticality is not Criticality.INFO
     ]
-    related = (
-        *pairs,
+    return (
         *_on_several_nodes(findings),
         *_same_storage(findings),
         *_undated_on_same_storage(findings),
@@ -56,7 +50,6 @@ def group_findings(
         *_of_sibling_daemons(failures),
         *_of_daemons_of_one_node(failures),
     )
-    return join_findings(findings, related, periods.outages, continuations)
 
 
 def _on_adjoining_lines(failures: Sequence[Finding], dependencies: Dependencies) -> Iterator[tuple[str, str]]:
@@ -301,3 +294,17 @@ def _bounds_failure(shutdown: Finding, failure: Finding) -> bool:
         return True
     edges = filter(None, (failure.start, failure.end))
     return any(start_us(shutdown) <= edge.us <= end_us(shutdown) + _MARGIN_US for edge in edges)
+
+
+def merge_groups(groups: Sequence[Sequence[Finding]], pairs: Iterable[tuple[str, str]]) -> list[list[Finding]]:
+    """Return the groups with those as one that a pair of IDs connects, each in order of time."""
+    places = {finding.id: place for place, group in enumerate(groups) for finding in group}
+    members = [[place] for place in range(len(groups))]
+    for pair in pairs:
+        smaller, larger = sorted((members[places[key]] for key in pair), key=len)
+        if smaller is not larger:
+            larger += smaller
+            for place in smaller:
+                members[place] = larger
+    merged = group_by_key((members[place][0], finding) for place, group in enumerate(groups) for finding in group)
+    return [sorted(group, key=time_order) for group in merged.values()]

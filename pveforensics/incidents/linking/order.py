@@ -22,7 +22,9 @@ TRIGGER_TEXT = 160  # A trigger quotes at most this many characters of its line.
 _SPANS = ((86_400, "day"), (3600, "hour"), (60, "minute"), (1, "second"))
 
 
-def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: Sequence[Link]) -> Incident:
+def make_incident(
+    group: Sequence[Finding], context: Sequence[Finding], links: Sequence[Link], during_repair: Sequence[str] = ()
+) -> Incident:
     """Return the incident of a group of findings, without its guests.
 
     `context` has the findings that merely overlap it, and `links` has the links within the group.
@@ -34,7 +36,8 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
     # Only a finding without a cause can be the root.
     uncaused = (name for name in by_id if name not in causes)
     consequences_of = {name: [by_id[effect] for effect in reach(name, effects) - {name}] for name in uncaused}
-    root = _choose_root_cause([by_id[name] for name in consequences_of], consequences_of)
+    before_repair = [name for name in consequences_of if name not in during_repair]
+    root = _choose_root_cause([by_id[name] for name in before_repair or consequences_of], consequences_of)
     order = _causal_order(group, causes, root)
     places = {finding.id: index for index, finding in enumerate(order)}
     start, end = time_of_findings(group)
@@ -47,6 +50,7 @@ def make_incident(group: Sequence[Finding], context: Sequence[Finding], links: S
         end=end,
         trigger=_trigger(root, [by_id[name] for name in effects.get(root.id, ())], consequences_of, by_id),
         head=choose_head(root.id, list(places), links, {each.id: each.criticality.rank for each in group}),
+        during_repair=tuple(during_repair),
     )
 
 

@@ -24,6 +24,7 @@ from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return
 from pveforensics.summary.stories.guests import GuestPart, StartSettings
+from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
 
 _LABELED_ROLES = (NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN)
@@ -144,8 +145,9 @@ class _Narration:
         restarts += aggravations[NarrativeRole.EFFECT]
         self._labeled += aggravations[NarrativeRole.CONTRIBUTING]
         # A trigger comes first even if its effect is dated by an earlier sign of life.
-        events = [*background.tell_trigger(incident)]
-        events += merge_by_time([*chain, effects, *consequences, self._tell_recovery(), restarts])
+        events = [*tell_failure_under_repair(index, incident), *background.tell_trigger(incident)]
+        relapses = list(tell_relapses(incident))
+        events += merge_by_time([*chain, effects, *consequences, relapses, self._tell_recovery(), restarts])
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
         afterward = (*background.tell_overwritten_data(incident), *background.tell_related(index, incident))
@@ -164,7 +166,8 @@ class _Narration:
             main += self._tell(self._incident.graver_effects)
         for obstacle in list(filter(role_of_requirement, view.findings))[:_MOST_OBSTACLES]:
             main += self._tell([obstacle])
-        if earlier := plot.find_earlier_fault(self._incident):
+        self._cover(view.failures_under_repair)
+        if not view.failures_under_repair and (earlier := plot.find_earlier_fault(self._incident)):
             group = plot.with_equals(view, earlier)
             self._cover(group)
             opening = [*self._general.tell_earlier(group), *opening]

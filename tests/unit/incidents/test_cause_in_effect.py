@@ -36,12 +36,16 @@ def are_joined(first, second, *others, states=()):
     return any({first.id, second.id} <= set(incident.findings) for incident in incidents)
 
 
+def are_linked(cause, effect, states=()):
+    incidents = order_incidents([cause, effect], History(Cluster(), states), PACK.consequences)
+    return any(incident.links for incident in incidents)
+
+
 @pytest.mark.parametrize(
     ("cause", "effect", "shared"),
     [
         ("storage-offline", "backup-task-failed", {"storages": ("nas",)}),
         ("guest-locked", "task-failed", {"guests": ("vm:1",)}),
-        ("lost-quorum", "start-without-quorum", {}),
         ("lost-quorum", "self-fence", {}),
         ("cluster-split", "storage-offline", {}),
         ("retransmits-never-arrive", "storage-offline", {}),
@@ -55,8 +59,9 @@ def test_a_recovered_cause_explains_nothing_later(cause, effect, shared):
 
 def test_a_quorum_loss_that_ended_in_a_reset_lasts_until_quorum_returns():
     lost, waiting = finding("lost-quorum", 0, 60, ending=Ending.INTERRUPTED), finding("start-without-quorum", 500)
-    assert are_joined(lost, waiting)
-    assert not are_joined(lost, waiting, states=(quorate_at(100),))
+    assert are_linked(lost, waiting)
+    assert not are_linked(lost, waiting, states=(quorate_at(100),))
+    assert not are_linked(finding("lost-quorum", 0, 100), waiting)
 
 
 def test_a_crash_stays_in_effect_for_a_guest_that_is_still_down():
@@ -74,7 +79,9 @@ def test_a_common_node_or_time_is_no_link():
 
 def test_a_setting_does_not_join_two_outages():
     setting = finding("two-nodes-without-qdevice", None)
-    old, new = (finding("lost-quorum", start, start + 60, causes=(Cause("configuration", 0.6),)) for start in (0, 900))
+    old, new = (
+        finding("lost-quorum", start, start + 60, causes=(Cause("configuration", 0.6),)) for start in (0, 90_000)
+    )
     assert not are_joined(old, new, setting)
     assert are_joined(setting, new, old)
 

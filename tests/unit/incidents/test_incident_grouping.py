@@ -172,7 +172,7 @@ def test_plugin_errors_on_two_nodes_are_one_incident_only_at_the_same_time(secon
 @pytest.mark.parametrize(("is_still_down", "count"), [(True, 1), (False, 2)])
 def test_a_setting_joins_its_effects_while_the_guest_stays_down(is_still_down, count):
     risk = finding("ha-without-another-node", guests=("vm:1",))
-    first, later = (finding("recovery-without-node", second, guests=("vm:1",)) for second in (0, 7200))
+    first, later = (finding("recovery-without-node", second, guests=("vm:1",)) for second in (0, 72_000))
     end = None if is_still_down else first.start.plus(60)
     down = Interval("guest:vm:1", "down", first.start, end)
     findings = (risk, replace(first, end=first.start), later)

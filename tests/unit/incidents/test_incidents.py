@@ -450,7 +450,7 @@ def test_the_whole_cluster_is_one_place():
 def test_grouping_counts_every_incident_once(failures):
     incidents = order_incidents(
         [
-            finding(class_, 5000 * place, 5000 * place + 10, nodes=(node,))
+            finding(class_, 50_000 * place, 50_000 * place + 10, nodes=(node,))
             for place, (class_, node) in enumerate(failures)
         ],
         NOTHING_HAPPENED,

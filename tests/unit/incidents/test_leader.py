@@ -47,7 +47,8 @@ HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("
     [
         pytest.param(HUNG_GUEST, LAST_NIGHT, False, id="a guest that is out now"),
         pytest.param(LAST_NIGHT, OLD_JOB, True, id="a failure of weeks hides no outage"),
-        pytest.param(FAILED_BACKUP, LAST_NIGHT, False, id="a newer failure that cost a backup"),
+        pytest.param(LAST_NIGHT, FAILED_BACKUP, False, id="a backup gives way to a node of the same day"),
+        pytest.param(FAILED_BACKUP, LAST_WEEK, False, id="but not to one of an earlier day"),
         pytest.param(LAST_NIGHT, failed_task(NOW - HOUR_S), False, id="a newer failure that cost nothing"),
         pytest.param(LAST_WEEK, failed_task(NOW - HOUR_S), False, id="that failure after an outage of the last week"),
         pytest.param(failed_task(NOW - HOUR_S), LAST_MONTH, False, id="that failure after an older outage"),
@@ -58,7 +59,7 @@ HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("
         pytest.param(stop(NOW - HOUR_S), LAST_NIGHT, False, id="a stop after the last failure"),
         pytest.param(LAST_NIGHT, stop(NOW - 9 * HOUR_S), True, id="a stop before it"),
         pytest.param(NEW_JOB, stop(NOW - HOUR_S), True, id="a stop during an ongoing failure"),
-        pytest.param(stop(NOW - HOUR_S), OLD_JOB, True, id="a stop during long-standing trouble"),
+        pytest.param(stop(NOW - HOUR_S), OLD_JOB, True, id="a stop during a known problem"),
     ],
 )
 def test_what_leads(leader, other, is_other_listed):
@@ -68,8 +69,8 @@ def test_what_leads(leader, other, is_other_listed):
     assert [problem.findings for problem in summary.other_problems] == [(other.id,)] * is_other_listed
 
 
-@pytest.mark.parametrize(("delay_s", "leads"), [(60, True), (-10, True), (-2 * DAY_S, False)])
-def test_an_ongoing_failure_leads_unless_a_recovered_outage_is_clearly_newer(delay_s, leads):
+@pytest.mark.parametrize(("delay_s", "leads"), [(180, True), (60, False), (-2 * DAY_S, False)])
+def test_an_ongoing_failure_counts_by_its_start_and_a_recovered_outage_by_its_end(delay_s, leads):
     recovered = reset(start=NOW - 600, end=NOW - 480, criticality=Criticality.CATASTROPHIC)
     ongoing = failure("beta", NOW - 600 + delay_s, None, "replication_failure", course=Course.FAULT, guests=("vm:101",))
     assert weeks(recovered, ongoing).summary.findings[0] == (ongoing if leads else recovered).id
@@ -146,9 +147,24 @@ def test_the_status_below_the_headline_is_that_of_its_incident():
     assert "ongoing" not in screen.lower()
 
 
-def test_a_failed_backup_that_leads_does_not_hide_the_outage_of_that_night():
+def test_the_first_screen_names_the_newer_incident_that_gave_way():
     case = weeks(FAILED_BACKUP, LAST_NIGHT)
-    assert LAST_NIGHT.headline.says in case.summary.worse_outage
-    assert LAST_NIGHT.headline.says in " ".join(
-        " ".join(answer_sections(read_report(make_document(case)), 100).opening).split()
-    )
+    opening = answer_sections(read_report(make_document(case)), 100).opening
+    assert FAILED_BACKUP.headline.says in " ".join(" ".join(opening).split())
+
+
+@pytest.mark.parametrize(("earlier_s", "gives_way"), [(900, False), (1000, True)])
+def test_an_outage_gives_way_to_ten_times_as_much_downtime(earlier_s, gives_way):
+    start = NOW - 9 * HOUR_S
+    earlier = reset("beta", start, start + earlier_s)
+    guests = downtime("vm:101", start, start + earlier_s, node_before="beta")
+    guests += downtime("vm:100", NOW - 8 * HOUR_S, NOW - 8 * HOUR_S + 100)
+    summary = weeks(earlier, LAST_NIGHT, intervals=guests).summary
+    assert summary.findings[0] == (earlier if gives_way else LAST_NIGHT).id
+
+
+def test_an_old_leader_has_its_age_and_a_repeated_one_the_first_date():
+    summary = weeks(LAST_MONTH, LAST_WEEK, failed_task(NOW - HOUR_S)).summary
+    assert missing_from(summary.since_then, "5 days", "1 other") == []
+    assert [incident.head for incident in summary.incidents if "16 Mar" in incident.earlier] == [LAST_WEEK.id]
+    assert weeks(LAST_NIGHT).summary.since_then == ""

@@ -163,10 +163,10 @@ def test_recent_changes_are_real_changes_before_the_incident():
     assert missing_from(text, "02:01:40", "candidate") == []
 
 
-def test_the_last_of_repeated_incidents_leads_and_all_have_a_timeline():
+def test_a_relapse_is_counted_and_has_its_rows_in_the_timeline():
     case = account(finding(), finding(start=2400, end=2460))
-    assert case.summary.at == at(2400)
-    assert "2 times" in case.summary.headline
+    assert case.summary.at == at(600)
+    assert "twice" in case.summary.headline
     assert [row.at for row in case.story] == [at(600), at(660), at(2400), at(2460)]
     assert {row.incident for row in case.story} == {each.incident for each in case.summary.incidents}
 

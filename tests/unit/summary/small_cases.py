@@ -4,6 +4,7 @@ from itertools import pairwise
 
 from msgspec.structs import replace
 
+from pveforensics.common.span_index import span_of_times
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.impact.guest_outages import add_guest_outages
 from pveforensics.incidents.linking import order_incidents
@@ -127,6 +128,7 @@ def account(*findings, intervals=(), nodes=(), changes=(), paths=(), **keys):
     path = CausalPath(
         ("network_failure",), ("quorum_loss", "fencing"), "any", "it follows", within=300, after_recovery=300
     )
+    logs = span_of_times(*(edge for info in infos for period in info.coverage for edge in period))
     case = Case(
         version="",
         rules_sha256="",
@@ -140,7 +142,7 @@ def account(*findings, intervals=(), nodes=(), changes=(), paths=(), **keys):
             if each.in_bundle
         ),
         findings=findings,
-        incidents=order_incidents(findings, history, (path, *paths)),
+        incidents=order_incidents(findings, history, (path, *paths), logs=logs),
     )
     return add_summary(add_state_at_end(add_guest_outages(mark_stored_starts(replace(case, **keys)))))
 

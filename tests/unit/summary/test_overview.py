@@ -53,7 +53,7 @@ def test_the_texts_list_the_outages(output):
         ((24, 197, 370), "Each began on a Sunday."),
         ((21.9, 70.1, 94), "Each began at about 00:00."),
         ((24, 192), ""),
-        ((24, 25, 26), ""),
+        ((24, 37, 50), ""),
         ((24, 53, 130), ""),
     ],
 )
@@ -80,7 +80,7 @@ def test_one_outage_or_two_views_of_one_have_no_overview():
 
 def test_what_is_ongoing_comes_first_and_keeps_the_headline():
     keys = {"class_": "network_failure", "guests": ("vm:100",), "impact": GuestEffect("unreachable")}
-    cut = finding("beta", 5 * DAY_S, None, criticality=Criticality.LOW, **keys)
+    cut = finding("beta", 15 * DAY_S, None, criticality=Criticality.LOW, **keys)
     summary = weeks(*resets(DAY_S, 20 * DAY_S), cut).summary
     assert [row.status for row in summary.overview.rows] == ["ongoing", "recovered"]
     assert summary.findings[0] == cut.id
@@ -114,21 +114,21 @@ def test_planned_work_leads_only_over_a_failed_task_that_is_old(failed_on, headl
 
 
 @pytest.mark.parametrize(("day", "is_risk_leading"), [(1, True), (20, False)])
-def test_a_serious_risk_leads_only_over_a_minor_outage_that_is_old(day, is_risk_leading):
+def test_a_serious_risk_leads_only_over_a_minor_failure_that_is_old(day, is_risk_leading):
     keys = {"class_": "ha_replication_mismatch", "course": Course.FAULT, "headline": Headline(says="has no replica")}
     risk = finding("beta", None, None, **keys)
     start = day * DAY_S
-    case = weeks(*resets(start), risk, intervals=downtime("vm:100", start, start + 80))
+    case = weeks(finding(start=start, end=start, **FAILED_BACKUP), risk)
     assert (case.summary.findings == (risk.id,)) == is_risk_leading
     text = " ".join(terminal_summary(make_document(case)).split())
-    assert ("Impact: none. This is a risk, not a failure. Risk: high." in text) == is_risk_leading
+    assert ("This is a risk, not a failure." in text) == is_risk_leading
 
 
-def test_a_worse_outage_of_the_same_day_is_named_below_the_headline():
+def test_a_worse_outage_of_the_same_day_leads_and_the_newer_one_is_named():
     guest = downtime("vm:104", 600, 4 * 3600, node_before="beta")
     case = weeks(reset("beta", 600, 4 * 3600), *resets(6 * 3600), intervals=guest)
-    assert case.summary.headline.startswith("alpha was reset")
-    assert "(impact: major), beta was reset" in case.summary.worse_outage
+    assert case.summary.headline.startswith("beta was reset")
+    assert "alpha was reset" in case.summary.worse_outage
 
 
 @pytest.mark.parametrize("second_start", [800, 2000])

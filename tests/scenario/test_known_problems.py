@@ -1,4 +1,4 @@
-"""Trouble that is older than a week gets one line, and decides neither the headline nor the displayed status."""
+"""A known problem gets one line, and decides neither the headline nor the displayed status."""
 
 from datetime import UTC, datetime, timedelta
 from functools import cache
@@ -11,7 +11,8 @@ from pve import case_on_disk
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.case.document import make_document
-from pveforensics.incidents.assess import assess_case
+from pveforensics.common.span_index import span_of_times
+from pveforensics.incidents.linking import order_incidents
 from pveforensics.model import FailureHarm, RuleTraits
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
@@ -89,8 +90,8 @@ def test_another_guest_that_fails_since_last_night_is_news():
     assert (main_failure(case).guests, leading_incident(case).long_standing) == (("vm:141",), False)
 
 
-@pytest.mark.parametrize("nights", [range(5), range(3, 11), [0, 10]], ids=["young", "stopped", "twice"])
-def test_trouble_is_long_standing_only_if_it_is_old_and_unbroken(nights):
+@pytest.mark.parametrize("nights", [range(1), range(3, 11), [0, 10]], ids=["young", "stopped", "twice"])
+def test_a_problem_is_known_only_if_it_is_old_and_unbroken(nights):
     incidents = analyze(*failed_backups(nights)).summary.incidents
     assert {incident.long_standing for incident in incidents} == {False}
 
@@ -98,7 +99,9 @@ def test_trouble_is_long_standing_only_if_it_is_old_and_unbroken(nights):
 def test_a_danger_to_data_is_never_played_down():
     case = analyze(*failed_backups(range(10)))
     grave = tuple(replace(finding, traits=RuleTraits(FailureHarm.OVERWRITES_DATA)) for finding in case.findings)
-    assert {incident.long_standing for incident in assess_case(replace(case, findings=grave)).incidents} == {None}
+    logs = span_of_times(*case.nodes[0].coverage[0])
+    for findings, is_known in ((case.findings, True), (grave, False)):
+        assert [each.long_standing for each in order_incidents(findings, case.history, (), logs=logs)] == [is_known]
 
 
 @pytest.mark.parametrize("was_share_offline", [True, False])

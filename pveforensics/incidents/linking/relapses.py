@@ -1,0 +1,111 @@
+"""Finds the relapses: the same subject fails in the same way soon after its recovery, and has no other cause."""
+
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.subjects import aspects_of
+from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.gravity import gravity_of
+from pveforensics.incidents.linking.links import reach_all
+from pveforensics.incidents.reported_outages import ReportedOutages
+from pveforensics.model import LIKELY, Finding, Link
+from pveforensics.model.outages import Depth
+from pveforensics.outages.fold import RELAPSE_WINDOW_US
+from pveforensics.outages.known_problems import error_of
+from pveforensics.timebase import Meaning
+
+
+class _EstablishedCause(NamedTuple):
+    """What is established about the cause of a failure. An empty set is unknown, and so contradicts nothing."""
+
+    errors: set[str]
+    classes: set[str]
+    things: set[str]
+    weighed: set[str]
+
+    def contradicts(self, other: "_EstablishedCause") -> bool:
+        """Return whether two failures are known to have different causes."""
+        return any(ours and theirs and ours.isdisjoint(theirs) for ours, theirs in zip(self, other, strict=True))
+
+
+class _DatedMainFailure(NamedTuple):
+    start_us: int
+    end_us: int
+    finding: str
+    cause: _EstablishedCause
+
+
+def pair_relapses(
+    groups: Iterable[Sequence[Finding]], links: Iterable[Link], reported: ReportedOutages, collected_us: int | None
+) -> Iterator[tuple[str, str]]:
+    """Yield pairs of IDs that join the groups whose main failures are periods of one outage."""
+    causes_of = group_by_key((link.effect, link.cause) for link in links)
+    keyed = (entry for group in groups for entry in _occurrences_in(group, causes_of, reported, collected_us))
+    for alike in group_by_key(keyed).values():
+        latest, *others = sorted(alike, key=lambda occurrence: occurrence.start_us)
+        for later in others:
+            if later.start_us - latest.end_us > RELAPSE_WINDOW_US or later.cause.contradicts(latest.cause):
+                latest = later
+                continue
+            yield latest.finding, later.finding
+            # A period whose cause is unknown must not bridge two that have different ones.
+            cause = _EstablishedCause(*(new or old for new, old in zip(later.cause, latest.cause, strict=True)))
+            latest = later._replace(end_us=max(latest.end_us, later.end_us), cause=cause)
+
+
+def way_of_failing(failure: Finding, reported: ReportedOutages) -> Hashable:
+    """Return a key that is equal if the same subject failed in the same way, whichever rule reports an outage."""
+    depth = reported.depth_of(failure)
+    is_of_guests = failure.is_about("node") and depth in (None, Depth.GUEST, Depth.JOB, Depth.LOCK)
+    subject = (failure.subject or failure.nodes, failure.guests if is_of_guests else (), aspects_of(failure))
+    if depth is None:
+        return subject, failure.rule
+    return subject, failure.class_, depth, failure.impact.effect if depth is Depth.GUEST else ""
+
+
+def _occurrences_in(
+    group: Sequence[Finding],
+    causes_of: Mapping[str, Sequence[str]],
+    reported: ReportedOutages,
+    collected_us: int | None,
+) -> Iterator[tuple[Hashable, _DatedMainFailure]]:
+    main = _main_failures(group, reported)
+    ids = {failure.id for failure in main}
+    ancestors = reach_all(ids, causes_of) - ids
+    roots = [finding for finding in group if finding.id in ancestors and not causes_of.get(finding.id)]
+    if any(root.class_ == "planned_shutdown" for root in roots):
+        return  # Each shutdown is a cause of its own.
+    cause = _establish_cause(main, [root for root in roots if is_failure(root) and root.class_ != "quorum_loss"])
+    for failure in main:
+        key = way_of_failing(failure, reported)
+        if failure.start is not None:
+            yield key, _DatedMainFailure(start_us(failure), _over_us(failure), failure.id, cause)
+        elif failure.end is None and collected_us is not None and reported.depth_of(failure) is not None:
+            yield key, _DatedMainFailure(collected_us, collected_us, failure.id, cause)
+
+
+def _main_failures(group: Sequence[Finding], reported: ReportedOutages) -> list[Finding]:
+    """Return the failures that stopped the most, or else those of the most serious kind."""
+    by_depth = group_by_key((reported.depth_of(failure), failure) for failure in filter(is_failure, group))
+    if depths := [depth for depth in by_depth if depth is not None]:
+        return by_depth[min(depths)]
+    worst = max(by_depth[None], key=gravity_of, default=None)
+    return [failure for failure in by_depth[None] if worst and failure.rule == worst.rule]
+
+
+def _establish_cause(main: Sequence[Finding], roots: Sequence[Finding]) -> _EstablishedCause:
+    weighed = {cause.cause for failure in main for cause in failure.causes if cause.confidence >= LIKELY}
+    return _EstablishedCause(
+        errors=set(filter(None, map(error_of, main))),
+        classes={root.class_ for root in roots},
+        things={root.subject for root in roots if not root.is_about("node")},
+        weighed=weighed - {"unknown"},
+    )
+
+
+def _over_us(failure: Finding) -> int:
+    """Return when a failure was over. Command output may show that only days later."""
+    proof = failure.recovered_by
+    return proof.us if proof and proof.meaning is not Meaning.OUTPUT and failure.guests else end_us(failure)

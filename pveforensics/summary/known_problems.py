@@ -1,0 +1,97 @@
+"""Words each known problem in one line, and keeps it out of the first steps of a newer incident."""
+
+from collections.abc import Collection, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.incidents.failures import is_failed_start, nodes_of
+from pveforensics.incidents.impact.impact_level import interrupts_backups
+from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import AdvisedStep, Course, Finding, Phrase
+from pveforensics.model.wording import date_words, list_nodes, local_time, name_guests
+from pveforensics.summary.clauses import as_sentence, describe, write_clause
+from pveforensics.summary.headline import write_headline
+from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, first_that_fits
+from pveforensics.summary.times import TimePhrases
+from pveforensics.timebase import Instant
+
+NOTHING_NEW = HeadlinePart((Phrase("Nothing new has failed.", strong=True), Phrase(" ")))
+
+
+def write_own_headline(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart:
+    """Return the headline of an incident, or the one line of a known problem."""
+    if not incident.long_standing:
+        return write_headline(logs, incident, times)
+    return first_that_fits(list(state_known_problem(logs, incident)), MOST_WORDS)
+
+
+def state_known_problem(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
+    """Yield one sentence with the start of a known problem and its harm, and then one without the harm."""
+    view = incident.view
+    since = incident.at or view.start
+    clause = _date_problem(logs, incident, since) if since else describe(view.group, logs)
+    # A rule can have the node in the subject of its sentence, which then covers only one.
+    alike = [failure for failure in view.problems if failure.rule == view.head.rule and not failure.guests]
+    if elsewhere := set(nodes_of(alike)).difference(nodes_of(view.group)):
+        clause += f" (also on {list_nodes(elsewhere)})"
+    for ending in (_describe_harm(logs, incident), ""):
+        yield HeadlinePart((Phrase(as_sentence(clause + ending)),))
+
+
+def _date_problem(logs: LogContext, incident: AssessedIncident, start: Instant) -> str:
+    group = incident.view.group
+    date = date_words(start, logs.clock)
+    since = f"since at least {date}" if start.meaning.is_latest else f"since {date}"
+    starts = [period.start for period in incident.relapses] or _starts_of_events(group)
+    days = len({local_time(moment, logs.clock).date() for moment in starts})
+    if days > 1:
+        return f"{describe(group, logs)} on {days} days since {date}"
+    if lasting := write_clause(group, "perfect", logs):
+        return f"{lasting} {since}"
+    return f"{describe(group, logs)}, without a recovery {since}"
+
+
+def _starts_of_events(group: Sequence[Finding]) -> list[Instant]:
+    events = [failure for failure in group if failure.course is Course.EVENT]
+    matched = (match.first.start for event in events for match in event.facts)
+    return list(filter(None, (*matched, *(event.start for event in events))))
+
+
+def _describe_harm(logs: LogContext, incident: AssessedIncident) -> str:
+    head = incident.view.head
+    if incident.storages_without_guests:
+        return ", but holds no guest disks"
+    if is_failed_start(head) and incident.cause.reason:
+        return f"{incident.cause.reason.conjunction} {name_guests(incident.cause.reason.clause)}"
+    if head.jobs:
+        return _describe_replica(incident)
+    if head.rule == "scheduled-backup-not-run" and (age := _field_of([head], "age")):
+        return f", so the last good backup is {age} old"
+    if head.course is not Course.EVENT or len(incident.impact) != 1 or not interrupts_backups(head):
+        return ""
+    last_backup = incident.impact[0].last_backup
+    if last_backup is None:
+        return ", with no earlier success logged"
+    return f", after a last success on {date_words(last_backup, logs.clock)}"
+
+
+def _describe_replica(incident: AssessedIncident) -> str:
+    age = _field_of(incident.view.findings, "age")
+    states = ("has diverged" if incident.has_diverged_replica else "", f"is {age} old" if age else "")
+    return f", and the replica {' and '.join(filter(None, states))}" if any(states) else ""
+
+
+def _field_of(findings: Sequence[Finding], name: str) -> str:
+    values = (match.first.fields.get(name) for finding in findings for match in finding.facts)
+    return next(filter(None, values), "")
+
+
+def defer_steps(steps: Sequence[AdvisedStep], findings: Collection[str]) -> tuple[AdvisedStep, ...]:
+    """Return the steps with those that concern only these findings moved off the first screen."""
+
+    def deferred(step: AdvisedStep) -> AdvisedStep:
+        is_only_about_them = bool(step.findings) and all(key in findings for key in step.findings)
+        return replace(step, immediate=False) if is_only_about_them and not step.repair else step
+
+    return tuple(sorted(map(deferred, steps), key=lambda step: not step.immediate))

@@ -1,0 +1,44 @@
+"""Tells what went wrong after the first failure: it came back, or its repair broke more."""
+
+from collections.abc import Iterator
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model.action_wording import name_attempt
+from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
+from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.times import opening_time, sentence_time
+
+_MOST_LISTED = 3
+
+
+def tell_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield the failure on which people were working when they caused the main one."""
+    group = incident.view.failures_under_repair
+    if group and (at := group[0].start):
+        clause = in_mid_sentence(describe(group, logs), logs.nodes)
+        topic = NarrativeTopic.EXPLANATION if incident.ongoing else NarrativeTopic.FAILURE
+        text = as_sentence(f"{opening_time(at)}, {clause}")
+        yield Statement(NarrativeRole.TRIGGER, text, lines_of(group), at=at, topic=topic)
+
+
+def tell_relapses(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield when the main failure came back, and which repairs had not held."""
+    later = incident.relapses[1:]
+    if not later or incident.long_standing:
+        return
+    when = join_names([sentence_time(period.start) for period in later[:_MOST_LISTED]], _MOST_LISTED)
+    if len(later) > _MOST_LISTED:
+        when = f"{len(later):,} more times, last {sentence_time(later[-1].start)}"
+    lines = [line for period in reversed(later) for line in period.evidence[:1]]
+    yield Statement(
+        NarrativeRole.EFFECT, f"The same failure occurred again {when}.", lines, at=later[0].start
+    ).as_detail()
+    if repairs := [repair for period in incident.relapses for repair in period.repairs]:
+        by_kind = group_by_key(((repair.verb, repair.resource), repair) for repair in repairs)
+        attempts = join_names([name_attempt(alike[:1]) for alike in by_kind.values()], _MOST_LISTED)
+        lines = [line for repair in repairs for line in repair.evidence[:1]]
+        text = f"{attempts[0].upper()}{attempts[1:]} did not prevent a relapse."
+        yield Statement(NarrativeRole.EFFECT, text, lines, topic=NarrativeTopic.EXPLANATION)
