@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.time_order import end_us
-from pveforensics.model import LAPSED_AT, ClosedBy, Course, Criticality, Ending, Finding
+from pveforensics.model import LAPSED_AT, ClosedBy, Course, Criticality, Ending, FailureHarm, Finding
 from pveforensics.model.outages import (
     Aspect,
     Capability,
@@ -140,7 +140,8 @@ def _course_of(finding: Finding, match: FactMatch, last: Observation) -> Iterato
 
 def has_logged_recovery(finding: Finding) -> bool:
     """Return whether a failure ends with its recovery. The end of a failed task is the failure itself."""
-    return finding.ending is Ending.RECOVERY and finding.class_ not in _REPORT_FAILED_TASKS
+    is_of_task = finding.class_ in _REPORT_FAILED_TASKS and finding.traits.harm is not FailureHarm.RUNS_TWICE
+    return finding.ending is Ending.RECOVERY and not is_of_task
 
 
 def join_recoveries(merged: Finding, members: Sequence[Finding]) -> Finding:

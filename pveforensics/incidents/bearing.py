@@ -69,6 +69,7 @@ _KNOWN_SETTINGS = (
 _WORDS_FOR_NO_SPACE = ("space", "nospace", "ENOSPC", "quota", "io-error")
 _WORDS_FOR_SNAPSHOTS = ("snapshot", "snapshot-delete", "snapshots")
 _ASPECTS_OF_CONNECTIONS = (Aspect.REACHABLE, Aspect.QUORUM, Aspect.MEMBER, Aspect.QDEVICE)
+_ASPECTS_OF_MOUNTS = (Aspect.STORAGE, Aspect.IO, Aspect.WRITABLE, Aspect.POOL)
 _RUNNERS_OF_JOBS = ("pvedaemon", "pvescheduler")
 _REMOUNT_US = 3 * MINUTE
 _LONGEST_PREPARATION_US = 10 * MINUTE
@@ -395,7 +396,8 @@ def _roles_of_service(action: Action) -> frozenset[ServiceRole]:
 
 def _has_remounted(disruption: Disruption, boot: Action) -> bool:
     """Return whether a boot mounted a failed storage again."""
-    is_after_errors = disruption.aspect is Aspect.STORAGE and disruption.last_failure_us < boot.at.us
+    is_of_node = disruption.aspect in _ASPECTS_OF_MOUNTS and disruption.resource.node == boot.node
+    is_after_errors = is_of_node and disruption.last_failure_us < boot.at.us
     return is_after_errors and disruption.end_us - boot.at.us <= _REMOUNT_US
 
 

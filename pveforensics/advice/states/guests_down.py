@@ -9,6 +9,7 @@ from pveforensics.incidents.failures import is_failed_start, is_lasting_stop
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
+from pveforensics.model.outages import Aspect, Capability, Health
 from pveforensics.setup.dependencies.listings import sections_of
 from pveforensics.setup.dependencies.mounts import find_boot_mount
 from pveforensics.setup.dependencies.units import listed_service
@@ -31,7 +32,7 @@ def find_guests_down(context: StateContext) -> Iterator[Need]:
         found[guest] = (GUEST_STOPPED if _is_listed_as_stopped(context, guest) else GUEST_IN_DOUBT, [shutdown])
     heads = {row.guest: incident.view.head for incident in context.incidents for row in incident.impact}
     for state in context.case.at_end.guests:
-        if state.state is GuestState.DOWN or context.index.record_of(state.guest).unstarted:
+        if state.state is GuestState.DOWN or _is_unstarted(context, state.guest):
             found[state.guest] = (GUEST_DOWN, _explain_downtime(context, state.guest, heads))
     for stop in filter(is_lasting_stop, context.case.findings):
         found |= dict.fromkeys(stop.guests, (GUEST_STOPPED, [stop]))
@@ -39,6 +40,14 @@ def find_guests_down(context: StateContext) -> Iterator[Need]:
         is_removed = any(outage.removed for outage in context.index.outages_of(guest)[-1:])
         if findings and not is_removed:
             yield _need_of(context, guest, procedure, findings)
+
+
+def _is_unstarted(context: StateContext, guest: str) -> bool:
+    """Return whether a guest did not start, and has not been seen running since its failed start."""
+    unstarted = context.index.record_of(guest).unstarted
+    if unstarted is None or unstarted.start is None or unstarted.fields["down"] != "no":
+        return unstarted is not None
+    return context.index.outages.health(Capability(Aspect.RUNNING, guest), unstarted.start.us) is not Health.WORKING
 
 
 def _need_of(context: StateContext, guest: str, procedure: str, findings: Sequence[Finding]) -> Need:

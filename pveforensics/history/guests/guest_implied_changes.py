@@ -28,6 +28,7 @@ from pveforensics.history.guests.guest_requests import (
 )
 from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import sort_times_by_name
+from pveforensics.index.finished_tasks import start_of_task_index
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval
@@ -96,7 +97,8 @@ def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Itera
         (f"{change.guest}@{change.node}", change.at) for change in logged if change.what is GuestChangeKind.STARTED
     )
     for request in guest_requests(view):
-        if request.type not in STARTING_TASKS or request.program != "pve-guests":
+        is_at_boot = request.program == "pve-guests"
+        if request.type not in STARTING_TASKS or not (is_at_boot or _is_unlisted_start(view, request)):
             continue
         until_us = (request.end or request.at).us + _START_TAKES_US
         next_boot = _next_boot(view, request.node, request.at)
@@ -110,9 +112,15 @@ def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Itera
                 request.guest,
                 GuestChangeKind.STARTED,
                 request.node,
-                to="boot",
+                to="boot" if is_at_boot else "user",
                 evidence=request.evidence,
             )
+
+
+def _is_unlisted_start(view: TimelineIndex, request: GuestRequest) -> bool:
+    """Return whether a task starts a container, and no task list has its result. A VM logs the start of its process."""
+    is_start = request.type == "vzstart" and bool(request.program)
+    return is_start and start_of_task_index(view, request.node) is None
 
 
 def _restarts_by_backups(view: TimelineIndex, logged: Sequence[GuestChange]) -> Iterator[GuestChange]:

@@ -1,0 +1,155 @@
+"""Without the collected state, "ongoing" needs proof, and less evidence adds no failure, loss or repair."""
+
+from pathlib import Path
+
+import pytest
+from case_facts import leading_incident
+from less_evidence import find_added_claims, is_in_plain_bundle, write_reduced
+from pve import case, job, tree, vm
+from repair_logs import START, RepairLog
+from shared_cases import shared_case
+
+from pveforensics.model import Options
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
+
+FIXTURES = Path(__file__).parents[1] / "fixtures"
+SHARES = "".join(
+    f"nfs: {name}\n\tserver 192.0.2.{len(name)}\n\texport /a\n\tcontent images\n\n" for name in ("nas", "other")
+)
+DIVERGED = "No common base snapshot on volume(s) local-zfs:vm-100-disk-0"
+TIMEOUT = "command 'zfs snapshot rpool/data/vm-100-disk-0@a' failed: got timeout"
+
+
+@pytest.mark.parametrize(
+    ("name", "keeps"),
+    [
+        ("batches/nas-dies", is_in_plain_bundle),
+        ("batches/replica-snapshot-destroyed", is_in_plain_bundle),
+        ("batches/ordinary-night", is_in_plain_bundle),
+        ("overnight/thin-pool-not-activated", is_in_plain_bundle),
+        ("episodes/qdevice-dead-in-maintenance", is_in_plain_bundle),
+        ("episodes/switch-reboots", lambda path: not path.startswith("hv1/")),
+    ],
+)
+def test_less_evidence_adds_no_claim(name, keeps, tmp_path):
+    archive = FIXTURES / f"{name}.tar.xz"
+    bundle = write_reduced(archive, tmp_path / "reduced.tar", keeps)
+    full, reduced = shared_case(archive), analyze([str(bundle)], load_pack(examples=False), Options(logs=False))
+    assert 0 < len(reduced.sources) < len(full.sources)
+    assert list(find_added_claims(full, reduced)) == []
+
+
+def complete_log(until):
+    """Return a log that is complete from two hours before second 0."""
+    log = RepairLog()
+    log.lines.clear()
+    for second in range(-7200, until + 1, 100):
+        for program in ("systemd[1]", "CRON[70]", "sshd[71]", "kernel"):
+            log.say(second, f"{program}: routine message")
+    return log
+
+
+def changes_something(report):
+    return any(step.role == "change" for repair in report.repairs for step in repair.steps)
+
+
+def commands(report):
+    return [step.remedy.command for step in report.steps if step.immediate]
+
+
+def share_outage(until=800, later=(), files=None):
+    log = complete_log(1000)
+    for second in range(400, until + 1, 10):
+        log.say(second, "pvestatd[900]: storage 'nas' is not online")
+    for second, text in later:
+        log.say(second, f"pvestatd[900]: {text}")
+    return case({**log.files(), "alpha/etc/pve/storage.cfg": SHARES, **(files or {})})
+
+
+def usage_at(second):
+    return {"alpha/etc/pve/.rrd": f"pve-storage-9.0/alpha/nas:{START.plus(second).us // 10**6}:4000000:1000000\n"}
+
+
+def end_of_share(report):
+    (row,) = (row for row in report.outages if row.subject == "storage:nas@alpha")
+    return row.end.seconds_since(START), row.end_bound
+
+
+ROUNDS = [(second, "status update time (5.100 seconds)") for second in (830, 860)]
+
+
+@pytest.mark.parametrize("proof", [{"later": ROUNDS}, {"files": usage_at(990)}])
+def test_a_share_has_recovered_if_pvestatd_goes_on_without_its_error(proof):
+    report = share_outage(**proof)
+    assert (report.summary.status, report.repairs) == ("recovered", ())
+    assert end_of_share(report) == (830, "latest")
+
+
+def test_a_round_that_hung_is_part_of_the_outage():
+    report = share_outage(later=[(950, "status update time (140.0 seconds)")], files=usage_at(990))
+    assert end_of_share(report) == (980, "latest")
+
+
+@pytest.mark.parametrize(
+    "doubt",
+    [
+        {},
+        {"files": usage_at(390)},
+        {"later": ROUNDS, "files": {"alpha/etc/pve/storage.cfg": SHARES.replace("\texport", "\tdisable\n\texport")}},
+    ],
+)
+def test_silence_proves_nothing_if_pvestatd_may_hang_or_skip_the_share(doubt):
+    report = share_outage(**doubt)
+    assert report.summary.status == "unknown"
+    assert not changes_something(report)
+
+
+def test_an_error_that_repeats_until_the_end_is_ongoing():
+    report = share_outage(until=1000, files=usage_at(390))
+    assert (report.summary.status, changes_something(report)) == ("ongoing", True)
+
+
+def failing_job(error, seconds, until, command="", stops_scheduler=False):
+    log = complete_log(until)
+    for second in seconds:
+        log.say(second, f"pvescheduler[950]: 100-0: got unexpected replication job error - {error}")
+    if command:
+        log.sudo(seconds[-1] + 50, command)
+    if stops_scheduler:
+        log.say(seconds[-1] + 50, "systemd[1]: Stopped pvescheduler.service - Proxmox VE scheduler.")
+    return case(log.files() | tree(vm(scsi0="local-zfs:vm-100-disk-0"), jobs=job()))
+
+
+@pytest.mark.parametrize(
+    "history", [(TIMEOUT, [0], 200), (DIVERGED, [0, 300], 500, "zfs destroy -r rpool/data/vm-100-disk-0")]
+)
+def test_a_job_that_can_have_succeeded_gets_its_check_and_no_repair(history):
+    report = failing_job(*history)
+    assert (report.summary.status, report.repairs) == ("unknown", ())
+    assert commands(report)[0] == "pvesr status --guest 100"
+    assert any("pve-replication-state.json" in sentence.text for sentence in leading_incident(report).narrative)
+
+
+@pytest.mark.parametrize("history", [(DIVERGED, [0, 300], 500), (TIMEOUT, [0, 300, 900, 1800], 2500)])
+def test_a_job_that_needs_a_repair_or_fails_every_retry_is_ongoing(history):
+    report = failing_job(*history)
+    assert (report.summary.status, bool(report.repairs)) == ("ongoing", True)
+
+
+@pytest.mark.parametrize(
+    ("until", "stops_scheduler", "is_over"), [(800, False, False), (1300, False, True), (1300, True, False)]
+)
+def test_a_job_has_recovered_once_its_retry_passed_without_an_error(until, stops_scheduler, is_over):
+    report = failing_job(TIMEOUT, [0, 300], until, stops_scheduler=stops_scheduler)
+    assert (report.summary.status == "recovered") is is_over
+
+
+@pytest.mark.parametrize("has_boot", [True, False])
+def test_a_mistyped_command_is_no_failure_unless_an_excerpt_asks_about_it(has_boot):
+    log = complete_log(400)
+    log.lines = [line for line in log.lines if line[0] >= 0]
+    if has_boot:
+        log.say(-1, "kernel: Linux version 6.17.13-2-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.17.13-2")
+    log.task(200, "qmstart", 999, status="Configuration file 'nodes/alpha/qemu-server/999.conf' does not exist")
+    assert (case(log.files() | tree(vm())).summary.status == "no_failure") is has_boot
