@@ -42,6 +42,7 @@ _INFREQUENT_KINDS = frozenset({"service.started", "service.stopped", "storage.ze
 _UNIT = re.compile(rb"(?:: (?:Starting|Started|Finished|Stopping|Stopped) | class=)([^@.]+)")
 """The unit or its description without an instance name, or the class of a ZFS event with its pool."""
 
+_BULK_START = re.compile(rb":startall::")
 _GUEST_PATTERNS = (
     re.compile(rb"Backup of VM (?P<vmid>[1-9]\d{2,8}) \("),
     re.compile(UPID + rb"(?:[^: ]*:(?P<vmid>[1-9]\d{2,8}):|vzdump::)"),
@@ -89,6 +90,7 @@ def select_routine_lines(
         chosen |= places[number]
         chosen.update(_ports_after_teardowns(scans[number], log, index))
         chosen.update(_pages_around_errors(scans[number], log, index))
+        chosen.update(_bulk_starts(scans[number], log))
         if has_file_system_errors:
             chosen.update(log.places_of(index, lambda signature: signature.kind in _MOUNT_KINDS).tolist())
         counted = count_by_hour(log, index, np.array(sorted(chosen), np.int64), news[number].are_near(log))
@@ -199,6 +201,12 @@ def _lines_about_guests(log: RoutineLog, guests: set[bytes]) -> Iterator[int]:
         for position, found in log.find_all(pattern):
             if found["vmid"] is None or found["vmid"] in guests:
                 yield position
+
+
+def _bulk_starts(scan: ScannedLog, log: RoutineLog) -> Iterator[int]:
+    """Yield the lines of the tasks that start all guests. Without a task list, only their end shows each result."""
+    if any(record.kind == "pve_guests_stop" for record in scan.records):
+        yield from (position for position, _ in log.find_all(_BULK_START))
 
 
 def _ports_after_teardowns(scan: ScannedLog, log: RoutineLog, index: SignatureIndex) -> Iterator[int]:
