@@ -29,7 +29,8 @@ _LEAD_UP_US = MINUTE
 """The first message about an outage can precede what its observer sees by this long."""
 _LAST_MESSAGE_US = 5 * SECOND
 
-_GUEST = re.compile(r"\b(?:vm|ct):\d+")
+_GUEST = re.compile(r"\b(?:vm|ct):(?:\d+\b|[^\s:]*)")
+"""In an anonymized log, a placeholder such as XXX takes the place of the ID."""
 
 
 class Aspect(StrEnum):
@@ -97,7 +98,9 @@ class Capability(Struct, frozen=True, gc=False):
     @classmethod
     def parse(cls, text: str) -> Self:
         """Return the capability that is written in this way."""
-        head, *node = text.rsplit("@", 1)
+        # Both the name of a unit and the placeholder for a node can contain an @.
+        has_name = ":" in text.partition("@")[0]
+        head, *node = text.rsplit("@", 1) if has_name else text.split("@", 1)
         aspect, _, name = head.partition(":")
         return cls(Aspect(aspect), name, *node)
 

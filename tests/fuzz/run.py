@@ -20,8 +20,6 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 
-from damage import damaged_inputs
-
 LONGEST = 32_768
 """Bytes of an input; longer ones teach nothing that shorter ones do not."""
 
@@ -64,7 +62,7 @@ def feed_seeded(name: str, seconds: float, seed: int) -> bool:
     import targets
 
     target, findings = targets.TARGETS[name], Path("fuzz-findings", name)
-    inputs = damaged_inputs(list(target.seeds()), seed)
+    inputs = target.vary(list(target.seeds()), seed)
     places: set[tuple[str, int | None]] = set()
     end, count = time.process_time() + seconds, 0
     while time.process_time() < end:

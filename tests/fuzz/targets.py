@@ -7,9 +7,10 @@ import gzip
 import hashlib
 import os
 import random
+import re
 import sys
 import tomllib
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 from unittest import mock
@@ -22,14 +23,16 @@ sys.path[:0] = [str(ROOT / folder) for folder in PYTEST["pythonpath"]]
 import composed
 import journal_files
 import samples
+from anonymizing import anonymized_inputs
 from broken_references import files_after
+from damage import damaged_inputs
 
 from pveforensics.authoring.run_examples import example_files
 from pveforensics.bundle.limits import ExpansionMeter, Limits
 from pveforensics.bundle.member import StreamPlace
 from pveforensics.bundle.stream import StreamReader
 from pveforensics.bundle.unpack import ReadingRecord, unpack
-from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.document import document_json, load_document
 from pveforensics.case.restore import restore_case
 from pveforensics.clocks.dating.typed_notes import check_notes
 from pveforensics.clocks.dating.window import parse_incident_time
@@ -37,8 +40,13 @@ from pveforensics.clocks.sample_times import make_metric_store
 from pveforensics.common.raw_lines import shown_line, shown_part
 from pveforensics.errors import InputError, UsageError
 from pveforensics.index.tracker_runs import STRICT
-from pveforensics.model import BundleInfo, WallClock, cite_sample
-from pveforensics.pipeline import make_case
+from pveforensics.model import BundleInfo, Options, WallClock, cite_sample
+from pveforensics.pipeline import finish_case, make_case
+from pveforensics.redaction.name_map import read_map
+from pveforensics.redaction.redactor import Redactor
+from pveforensics.report.brief.html import brief_html
+from pveforensics.report.content import ReportContent
+from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
@@ -181,10 +189,23 @@ def analysis(data: bytes) -> None:
 
 def incident(data: bytes) -> None:
     """The files of a cluster with an outage, which reach the narrative, the overview and the log excerpts."""
+    _analyze(_split_files(data))
+
+
+def anonymized(data: bytes) -> None:
+    """A bundle with placeholders and cuts, now and then for one guest or with redaction."""
+    draw = random.Random(data)
+    vmid = re.search(rb"(?:vm:|ct:|VM |CT )(\d{3})\b", data)
+    guest = vmid[1].decode() if vmid and draw.random() < 0.2 else None
+    redactor = Redactor(read_map(None)) if draw.random() < 0.1 else None
+    _analyze(_split_files(data), Options(guest=guest), redactor)
+
+
+def _split_files(data: bytes) -> dict[str, bytes]:
     files: dict[str, bytes] = {}
     for part in data.split(samples.NEXT_FILE):
         files |= named_file(part)
-    _analyze(files)
+    return files
 
 
 def node_state(data: bytes) -> None:
@@ -217,22 +238,26 @@ def typed_note(data: bytes) -> None:
         check_notes([data.decode("utf-8", "replace")])
 
 
-def _analyze(files: dict[str, bytes]) -> None:
+def _analyze(files: dict[str, bytes], options: Options = Options(), redactor: Redactor | None = None) -> None:
     """Run every stage and write every output. The stored JSON report must open again."""
     sources = _read_files(files)
     if sources is None:
         return
+    if redactor:
+        redactor.learn_sources(sources)
     try:
         with mock.patch.dict(os.environ, {STRICT: "1"}):
-            report = make_document(make_case(sources, PACK))
+            _, report = finish_case(make_case(sources, PACK, options, redactor=redactor), redactor)
     except UsageError:
-        return  # Damage can make the files look like those of two clusters.
+        return  # Damage can make the files look like those of two clusters, or remove the chosen guest.
     restore_case(load_document(document_json(report)))
     terminal_summary(report).encode()
     markdown_summary(report)
     jira_summary(report)
     postmortem_markdown(report)
     report_html(report)
+    brief_html(report)
+    downtime_csv(ReportContent(report))
 
 
 def _sample_logs(step: int, count: int, first: int = 0) -> Iterator[bytes]:
@@ -313,16 +338,24 @@ def _recorder_seeds() -> Iterator[bytes]:
     yield samples.recorded_edits()
 
 
+def _failure_seeds() -> Iterator[bytes]:
+    """Yield the examples of all rules, stories and repairs, which reach every kind of failure with few lines."""
+    examples = [example for rule in PACK.rules for example in rule.examples if example.fires]
+    examples += (example for entry in (*PACK.stories, *PACK.procedures) for example in entry.examples)
+    return (samples.joined(example_files(example, PACK)) for example in examples)
+
+
 def _time_seeds() -> Iterator[bytes]:
     yield from (b"last Friday 10pm CET", b"03.12.2026 9.52", b"14 Mar 02:16 (01:16 UTC)", b"2 days ago 22:00 UTC+5:30")
     yield from (b"-1h30m", b"2026-03-14T02:16:05.5-05:00", b"@1773450000", b"Dec 25 22h30 Asia/Tokyo")
 
 
 class Target(NamedTuple):
-    """A check that must hold for any bytes, and the valid inputs that the fuzzer begins with."""
+    """A check that must hold for any bytes, the valid inputs that the fuzzer begins with, and how it varies them."""
 
     check: Callable[[bytes], None]
     seeds: Callable[[], Iterator[bytes]]
+    vary: Callable[[Sequence[bytes], int], Iterator[bytes]] = damaged_inputs
 
 
 TARGETS = {
@@ -347,6 +380,7 @@ TARGETS = {
     "database": Target(database, samples.databases),
     "analysis": Target(analysis, _analysis_seeds),
     "incident": Target(incident, samples.incidents),
+    "anonymized": Target(anonymized, _failure_seeds, anonymized_inputs),
     "state_file": Target(document, samples.node_states),
     "node_state": Target(node_state, samples.node_states),
     "diagnosis": Target(incident, _diagnosis_seeds),

@@ -5,7 +5,6 @@ import itertools
 import pytest
 import samples
 import targets
-from damage import damaged_inputs
 
 from pveforensics.sources import documents
 from pveforensics.sources.documents.page import make_page
@@ -18,6 +17,7 @@ USUAL_ROUNDS = 100
 ROUNDS = {
     "analysis": 15,
     "incident": 5,
+    "anonymized": 40,
     "document": 400,
     "saved_text": 200,
     "node_state": 2,
@@ -35,7 +35,7 @@ ROUNDS = {
 def test_every_target_takes_damage(name):
     target = targets.TARGETS[name]
     target.check(b"")
-    for data in itertools.islice(damaged_inputs(list(target.seeds()), SEED), ROUNDS.get(name, USUAL_ROUNDS)):
+    for data in itertools.islice(target.vary(list(target.seeds()), SEED), ROUNDS.get(name, USUAL_ROUNDS)):
         target.check(data)
 
 
@@ -117,6 +117,14 @@ def test_a_reference_with_thousands_of_digits_costs_no_cell_of_a_workbook():
             b"Mar  4 02:14:31 alpha pvescheduler[1501]: dele\tMar 14 02:13:07 alpha corosync[1532]:   [TOTEM ] Retransmit List: 1\n",
         ),
         ("lines", b"Mar 14 02:14:20 alpha a[1]: b\0\0Mar 14 02:14:21 alpha c[2]: d\n"),
+        # Placeholders took the place of a guest's ID and of a node's name.
+        (
+            "incident",
+            (
+                b"syslog\0Mar 14 02:14:20 alpha pve-ha-crm[1]: service 'vm:XXX': state changed from 'started' to 'fence'\n"
+                b"Mar 14 02:15:30 alpha pve-ha-crm[1]: recover service 'vm:XXX' from fenced node 'me@host' to node 'alpha'\n"
+            ),
+        ),
         # A drawn table held a byte that is not UTF-8.
         ("saved_text", "┌─┬─┐\n│a│b│\n╞═╪═╡\n│ä│ö│\n│c│".encode() + b"\x82" + "│\n└─┴─┘\n".encode()),
         # A row of an SQL dump held a carriage return.
