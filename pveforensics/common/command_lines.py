@@ -18,10 +18,14 @@ _PROGRAM = LazyPattern(r"[({]? ?(?:[\w./~+-]+|\[)(?![\w./~+=-])")
 _PROGRAM_DIRECTORIES = ("/usr/", "/bin/", "/sbin/", "/opt/")
 
 
-def _argument_pattern(expression: str) -> LazyPattern:
+def _with_parts(expression: str) -> str:
     for name, part in _TABLE["parts"].items():
         expression = expression.replace(f"{{{name}}}", part)
-    return LazyPattern(rf"(?:{expression})(?!\S)", re.VERBOSE)
+    return expression
+
+
+def _argument_pattern(expression: str) -> LazyPattern:
+    return LazyPattern(rf"(?:{_with_parts(expression)})(?!\S)", re.VERBOSE)
 
 
 _ARGUMENTS = {
@@ -32,8 +36,9 @@ _ARGUMENTS = {
 _HOOK_ARGUMENTS = _ARGUMENTS.pop("*")
 _FILE_PROGRAMS = frozenset(_TABLE["file_programs"].split())
 KNOWN_PROGRAMS = frozenset(_ARGUMENTS)
-_FILE = _argument_pattern("{absolute_path}")
-_REDIRECTION = LazyPattern(rf" >>? ?{_TABLE['parts']['absolute_path']}$")
+_FILE = _argument_pattern("{system_file}")
+_OPTION_WITH_TEXT = LazyPattern(r"-[A-Za-z]*[eo]|--(?:exp|opt)\w*|-cmd")
+_REDIRECTION = LazyPattern(_with_parts(" >>? ?{absolute_path}$"))
 _SHELL = LazyPattern(r"""(?P<head>(?:/\S*/)?(?:ba|da|z)?sh -[a-z]{0,3}c (['"]?))(?P<script>.+?)(?P<tail>\2?)""")
 """A line may have been cut before the closing quote."""
 _COMPOSED = LazyPattern(_TABLE["composed"])
@@ -105,7 +110,8 @@ def _shown_parts(command: str, *, is_first: bool) -> Iterator[str]:
 def _shown_rest(program: str, rest: str) -> Iterator[str]:
     """Yield a mark for the arguments that are not known, and the file that the last one names."""
     others, _, last = rest.rpartition(" ")
-    if program in _FILE_PROGRAMS and _FILE.match(last):
+    preceding = others.rpartition(" ")[2]
+    if program in _FILE_PROGRAMS and _FILE.match(last) and not _OPTION_WITH_TEXT.fullmatch(preceding):
         if others:
             yield WITHHELD
         yield last
