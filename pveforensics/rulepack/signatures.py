@@ -115,7 +115,10 @@ class Signature(Struct, frozen=True, omit_defaults=True):
         return not self.pid or not pid or pid == self.pid
 
     def search(self, message: str) -> re.Match[str] | None:
-        """Return the match in the first `LONGEST_MESSAGE` characters of a message."""
+        """Return the match in the first `LONGEST_MESSAGE` characters of a message, which a terminal may have padded."""
+        is_padded = message[-1:].isspace()
+        if is_padded and (found := self.pattern.search(message.rstrip(), 0, LONGEST_MESSAGE)):
+            return found
         return self.pattern.search(message, 0, LONGEST_MESSAGE)
 
 
