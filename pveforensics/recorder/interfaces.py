@@ -1,9 +1,9 @@
 """The NICs, the ports of bridges and bonds, the addresses and the routes."""
 
-import ipaddress
 import json
 import re
 import socket
+import struct
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
@@ -11,7 +11,6 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.recorder.logbook import Reading, Readings, Subject
 from pveforensics.recorder.probe import Probe, run_command
 
-Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 _IpRow = dict[str, Any]
 
 _OF_GUEST = re.compile(r"(?:tap|veth|fwbr|fwpr|fwln)\d+[ip]\d+")
@@ -22,27 +21,53 @@ _MOST_ROUTES = 200
 _LINKS_ADDRESSES_AND_ROUTES = 0x1 | 0x10 | 0x40 | 0x100 | 0x400
 _MOST_NOTIFICATIONS = 1000
 
+# See rtnetlink(7).
+_ROUTE_HEADER = struct.Struct("=IHH8xBB10x")
+"""The length, type and flags of a message, and the family and prefix length of its route."""
+_ATTRIBUTE_HEADER = struct.Struct("=HH")
+_RTM_NEWROUTE, _RTM_GETROUTE = 24, 26
+_RTA_DST, _RTA_OIF = 1, 4
+_NLM_F_REQUEST = 1
+
 
 class LiveNetwork(NamedTuple):
-    """The network at one time. `routes` maps networks to interfaces, and `lower` interfaces to those they rest on."""
+    """The network at one time. `lower` maps interfaces to those they rest on."""
 
     readings: Readings
     gateways: tuple[str, ...] = ()
     addresses: frozenset[str] = frozenset()
-    routes: Mapping[Network, str] = {}
     lower: Mapping[str, list[str]] = {}
 
     def path_to(self, address: str) -> dict[str, str]:
         """Return the interface `via` which packets to an address leave, and all the interfaces `below` it."""
-        ip = ipaddress.ip_address(address)
-        matching = (network for network in self.routes if ip in network)
-        best = max(matching, key=lambda network: network.prefixlen, default=None)
-        if best is None:
+        try:
+            path = [_ask_for_route(address)]
+        except OSError:
             return {}
-        path = [self.routes[best]]
         for name in path:
             path += [lower for lower in self.lower.get(name, ()) if lower not in path]
         return {"via": path[0], "below": ",".join(path[1:])}
+
+
+def _ask_for_route(address: str) -> str:
+    """Return the interface that the kernel chooses for an address, whoever installed that route. Raises OSError."""
+    if scope := address.partition("%")[2]:
+        return scope
+    family = socket.AF_INET6 if ":" in address else socket.AF_INET
+    packed = socket.inet_pton(family, address)
+    destination = _ATTRIBUTE_HEADER.pack(_ATTRIBUTE_HEADER.size + len(packed), _RTA_DST) + packed
+    length = _ROUTE_HEADER.size + len(destination)
+    with socket.socket(socket.AF_NETLINK, socket.SOCK_RAW | socket.SOCK_NONBLOCK, socket.NETLINK_ROUTE) as kernel:
+        kernel.send(_ROUTE_HEADER.pack(length, _RTM_GETROUTE, _NLM_F_REQUEST, family, 8 * len(packed)) + destination)
+        reply = kernel.recv(4096)
+    _, reply_type, *_ = _ROUTE_HEADER.unpack_from(reply)
+    offset = _ROUTE_HEADER.size
+    while reply_type == _RTM_NEWROUTE and offset < len(reply):
+        size, attribute = _ATTRIBUTE_HEADER.unpack_from(reply, offset)
+        if attribute == _RTA_OIF:
+            return socket.if_indextoname(struct.unpack_from("=I", reply, offset + _ATTRIBUTE_HEADER.size)[0])
+        offset += (size + 3) & ~3
+    raise OSError(f"There is no route to {address}.")
 
 
 def read_network() -> LiveNetwork:
@@ -64,7 +89,6 @@ def describe_network(links: list[_IpRow], routes: list[_IpRow]) -> LiveNetwork:
         readings,
         gateways=tuple(_scoped_gateway(row) for row in configured if row["dst"] == "default" and "gateway" in row),
         addresses=frozenset(name.partition("/")[0] for kind, name in readings if kind == "address"),
-        routes={ipaddress.ip_network(_destination(row)): row["dev"] for row in configured},
         lower=group_by_key(_stacked_pairs(own)),
     )
 

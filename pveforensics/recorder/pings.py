@@ -1,4 +1,7 @@
-"""Pings the addresses that the node depends on, and judges each from its last rounds."""
+"""Pings the addresses that the node depends on, and judges each from its last replies.
+
+Some servers answer only one ping per second from all senders together, so a target never gets more than one per round.
+"""
 
 import os
 import socket
@@ -10,13 +13,18 @@ from typing import NamedTuple
 from pveforensics.recorder.interfaces import LiveNetwork
 from pveforensics.recorder.logbook import Fields, Reading, Readings
 
-SMALL_PINGS = 3
 _MOST_TARGETS = 128
-_SILENT_ROUNDS = 3
-_LOSSY_ROUNDS = 3
-_LARGE_LOST_ROUNDS = 4
-_ROUNDS_WITH_LOSS = 8
-"""Under heavy loss, a few rounds in a row are often all lost or all answered, so either takes longer to prove."""
+_CALM_ROUNDS = 3
+"""A target gets one ping in this many rounds, unless it has just lost one."""
+_UNANSWERED_ROUNDS = 150
+"""The pause grows to this for a target that has never answered, because its firewall may log each ping."""
+_MOST_QUICK_PINGS = 150
+_PINGS_IN_A_ROW = 3
+_LOSSY_GAPS = 3
+_LARGE_LOST_PINGS = 4
+_PINGS_UNDER_LOSS = 20
+"""Under heavy loss, a few pings in a row are often all lost or all answered, so either takes longer to prove."""
+_PINGS_PER_LARGE_TRIAL = 50
 _MOST_REPLIES = 50
 
 
@@ -40,10 +48,11 @@ _LARGEST_MTU = 9216
 _ECHO_HEADER = struct.Struct("!BBHHH")
 
 
-class PingRound:
-    """Sends some small pings and one of full size. Each round has its own socket, so one target cannot clog another."""
+class Ping:
+    """One echo request, small or of full size. Each has its own socket, so one target cannot clog another."""
 
-    def __init__(self, address: str, number: int) -> None:
+    def __init__(self, address: str, number: int, *, is_large: bool) -> None:
+        self._is_large = is_large
         self.size = 0
         self._icmp = _IPV6 if ":" in address else _IPV4
         self._identifier = (os.getpid() + number) & 0xFFFF
@@ -57,19 +66,17 @@ class PingRound:
         self._socket.setsockopt(icmp.level, icmp.mtu_discover, _DO_NOT_FRAGMENT)
         self._socket.connect(socket.getaddrinfo(address, None, flags=socket.AI_NUMERICHOST)[0][4])
         self.size = min(self._socket.getsockopt(icmp.level, icmp.mtu), _LARGEST_MTU)
-        for sequence in range(SMALL_PINGS):
-            self._socket.send(self._request(sequence))
-        self._socket.send(self._request(SMALL_PINGS).ljust(self.size - icmp.header_bytes, b"\0"))
+        padded = self.size - icmp.header_bytes if self._is_large else 0
+        self._socket.send(self._request().ljust(padded, b"\0"))
 
-    def _request(self, sequence: int) -> bytes:
+    def _request(self) -> bytes:
         """Return an echo request. A payload of zeros adds nothing to its checksum, which the kernel sets for IPv6."""
-        total = (self._icmp.request << 8) + self._identifier + sequence
+        total = (self._icmp.request << 8) + self._identifier
         checksum = ~((total & 0xFFFF) + (total >> 16)) & 0xFFFF
-        return _ECHO_HEADER.pack(self._icmp.request, 0, checksum, self._identifier, sequence)
+        return _ECHO_HEADER.pack(self._icmp.request, 0, checksum, self._identifier, 0)
 
-    def finish(self) -> tuple[int, bool]:
-        """Return how many small pings were answered, and whether the large one was."""
-        answered = set()
+    def finish(self) -> bool:
+        """Return whether it was answered."""
         with self._socket:
             for _ in range(_MOST_REPLIES):
                 try:
@@ -78,130 +85,166 @@ class PingRound:
                     break
                 except OSError:
                     continue  # A router has reported an error.
-                answered.add(self._sequence_of_reply(packet))
-        return len(answered.intersection(range(SMALL_PINGS))), SMALL_PINGS in answered
+                if self._is_reply(packet):
+                    return True
+        return False
 
-    def _sequence_of_reply(self, packet: bytes) -> int | None:
+    def _is_reply(self, packet: bytes) -> bool:
         offset = (packet[0] & 0xF) * 4 if self._icmp is _IPV4 else 0
         if len(packet) < offset + _ECHO_HEADER.size:
-            return None
-        kind, _, _, identifier, sequence = _ECHO_HEADER.unpack_from(packet, offset)
-        return int(sequence) if (kind, identifier) == (self._icmp.reply, self._identifier) else None
+            return False
+        kind, _, _, identifier, _ = _ECHO_HEADER.unpack_from(packet, offset)
+        return (kind, identifier) == (self._icmp.reply, self._identifier)
 
 
 class _Streak:
-    """The latest rounds in a row for which something held."""
+    """The latest pings in a row for which something held."""
 
     def __init__(self) -> None:
-        self.rounds = 0
+        self.pings = 0
         self.since = 0.0
 
     def count(self, at: float, *, holds: bool) -> None:
-        """Extend or end the streak with a round."""
-        if not self.rounds:
+        """Extend or end the streak with a ping."""
+        if not self.pings:
             self.since = at
-        self.rounds = self.rounds + 1 if holds else 0
+        self.pings = self.pings + 1 if holds else 0
+
+
+class _LossTally:
+    """Counts the small pings since the first that was lost. `gaps` are the series of losses that a reply has ended."""
+
+    def __init__(self, since: float) -> None:
+        self.since = since
+        self.sent = 0
+        self.lost = 0
+        self.gaps = 0
 
 
 class TargetHealth:
-    """Judges one address. It stays `unanswered` until its first reply, because it may just ignore pings."""
+    """Paces and judges the pings to one address. It is `unanswered` until its first reply, as it may ignore pings."""
 
     def __init__(self) -> None:
         self.reading = Reading("unanswered")
-        self._silent = _Streak()
-        self._complete = _Streak()
+        self._lost = _Streak()
+        self._answered = _Streak()
         self._large_lost = _Streak()
-        self._large_answered = _Streak()
+        self._tally: _LossTally | None = None
         self._has_answered_large = False
-        self._trouble = _Streak()
-        self._lost_pings = 0
-        self._partial_rounds = 0
+        self._pings_until_large = 0
+        self._rounds_waited = 0
 
-    def add_round(self, at: float, answered: int, *, is_large_answered: bool) -> None:
-        """Take the result of the round that was sent at a time."""
-        if self.reading.state == "unanswered" and not answered:
+    def begin_round(self) -> bool:
+        """Count a round, and return whether a ping is due in it."""
+        self._rounds_waited += 1
+        return self._rounds_waited >= self._rounds_between_pings()
+
+    def _rounds_between_pings(self) -> int:
+        if self.reading.state == "unanswered":
+            return min(self._lost.pings**2, _UNANSWERED_ROUNDS)
+        troubled_pings = self._tally.sent if self._tally else self._large_lost.pings
+        is_urgent = 0 < troubled_pings < _MOST_QUICK_PINGS and self._answered.pings < _PINGS_IN_A_ROW
+        return 1 if is_urgent else _CALM_ROUNDS
+
+    @property
+    def wants_large_ping(self) -> bool:
+        """Whether the next ping has full size. Its reply proves both the path and its MTU."""
+        return self._answered.pings > 0 and self._tally is None and self._pings_until_large <= 0
+
+    def add_ping(self, at: float, *, is_answered: bool) -> None:
+        """Take the result of the ping that was due, and was sent at a time."""
+        is_large = self.wants_large_ping
+        self._rounds_waited = 0
+        self._pings_until_large -= 1
+        self._has_answered_large |= is_large and is_answered
+        if is_large and not self._has_answered_large:
+            self._pings_until_large = _PINGS_PER_LARGE_TRIAL
             return
-        is_complete = answered == SMALL_PINGS
-        self._has_answered_large |= is_large_answered
-        self._silent.count(at, holds=not answered)
-        self._complete.count(at, holds=is_complete)
-        self._large_answered.count(at, holds=is_large_answered)
-        self._large_lost.count(at, holds=is_complete and self._has_answered_large and not is_large_answered)
-        if self._trouble.rounds or not is_complete:
-            self._trouble.count(at, holds=True)
-            self._lost_pings += SMALL_PINGS - answered
-            self._partial_rounds += 0 < answered < SMALL_PINGS
-        self.reading = self._judge() or self.reading
+        self._lost.count(at, holds=not is_answered)
+        self._answered.count(at, holds=is_answered)
+        if self.reading.state == "unanswered":
+            self.reading = Reading("answering") if is_answered else self.reading
+        elif is_large:
+            self._add_large(at, is_answered=is_answered)
+        elif self._tally or not is_answered:
+            self._add_small(is_answered=is_answered)
 
-    def _judge(self) -> Reading | None:
-        """Return the reading that the last round proves, or None if it proves nothing new."""
+    def _add_large(self, at: float, *, is_answered: bool) -> None:
+        self._large_lost.count(at, holds=not is_answered)
+        if self._large_lost.pings >= _LARGE_LOST_PINGS:
+            self.reading = Reading("dropping-large", since=self._large_lost.since)
+        elif is_answered and self.reading.state == "dropping-large":
+            self.reading = Reading("answering", since=at)
+
+    def _add_small(self, *, is_answered: bool) -> None:
+        tally = self._tally = self._tally or _LossTally(self._lost.since)
+        tally.sent += 1
+        tally.lost += not is_answered
+        tally.gaps += self._answered.pings == 1
+        self._large_lost.pings = 0
+        self.reading = self._judge(tally) or self.reading
+
+    def _judge(self, tally: _LossTally) -> Reading | None:
+        """Return the reading that the last small ping proves, or None if it proves nothing new."""
         state = self.reading.state
-        is_lossy = self._partial_rounds >= _LOSSY_ROUNDS
-        if self._silent.rounds >= (_ROUNDS_WITH_LOSS if is_lossy else _SILENT_ROUNDS):
-            self._partial_rounds = 0
-            return Reading("silent", since=self._silent.since)
-        if self._complete.rounds >= (_ROUNDS_WITH_LOSS if is_lossy else 2):
-            notes = {"loss": self._loss()} if state == "lossy" else {}
-            self._trouble.rounds = self._lost_pings = self._partial_rounds = 0
-            return self._judge_large_pings() or Reading("answering", since=self._complete.since, notes=notes)
-        if is_lossy:
-            since = None if state == "silent" else self._trouble.since
-            return Reading("lossy", since=since, notes={"loss": self._loss()})
-        return Reading("answering") if state == "unanswered" else None
-
-    def _judge_large_pings(self) -> Reading | None:
-        """Return the reading of a target that answers all small pings, if it drops the large ones or has done so."""
-        if self._large_lost.rounds >= _LARGE_LOST_ROUNDS:
-            return Reading("dropping-large", since=self._large_lost.since)
-        if self.reading.state != "dropping-large":
-            return None
-        return Reading("answering", since=self._large_answered.since) if self._large_answered.rounds else self.reading
-
-    def _loss(self) -> int:
-        """Return the percentage of the small pings that were lost from the first loss to the last."""
-        rounds = self._trouble.rounds - self._complete.rounds
-        return round(100 * self._lost_pings / (rounds * SMALL_PINGS))
+        is_lossy = tally.gaps >= _LOSSY_GAPS
+        loss = {"loss": round(100 * tally.lost / (tally.sent - self._answered.pings))}
+        if self._lost.pings >= (_PINGS_UNDER_LOSS if is_lossy else _PINGS_IN_A_ROW):
+            tally.gaps = 0 if is_lossy else tally.gaps
+            return Reading("silent", since=self._lost.since)
+        if self._answered.pings >= (_PINGS_IN_A_ROW if state == "silent" else _PINGS_UNDER_LOSS):
+            self._tally = None
+            recovery = Reading("answering", since=self._answered.since, notes=loss if is_lossy else {})
+            return recovery if state in ("silent", "lossy") else None
+        return Reading("lossy", since=None if state == "silent" else tally.since, notes=loss) if is_lossy else None
 
 
 class _PingedTarget:
-    """An address with its round that is under way, and the path over which it last answered."""
+    """An address with its ping that is under way, and the path over which it last answered."""
 
     def __init__(self) -> None:
         self.health = TargetHealth()
         self.path: Fields = {}
-        self.round: PingRound | None = None
+        self.ping: Ping | None = None
+        self.ping_path: Fields = {}
+        self.size = 0
 
 
 class PingWatch:
-    """Pings all targets once in each round, and reads the replies in the next."""
+    """Sends the pings that are due in a round, and reads the replies in the next."""
 
     def __init__(self) -> None:
         self._targets: dict[str, _PingedTarget] = {}
         self._rounds = 0
         self._sent_at = 0.0
-        self._routes: object = None
 
     def poll(self, now: float, roles: Mapping[str, Fields], network: LiveNetwork) -> Readings:
         """Return the state of each address in `roles`, which says what the address is to the node."""
-        for address, target in self._targets.items():
-            if target.round is None:
-                continue
-            answered, is_large_answered = target.round.finish()
-            target.health.add_round(self._sent_at, answered, is_large_answered=is_large_answered)
-            # A fault can remove the route, so the path is known only while it works.
-            if answered and (not target.path or network.routes is not self._routes):
-                target.path = network.path_to(address) or target.path
+        self._read_replies()
         foreign = [address for address in roles if address not in network.addresses]
         self._targets = {address: self._targets.get(address) or _PingedTarget() for address in foreign[:_MOST_TARGETS]}
         self._rounds += 1
         self._sent_at = now
-        self._routes = network.routes
         readings = {}
         for address, target in self._targets.items():
-            target.round = PingRound(address, self._rounds)
+            if target.health.begin_round():
+                target.ping = Ping(address, self._rounds, is_large=target.health.wants_large_ping)
+                target.ping_path = network.path_to(address)
             reading = target.health.reading
-            size = target.round.size if reading.state == "dropping-large" else ""
+            size = target.size if reading.state == "dropping-large" else ""
             readings["target", address] = reading._replace(
                 notes={**roles[address], **target.path, **reading.notes, "size": size}
             )
         return readings
+
+    def _read_replies(self) -> None:
+        for target in self._targets.values():
+            if target.ping is None:
+                continue
+            is_answered = target.ping.finish()
+            target.health.add_ping(self._sent_at, is_answered=is_answered)
+            if is_answered:
+                # A fault can remove the route, so only that of an answered ping counts.
+                target.path = target.ping_path or target.path
+                target.size = target.ping.size
+            target.ping = None

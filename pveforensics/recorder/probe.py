@@ -41,8 +41,7 @@ class Probe(Generic[Result]):
         if outcome := self._outcome:
             self._outcome = self._rounds_waited = None
             self.result = self.result if outcome.error else outcome.result
-            state = "failing" if outcome.error else "responding"
-            self._reading = Reading(state, since=outcome.finished, notes={"error": outcome.error})
+            self._reading = self._reading_of(outcome)
         if self._rounds_waited is not None:
             self._rounds_waited += 1
             if self._rounds_waited >= _ROUNDS_UNTIL_HUNG:
@@ -52,6 +51,12 @@ class Probe(Generic[Result]):
             self._rounds_waited = 0
             threading.Thread(target=self._call, args=(now,), daemon=True).start()
         return self._reading
+
+    def _reading_of(self, outcome: _ProbeOutcome[Result]) -> Reading:
+        if outcome.error == subprocess.TimeoutExpired.__name__:
+            return Reading("hung", since=self.started)
+        state = "failing" if outcome.error else "responding"
+        return Reading(state, since=outcome.finished, notes={"error": outcome.error})
 
     def _call(self, started: float) -> None:
         began = time.monotonic()

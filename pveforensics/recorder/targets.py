@@ -22,11 +22,11 @@ def _configured_hosts(view: ClusterView) -> Iterator[tuple[str, Fields]]:
             yield host, {"role": "peer", "node": member, "link": link[1]}
         elif key == "quorum.device.net.host":
             yield host, {"role": "qdevice"}
-    for options in view.storages.values():
+    for name, options in view.storages.items():
         servers = " ".join(options.get(key, "") for key in ("server", "portal", "monhost"))
         for server in filter(None, re.split(r"[\s,;]+", servers)):
             with_port = _WITH_PORT.fullmatch(server)
-            yield (with_port[1] or with_port[2]) if with_port else server, {"role": "storage"}
+            yield (with_port[1] or with_port[2]) if with_port else server, {"role": "storage", "storages": name}
 
 
 class TargetList:
@@ -39,7 +39,7 @@ class TargetList:
         self._resolver = Probe(self._resolve_names, _RESOLVE_S)
 
     def poll(self, now: float, gateways: tuple[str, ...], view: ClusterView | None) -> dict[str, Fields]:
-        """Return the role of each address. If an address has several, the first one counts."""
+        """Return the role and the storages of each address. Of several roles, the first one counts."""
         self._gateways = gateways or self._gateways
         hosts = list(_configured_hosts(view)) if view else []
         if hosts != self._hosts:
@@ -49,7 +49,9 @@ class TargetList:
         roles: dict[str, Fields] = {}
         for host, role in hosts:
             if address := self._addresses.get(host):
-                roles.setdefault(address, role)
+                known = roles.get(address, {})
+                storages = ",".join(str(fields["storages"]) for fields in (known, role) if fields.get("storages"))
+                roles[address] = {**(known or role), "storages": storages}
         for gateway in self._gateways:
             roles.setdefault(gateway, {"role": "gateway"})
         return roles

@@ -13,6 +13,6 @@ steps:
     otherwise: Shut it down now, and start it again after the last step. If it cannot shut down without its disk, save what you can from inside it, and stop it.
   - {include: guard-directories}
   - role: change
-    text: Unmount {mount}. If it is busy, end what still uses it, and do not force the unmount.
+    text: Unmount {mount}. If it is still busy at a second attempt, end what uses it, such as pveforensics-recorder. Do not force the unmount.
     on: "{node}"
     command: "umount {mount}"

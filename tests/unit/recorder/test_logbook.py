@@ -4,8 +4,8 @@ import random
 
 import pytest
 
-from pveforensics.recorder.logbook import Logbook, Reading, format_line
-from pveforensics.recorder.pings import SMALL_PINGS, TargetHealth
+from pveforensics.recorder.logbook import LineAllowance, Logbook, Reading, format_line
+from pveforensics.recorder.pings import TargetHealth
 
 NIC = ("nic", "eno1")
 
@@ -65,39 +65,51 @@ def test_no_name_or_value_begins_a_line_of_its_own():
     assert line.split()[3:5] == ["is", "up"]
 
 
-def judge(rounds):
-    """Return each reading that differs from the one before, for rounds of small and large answers."""
-    health, readings = TargetHealth(), []
-    for number, (small, large) in enumerate(rounds):
-        health.add_round(2 * number, small, is_large_answered=large)
-        if not readings or readings[-1].state != health.reading.state:
-            readings.append(health.reading)
-    return readings
-
-
-GOOD, NONE, SMALL_ONLY = [(SMALL_PINGS, True)], [(0, False)], [(SMALL_PINGS, False)]
+def judge(answers, seconds=600, senders=1):
+    """Return the changing readings of the first sender, and the number of pings. `answers` takes the time and size."""
+    healths, readings, sent = [TargetHealth() for _ in range(senders)], [], 0
+    for now in range(0, seconds, 2):
+        for health in filter(TargetHealth.begin_round, healths):
+            health.add_ping(now, is_answered=answers(now, health.wants_large_ping))
+            sent += 1
+        if not readings or readings[-1].state != healths[0].reading.state:
+            readings.append(healths[0].reading)
+    return readings, sent
 
 
 @pytest.mark.parametrize(
-    ("rounds", "expected"),
+    ("answers", "expected"),
     [
-        (NONE * 50, [("unanswered", None)]),
-        (SMALL_ONLY * 50, [("answering", None)]),
-        (GOOD * 5 + NONE * 2 + GOOD * 5 + [(2, True)] + GOOD * 5, [("answering", None)]),
-        (GOOD * 5 + NONE * 10 + GOOD * 5, [("answering", None), ("silent", 10), ("answering", 30)]),
-        (GOOD * 5 + SMALL_ONLY * 10 + GOOD * 5, [("answering", None), ("dropping-large", 10), ("answering", 30)]),
+        (lambda *_: False, [("unanswered", None)]),
+        (lambda _, large: not large, [("answering", None)]),
+        (lambda at, _: at not in (12, 14, 60), [("answering", None)]),
+        (lambda at, _: not 12 <= at < 40, [("answering", None), ("silent", 12), ("answering", 40)]),
+        (
+            lambda at, large: not (large and 12 <= at < 40),
+            [("answering", None), ("dropping-large", 12), ("answering", 40)],
+        ),
     ],
     ids=["never answers", "never answers large pings", "blips", "outage", "small MTU"],
 )
-def test_a_target_is_dated_by_its_first_lost_and_first_answered_round(rounds, expected):
-    assert [(reading.state, reading.since) for reading in judge(rounds)] == expected
+def test_a_target_is_dated_by_its_first_lost_and_first_answered_ping(answers, expected):
+    assert [(reading.state, reading.since) for reading in judge(answers)[0]] == expected
 
 
 @pytest.mark.parametrize("percent", [30, 60, 80])
 def test_loss_is_measured_over_its_whole_period(percent):
     chance = random.Random(percent)
-    lossy = [(sum(chance.random() * 100 >= percent for _ in range(SMALL_PINGS)), False) for _ in range(100)]
-    *_, last_loss, recovery = judge(GOOD * 5 + lossy + GOOD * 10)
+    (*_, last_loss, recovery), _ = judge(lambda at, _: not 12 <= at < 900 or chance.random() * 100 >= percent, 1200)
     assert (last_loss.state, recovery.state) == ("lossy", "answering")
     assert recovery.notes["loss"] == pytest.approx(percent, abs=7)
-    assert recovery.since == pytest.approx(210, abs=6)
+    assert recovery.since == pytest.approx(900, abs=30)
+
+
+def test_three_nodes_stay_below_a_limit_of_one_ping_per_second_even_after_an_outage():
+    limit = LineAllowance(burst=5, interval_s=1)
+    readings, _ = judge(lambda at, _: not 60 <= at < 120 and limit.take(at), senders=3)
+    assert [reading.state for reading in readings] == ["answering", "silent", "answering"]
+
+
+def test_a_target_that_never_answers_is_pinged_rarely():
+    _, sent = judge(lambda *_: False, 86_400)
+    assert sent < 300

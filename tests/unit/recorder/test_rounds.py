@@ -1,5 +1,6 @@
 """The recorder on the files of a node. It sees no network here, so it pings nothing."""
 
+import errno
 import os
 import re
 import socket
@@ -13,7 +14,7 @@ import pytest
 from node_files import NodeFiles
 from secret_forms import SECRETS
 
-from pveforensics.recorder import danger, interfaces, probe, rounds
+from pveforensics.recorder import danger, interfaces, probe, rounds, storages
 from pveforensics.recorder.cluster import ClusterView
 from pveforensics.recorder.logbook import Logbook
 from pveforensics.recorder.services import PacketFilterReader, knock_at_proxy
@@ -74,7 +75,7 @@ def states(lines):
 
 
 def test_a_hung_storage_has_one_waiting_probe_and_delays_nothing_else(rig, monkeypatch):
-    monkeypatch.setattr(os, "statvfs", rig.hang)
+    monkeypatch.setattr(storages, "measure_in_child", rig.hang)
     rig.node.write("proc/self/mountinfo", MOUNTED)
     rig.node.write("etc/pve/storage.cfg", SHARE)
     assert "storage nas is hung" in states(rig.run(20))
@@ -83,6 +84,44 @@ def test_a_hung_storage_has_one_waiting_probe_and_delays_nothing_else(rig, monke
     assert len(rig.waiting) == 1
     rig.release.set()
     assert states(rig.run(10)) == ["storage nas is responding"]
+
+
+def test_a_hung_share_is_free_to_be_unmounted_for_most_of_the_time(rig, monkeypatch):
+    waits = []
+
+    def time_out(_, patience_s):
+        waits.append(patience_s)
+        raise subprocess.TimeoutExpired("stat", patience_s)
+
+    monkeypatch.setattr(storages, "measure_in_child", time_out)
+    rig.node.write("proc/self/mountinfo", MOUNTED)
+    rig.node.write("etc/pve/storage.cfg", SHARE)
+    assert [state for state in states(rig.run(200)) if "storage nas" in state] == ["storage nas is hung"]
+    assert sum(waits) < 30
+
+
+def test_the_child_reports_its_error_and_is_killed_if_it_waits(tmp_path, monkeypatch):
+    with pytest.raises(OSError, match=os.strerror(errno.ENOENT)) as raised:
+        storages.measure_in_child(tmp_path / "missing", 60)
+    assert raised.value.errno == errno.ENOENT
+    (tmp_path / "stat").write_text("#!/bin/sh\nexec sleep 3600\n")
+    (tmp_path / "stat").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
+    with pytest.raises(subprocess.TimeoutExpired):
+        storages.measure_in_child(tmp_path, 0.05)
+
+
+@pytest.mark.parametrize(
+    ("section", "source"),
+    [("dir: data\n\tpath /tank/a\n", "ext4 /dev/sdb"), ("zfspool: data\n\tpool tank\n", "zfs tank")],
+)
+def test_the_parent_does_not_respond_for_a_file_system_that_is_gone(rig, section, source):
+    rig.node.write("tank/file", "")
+    rig.node.write("etc/pve/storage.cfg", section)
+    rig.node.write("proc/self/mountinfo", f"{MOUNTED}3 1 8:2 / /tank rw - {source} rw\n")
+    assert "storage data is responding" in rig.run(10)
+    rig.node.write("proc/self/mountinfo", MOUNTED)
+    assert states(rig.run(10)) == ["storage data is unmounted"]
 
 
 def test_a_hung_pmxcfs_has_one_waiting_probe_and_its_guests_are_not_gone(rig, monkeypatch):
@@ -98,7 +137,7 @@ def test_an_unmounted_pmxcfs_is_no_edit(rig):
 
 def test_an_automount_is_never_touched(rig, monkeypatch):
     asked = []
-    monkeypatch.setattr(os, "statvfs", asked.append)
+    monkeypatch.setattr(storages, "measure_in_child", lambda path, _: asked.append(path))
     rig.node.write("etc/pve/storage.cfg", f"{SHARE}\ndir: below\n\tpath /mnt/pve/nas/images\n")
     for mounted in ("", "3 2 0:10 / /mnt/pve/nas rw - nfs4 nas:/pve rw\n"):
         rig.node.write("proc/self/mountinfo", MOUNTED.replace("nfs4", "autofs") + mounted)
@@ -213,8 +252,8 @@ def test_the_targets_come_from_the_configuration_and_outlast_the_default_route()
     corosync = parse_settings(
         "corosync.conf", f"nodelist {{\n{nodes}}}\nquorum {{\ndevice {{\nnet {{\nhost: 192.0.2.3\n}}\n}}\n}}"
     )
-    storages = {"rbd": {"monhost": "192.0.2.4:6789 [2001:db8::4]:3300"}, "own": {"server": "127.0.0.1"}}
-    view, targets = ClusterView("a", {}, corosync, storages, ()), TargetList()
+    defined = {"rbd": {"monhost": "192.0.2.4:6789 [2001:db8::4]:3300"}, "own": {"server": "127.0.0.1"}}
+    view, targets = ClusterView("a", {}, corosync, defined, ()), TargetList()
     while len(targets.poll(0, ("192.0.2.254",), view)) < 5:
         time.sleep(0.001)
     assert {address: fields["role"] for address, fields in targets.poll(0, (), view).items()} == {
@@ -224,6 +263,7 @@ def test_the_targets_come_from_the_configuration_and_outlast_the_default_route()
         "2001:db8::4": "storage",
         "192.0.2.254": "gateway",
     }
+    assert targets.poll(0, (), view)["192.0.2.4"]["storages"] == "rbd"
 
 
 def test_only_a_rule_of_the_node_changes_the_fingerprint(tmp_path, monkeypatch):
@@ -260,7 +300,7 @@ def test_it_loads_only_the_standard_library_and_nothing_of_the_analysis():
 IN_NAMESPACE = """
 import subprocess, time
 from pveforensics.recorder.interfaces import NetworkWatch
-from pveforensics.recorder.pings import PingRound
+from pveforensics.recorder.pings import Ping
 
 def change(*commands):
     subprocess.run(["ip", "-batch", "-"], input="\\n".join(commands), text=True, check=True)
@@ -275,8 +315,11 @@ change("link set lo up", "link add vmbr0 up type bridge", "link add eno1 up mast
        "link set far up", "address add 192.0.2.11/24 dev vmbr0")
 path = wait_for(("address", "192.0.2.11/24"), "assigned").path_to("192.0.2.20")
 assert path["via"] == "vmbr0" and path["below"].startswith("eno1"), path
-assert PingRound("127.0.0.1", 1).finish() == (3, True)
-assert PingRound("192.0.2.20", 2).finish() == PingRound("198.51.100.1", 3).finish() == (0, False)
+assert Ping("127.0.0.1", 1, is_large=False).finish() and Ping("127.0.0.1", 2, is_large=True).finish()
+assert not Ping("192.0.2.20", 3, is_large=True).finish() and not Ping("198.51.100.1", 4, is_large=False).finish()
+assert watch.poll(time.monotonic()).path_to("198.51.100.1") == {}
+change("route add default dev vmbr0", "route add 198.51.100.1 dev far protocol 188")
+assert watch.poll(time.monotonic()).path_to("198.51.100.1")["via"] == "far"
 change("link set far down")
 wait_for(("nic", "eno1"), "no-carrier")
 change("link set eno1 down")
