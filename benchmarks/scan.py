@@ -1,6 +1,6 @@
 """Measures the CPU time of `pveforensics analyze` on long syslog files, next to other programs that read them.
 
-    python benchmarks/scan.py [--rounds 5] [--findings | FOLDER-WITH-GZ-FILES]
+    python benchmarks/scan.py [--rounds 5] [--noisy | --findings | FOLDER-WITH-GZ-FILES]
 
 The programs run alternately, because the speed of most machines changes while they are measured.
 """
@@ -74,6 +74,13 @@ def compare_on_many_findings(scratch: Path, megabytes: int, rounds: int) -> None
     print(f"{len(report['findings']):,} findings in {len(report['incidents']):,} incidents")
 
 
+def compare_on_noisy_logs(scratch: Path, megabytes: int, rounds: int) -> None:
+    """Measure the logs on which releases are compared."""
+    script = Path(__file__).with_name("noisy_syslog.py")
+    subprocess.run([sys.executable, script, scratch / "logs", "--megabytes", str(megabytes)], check=True)
+    compare_programs(scratch / "logs", scratch, rounds)
+
+
 def compare_habits(scratch: Path, megabytes: int, rounds: int) -> None:
     """Measure each logging pattern relative to a quiet log."""
     for habit in HABITS:
@@ -86,15 +93,18 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     source = parser.add_mutually_exclusive_group()
     source.add_argument("folder", type=Path, nargs="?")
+    source.add_argument("--noisy", action="store_true", help="generate the logs of noisy_syslog.py")
     source.add_argument("--findings", action="store_true", help="generate logs with thousands of findings")
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument(
-        "--megabytes", type=int, help="the size of generated logs (default: 256, or 1024 with --findings)"
+        "--megabytes", type=int, help="the size of generated logs (default: 256, or 1024 with --noisy or --findings)"
     )
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as scratch:
         if options.folder:
             compare_programs(options.folder, Path(scratch), options.rounds)
+        elif options.noisy:
+            compare_on_noisy_logs(Path(scratch), options.megabytes or 1024, options.rounds)
         elif options.findings:
             compare_on_many_findings(Path(scratch), options.megabytes or 1024, options.rounds)
         else:
