@@ -121,7 +121,7 @@ states:
     quorate_apart: {fields: other votes expected other_votes other_expected, seen_by: any}
     short_of_votes: {fields: votes expected needed count, seen_by: any}
     unreachable: {fields: manner seen_by observers side meanwhile own_log closed_by, seen_by: any}
-    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps link_state redundancy quorum shape explained_by decided nic nic_fault bridge guests partly drops times peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated steady_from closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
+    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps recurs link_state redundancy quorum shape explained_by decided nic nic_fault bridge guests partly drops times peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated steady_from closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
     join_aborted: {fields: ring, seen_by: any}
     key_refused: {fields: peer_names closed_by, seen_by: any}
     contact_lost: {seen_by: any}
@@ -255,7 +255,7 @@ states:
     unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar emptied_at_boot option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes unapplied, shown_by: guest_config}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up hung_backup writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backing_up hung_backup writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
     without_inodes: {fields: storage mount, shown_by: inodes}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
@@ -380,12 +380,12 @@ states:
     job: {fields: capability aspect effect basis name unit guests closed_by}
 
   recorded:  # What pveforensics-recorder measured.
-    path: {fields: fault nic via roles targets hosts loss size uplink guests shared closed_by}
+    path: {fields: fault only_pings link nic via roles targets hosts loss size uplink guests shared closed_by}
     running: {}
     filter: {fields: name how closed_by}
     port: {fields: name how closed_by}
     service: {fields: name how closed_by}
-    storage: {fields: name how server pings closed_by}
+    storage: {fields: name how server pings left closed_by}
     guest: {fields: name how closed_by}
 
   worked:

@@ -10,7 +10,7 @@ from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.setup.backup_scopes import BackupJob
 from pveforensics.setup.basis import Basis, Dated, date_by_file
 from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.setup.collected.interfaces import network_of
+from pveforensics.setup.collected.interfaces import network_of, parse_ip
 from pveforensics.setup.dependencies.block_devices import disk_resource, logical_volume_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.jobs import backup_jobs
@@ -182,6 +182,27 @@ class Setup:
         if not network.stanzas and not network.live:
             return Dated(None, Basis.UNKNOWN)
         return date_by_file(networks_above(self._view, node, interface, at), network_written_at(self._view, node), at)
+
+    def interfaces_below(self, node: str, interface: str, at: Instant | None) -> Dated[Sequence[str]]:
+        """Return the bridges, bonds and NICs on which an interface rested, the nearest first."""
+        network = network_of(self._view, node)
+        path = [interface]
+        for name in path:
+            path += [port for port in network.configured_ports(name) if port not in path]
+        return date_by_file(path[1:], network_written_at(self._view, node), at)
+
+    def interface_named(self, node: str, name: str) -> Resource:
+        """Return an interface as a bridge, bond, VLAN or NIC."""
+        return network_of(self._view, node).resource(name)
+
+    def guests_at(self, node: str, address: str, at: Instant | None) -> Sequence[str]:
+        """Return the guests that a node may have reached at an address. A bridge without a NIC leads only to guests."""
+        if named := self.ids_with_address(address):
+            return named
+        network, ip = network_of(self._view, node), parse_ip(address)
+        stanza = network.interface_to(ip) if ip else None
+        is_internal = stanza is not None and network.is_internal_bridge(stanza.name)
+        return list(self.guests_behind([stanza.name], at)) if stanza and is_internal else ()
 
     def is_spare(self, node: str, interface: str, at: Instant | None) -> Dated[bool]:
         """Return whether nothing used an interface."""

@@ -35,9 +35,10 @@ from pveforensics.model import STEADY_FROM, ClosedBy, Cluster, Evidence, Interva
 from pveforensics.model.wording import sort_names
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.quorum_votes import logged_membership_us
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant
 
 _TOO_SHORT_FOR_A_REBOOT_US = 30 * SECOND
+_LEAST_FLAPS = 3  # Moving a cable drops a link once or twice.
 _STALL_US = 15 * SECOND  # A node that is silent for longer drops out of the membership.
 _NEAR_A_PAUSE_US = 5 * MINUTE  # Whatever starves one node of CPU time tends to recur within minutes.
 _NOTICED_S = 10  # By then a running corosync has logged that it lost its links or the token.
@@ -83,13 +84,26 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     remaining = _signs_outside(faults, signs)
     episodes = [part for episode in _episodes(view, known_losses, remaining) for part in _split_off_links(episode)]
     troubles = [_trouble_interval(view, known_losses, episode, pauses) for episode in episodes]
-    troubles = _mark_total_outages(view, troubles, remaining)
+    troubles = _mark_total_outages(view, list(_mark_recurring(troubles)), remaining)
     troubles += (trouble for fault in faults for trouble in _troubles_of_fault(view, known_losses, fault, pauses))
     shapes = {(trouble.node, trouble.fields["shape"]) for trouble in troubles}
     certain = mark_mirrors([trouble for trouble in troubles if not _may_be_duplicate(view, trouble, shapes)])
     paused = (_paused(sign) for sign in signs if sign.kind == "pause")
     losses = (loss for episode in episodes for loss in _first_loss(view, episode))
     return (*paused, *certain, *losses, *_qdevice_troubles(windows, troubles))
+
+
+def _mark_recurring(troubles: list[Interval]) -> Iterator[Interval]:
+    """Yield the intervals, with `recurs` set where a link of the node dropped on several occasions within a day."""
+    drops = (each for each in troubles if each.fields["flaps"] != "0" and not each.fields["explained_by"])
+    starts = group_by_key((drop.node, drop.start.us) for drop in drops if drop.start)
+    for own in starts.values():
+        own.sort()
+    for trouble in troubles:
+        own = starts[trouble.node]
+        start_us = trouble.start.us if trouble.start else 0
+        occasions = bisect_left(own, start_us + DAY) - bisect_left(own, start_us - DAY)
+        yield replace(trouble, fields={**trouble.fields, "recurs": "yes"}) if occasions >= _LEAST_FLAPS else trouble
 
 
 def _signs_outside(faults: Iterable[NetworkFault], signs: Iterable[NetworkSign]) -> tuple[NetworkSign, ...]:
@@ -497,7 +511,7 @@ def _shape_of_episode(episode: _NetworkEpisode, flaps: int) -> str:
     """
     if episode.explained == "pause":
         return "pause"
-    if flaps >= 3:
+    if flaps >= _LEAST_FLAPS:
         return "flapping"
     if _is_churn(episode.signs):
         return "churn"

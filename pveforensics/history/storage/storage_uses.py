@@ -3,6 +3,8 @@
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key, only_name
+from pveforensics.common.span_index import open_span
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.guests.records import GuestRecord, location_records
 from pveforensics.history.storage.disks import count_failed_writes
@@ -17,6 +19,7 @@ from pveforensics.model import LAPSED_AT, Interval, join_names
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import LOCAL_STORAGE, Guest, Storage, name_guests, split_words
+from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, Instant
 
 _IO_OF_FILE_SYSTEM = {"readonly": "unwritable", "stopped": "blocked"}
@@ -24,6 +27,7 @@ _BLOCKING_KINDS = frozenset({"nfs", "cifs", "iscsi", "multipath", "fc", "raid"})
 _MANY_FAILED_WRITES = 5
 _SAMPLED_BEFORE_S = 120
 _LAST_WRITE_S = 20  # The first samples of an outage can still count writes from before it.
+_SHUTDOWN_US = 3 * MINUTE  # This is the default timeout for the shutdown of a guest.
 _MAINTENANCE_US = 12 * HOUR  # An outage this soon after the last guest was shut down counts as maintenance.
 
 
@@ -76,8 +80,8 @@ def _impact_of_outage(
 ) -> Iterator[dict[str, str]]:
     """Yield the fields that name the guests and other content on a failed storage, and the guest that serves it.
 
-    `shutdowns` maps each guest to its planned downtimes. Up to three sets of fields are yielded: the affected guests,
-    other content such as backups (`serves`), and the guest that provides the storage if its node was down.
+    `shutdowns` maps each guest to its planned downtimes. The sets of fields are the affected guests,
+    other content such as backups (`serves`), and the guest that provides the storage if it was down.
     """
     names = outage.fields.get("ids", "").split() or [outage.fields.get("storage", "")]
     setup = setup_of(view)
@@ -99,6 +103,21 @@ def _impact_of_outage(
     if serves := _other_uses(enabled, backup_targets):
         yield {"serves": serves}
     yield _server_that_was_off(view, enabled, outage)
+    yield _server_that_was_stopped(view, enabled, outage, shutdowns)
+
+
+def _server_that_was_stopped(
+    view: TimelineIndex, storages: Sequence[Storage], outage: Interval, shutdowns: Mapping[str, Sequence[Interval]]
+) -> dict[str, str]:
+    """Return the guest that serves a storage as `stopped_server`, if the outage began with its planned stop."""
+    setup, start = setup_of(view), outage.start
+    addresses = {address for storage in storages for address in storage.servers}
+    server = only_name({sid for address in addresses for sid in setup.guests_at(outage.node, address, start)})
+    stopped_us = _off_since(shutdowns.get(server, ()), outage) if server else 0
+    if start is None or start.us - stopped_us > _SHUTDOWN_US or _server_that_was_off(view, storages, outage):
+        return {}
+    is_client = server in _users(view, [storage.id for storage in storages], outage)
+    return {} if is_client else {"stopped_server": server}
 
 
 def find_ceph_users(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
@@ -292,6 +311,7 @@ def _guests_on_storages(
             outage.start is not None
             and off.keys() >= users.keys()
             and outage.start.us - max(off.values()) <= _MAINTENANCE_US
+            and not any(_has_failed_to_start(view, sid, outage) for sid in users)
         )
         fields["holds"] = "resting" if is_maintenance else "guests"
     elif outage.fields.get("holds") == "guests":  # It allows disks, but no known guest has one there.
@@ -299,6 +319,13 @@ def _guests_on_storages(
             "nothing" if setup_of(view).has_all_guests and not _were_disks_moved(view, outage) else "perhaps"
         )
     return fields
+
+
+def _has_failed_to_start(view: TimelineIndex, guest: str, outage: Interval) -> bool:
+    """Return whether a guest was meant to run again while its storage was out. That start can be the first sign."""
+    first_us, last_us = open_span(outage.start, outage.end)
+    requests = requests_between(view, guest, first_us - MINUTE, last_us)
+    return any(request.type in STARTING_TASKS and request.status and not request.has_succeeded for request in requests)
 
 
 def _were_disks_moved(view: TimelineIndex, outage: Interval) -> bool:

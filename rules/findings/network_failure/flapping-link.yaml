@@ -24,7 +24,7 @@ headline:
 criticality: high
 severity_reason: "corosync needs at least one stable link to every node"
 criticality_when:
-  - {to: info, because: "the link was back before corosync missed its token", when: {state: node.network_trouble, where: {closed_by: up, token_losses: "0", token_warnings: "0", memberships: "0", flaps: "1"}, max: 5s, on: same, between: [trouble.start, trouble.start]}}
+  - {to: info, because: "the link was back before corosync missed its token", when: {state: node.network_trouble, where: {closed_by: up, token_losses: "0", token_warnings: "0", memberships: "0", flaps: "1", recurs: ""}, max: 5s, on: same, between: [trouble.start, trouble.start]}}
   - {to: medium, because: "no corosync token loss was detected at that time", when: {state: node.network_trouble, where: {redundancy: held}, on: same, between: [trouble.start, trouble.start]}}
 confidence: 0.92
 course: outage
@@ -88,6 +88,20 @@ examples:
         Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {fires: {criticality: info}}
+  - name: it does so every hour
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 02:13:07 alpha corosync[1532]:   [KNET  ] host: host: 2 (passive) best link: 1 (pri: 1)
+        Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up
+        Mar 14 03:13:07 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 03:13:07 alpha corosync[1532]:   [KNET  ] host: host: 2 (passive) best link: 1 (pri: 1)
+        Mar 14 03:13:08 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up
+        Mar 14 04:13:07 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 04:13:07 alpha corosync[1532]:   [KNET  ] host: host: 2 (passive) best link: 1 (pri: 1)
+        Mar 14 04:13:08 alpha corosync[1532]:   [KNET  ] rx: host: 2 link: 0 is up
+        Mar 14 04:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: {criticality: medium}}
   - name: links come up at the start
     lines:
       alpha: |

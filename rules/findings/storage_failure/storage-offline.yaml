@@ -1,7 +1,7 @@
 id: storage-offline
 class: storage_failure
 title: "Storage[[ {store.fields.named_by}]] {store.fields.storage} was offline[[ on {node}]]"
-summary: "{node} could not use storage[[ {store.fields.named_by}]] {store.fields.storage}.[[ The problem was detected at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+summary: "{node} could not use storage[[ {store.fields.named_by}]] {store.fields.storage}.[[ The problem was detected at {store.start}.]][[ Message: “{store.quote}”.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]][[ Its server is {store.fields.stopped_server}, which had been shut down.]]"
 course: outage
 headline:
   subject: "Storage[[ {store.fields.named_by}]] {store.fields.storage}"
@@ -10,7 +10,7 @@ headline:
   now: "is offline"
   recovered: "came online again"
   nodes_after: on
-  because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]]"
+  because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]][[the storage server, {store.fields.stopped_server}, was shut down]]"
   consequence: "[[{store.fields.hung_backup}]]"
   reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} was offline"
 phrases:
@@ -45,7 +45,7 @@ causes:
     for:
       - {weight: 2.0, because: "a NIC, bond or link of the node had errors around that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], dependency: true, on: same, between: [store.start - 5m, store.start + 2m]}
       # A storage fails only while its network is down, so errors that had ended well before do not explain it.
-      - {weight: 2.0, because: "the node had corosync or NIC errors around that time", state: node.network_trouble, where: {explained_by: ""}, dependency: true, on: same, between: [store.start - 30s, store.start + 2m]}
+      - {weight: 2.0, because: "the node had corosync or NIC errors around that time", state: node.network_trouble, where: {explained_by: "", shape: {not: qdevice}}, dependency: true, on: same, between: [store.start - 30s, store.start + 2m]}
       - {weight: 6.0, stated: true, because: "the recorder saw the network path to the storage server fail", state: recorded.path, where: {roles: {has: storage}}, on: same, between: [store.start, store.start]}
     decided_by: "whether the node can reach the storage server with `ping` and on the port of the service during an outage"
   - name: storage
@@ -61,6 +61,7 @@ causes:
     prior: -3.0
     for:
       - {weight: 9.0, stated: true, because: "its server is a guest of this cluster whose node was down at that time", state: storage.offline, where: {storage: "{store.fields.storage}", host: {not: ""}}, on: same, between: [store.start, store.start]}
+      - {weight: 9.0, stated: true, because: "its server is a guest that had just been shut down", state: storage.offline, where: {storage: "{store.fields.storage}", stopped_server: {not: ""}}, on: same, between: [store.start, store.start]}
     decided_by: "the boot time in the log of the storage server"
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
