@@ -105,7 +105,6 @@ TRACKERS = (
     uncollected_nodes.track,
     membership.track_announced_stops,
     bridges.track_detached_ports,
-    recorded_paths.track,
     recorded_states.track,
     recorded_states.track_detached_ports,
 )
@@ -118,7 +117,7 @@ _EFFECT_TRACKERS = (
     bridges.track_lost_uplinks,
     exclusions.track,
     lock_holders.track,
-    recorded_states.track_filter_changes,
+    recorded_paths.track,
 )
 _FIELD_FINDERS = (
     find_failed_restarts,

@@ -75,6 +75,22 @@
   not:
     - 'Mar 14 02:12:11 alpha systemd[1]: run-user-0.mount: Deactivated successfully.'
 
+- id: sd-file-system-unmounted
+  kind: filesystem.unmounted
+  says: A file system below /mnt, /media or /srv was unmounted, either by a command or during a shutdown.
+  program: [systemd]
+  pid: '1'
+  match: '^(?P<path>(?:mnt|media|srv)-[\w.\\-]+)\.mount: (?:Deactivated successfully|Succeeded)\.'
+  general: true
+  versions: systemd 240 and later
+  source: 'systemd/systemd:src/core/unit.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:12:11 alpha systemd[1]: mnt-archive.mount: Deactivated successfully.'
+      fields: {path: mnt-archive}
+  not:
+    - 'Mar 14 02:12:11 alpha systemd[1]: run-user-0.mount: Deactivated successfully.'
+
 - id: notification-sent
   kind: notification.sent
   says: A notification was passed to its target. For mail, the line does not show whether it was delivered.

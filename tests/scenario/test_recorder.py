@@ -64,8 +64,8 @@ def hung_share(node):
 FAULTS = {
     "recorded-no-carrier": lambda node: node.lose(START, END).during(START, END, "nic", "eno1", "no-carrier"),
     "recorded-interface-down": lambda node: node.lose(START, END).during(START, END, "nic", "eno1", "set-down"),
-    "recorded-peers-silent": lambda node: node.lose(START, END),
-    "recorded-packet-loss": lambda node: node.lose(START, END, share=0.6),
+    "recorded-peers-silent": lambda node: hung_share(node).lose(START, END),
+    "recorded-packet-loss": lambda node: hung_share(node).lose(START, END, share=0.6),
     "recorded-large-packets-lost": lambda node: hung_share(node).lose(START, END, only_large=True),
     "recorded-server-silent": lambda node: hung_share(node).lose(START, END, [NAS]),
     "recorded-filter-change": lambda node: hung_share(node).during(START, END, "filter", "packets", "loaded", hash="1"),
@@ -271,9 +271,10 @@ def with_reverted_edit(node, key, right, wrong):
 def test_a_reverted_edit_is_a_change_with_both_values(tmp_path):
     node = with_reverted_edit(alpha(), "export", "/pve", "/pev")
     case = analyze_recording(bundle(tmp_path, node.lines(BOOT, LAST)))
-    edit, _ = (change for change in case.history.changes if change.key)
+    edit, reversal = (change for change in case.history.changes if change.key)
     assert (edit.subject, edit.key, edit.old, edit.new) == ("storage:nas", "export", "/pve", "/pev")
     assert is_near(edit.at, START)
+    assert is_near(reversal.at, END)
     assert case.summary.status is Status.NO_FAILURE
 
 
@@ -313,3 +314,104 @@ def test_an_outage_that_the_logs_show_too_stays_one_and_gets_its_cause(tmp_path)
         is_near(row.start, off) for row in case.outages if row.effect == "unreachable" and row.subject[:4] == "node"
     )
     assert (advises_recorder(without), advises_recorder(case)) == (True, False)
+
+
+def analyze_with(folder, lines, **files):
+    """Analyze the usual node with other `interfaces`, `storages` or `vm` files."""
+    paths = {
+        "interfaces": "network/interfaces",
+        "storages": "pve/storage.cfg",
+        "vm": "pve/nodes/alpha/qemu-server/100.conf",
+    }
+    etc = bundle(folder, lines) / "alpha/etc"
+    (etc / "network").mkdir()
+    for name, text in files.items():
+        (etc / paths[name]).write_text(text)
+    return analyze_recording(folder)
+
+
+def has_one_period(case, subject, start=START, end=END):
+    (row,) = (row for row in case.outages if row.subject == subject)
+    return is_near(row.start, start) and is_near(row.end, end) and case.summary.status is Status.RECOVERED
+
+
+@pytest.mark.parametrize("loss", [{}, {"share": 0.6}, {"only_large": True}])
+@pytest.mark.parametrize("end", [END, LAST])
+def test_lost_pings_alone_are_no_outage(tmp_path, loss, end):
+    case = analyze_with(tmp_path, alpha().lose(START, end, **loss).lines(BOOT, LAST))
+    assert (case.outages, case.summary.status) == ((), Status.NO_FAILURE)
+    assert {finding.criticality for finding in recorded_findings(case)} == {"info"}
+
+
+def test_a_firewall_that_drops_only_pings_is_not_blamed_for_a_later_hang(tmp_path):
+    enabled = BOOT + timedelta(minutes=2)
+    node = hung_share(alpha()).lose(enabled, LAST).during(enabled, LAST, "filter", "packets", "loaded", hash="1")
+    case = analyze_with(tmp_path, node.lines(BOOT, LAST))
+    assert [row.subject for row in case.outages] == ["storage:nas@alpha"]
+    assert not {"recorded-filter-change", "recorded-peers-silent"} & {finding.rule for finding in case.findings}
+
+
+def test_a_server_on_the_node_does_not_hide_the_fault_of_the_uplink(tmp_path):
+    node = alpha().lose(START, END, [GATEWAY]).during(START, END, "nic", "eno1", "set-down")
+    assert has_one_period(analyze_with(tmp_path, node.lines(BOOT, LAST)), "node:alpha")
+
+
+def test_the_ports_of_open_vswitch_come_from_the_configuration(tmp_path):
+    node = FAULTS["recorded-no-carrier"](RecordedNode("alpha", {GATEWAY: {"role": "gateway", "via": "vmbr0"}}))
+    bridge = "auto vmbr0\niface vmbr0 inet manual\n\tovs_type OVSBridge\n\tovs_ports bond0\n"
+    bond = "auto bond0\niface bond0 inet manual\n\tovs_type OVSBond\n\tovs_bonds eno1 eno2\n"
+    assert cause_rule(analyze_with(tmp_path, node.lines(BOOT, LAST), interfaces=bridge + bond)) == "recorded-no-carrier"
+
+
+def test_the_stop_of_a_storage_vm_is_no_fault_of_its_bridge(tmp_path):
+    node = RecordedNode("alpha", {NAS: {"role": "storage", "via": "vmbr0"}}).lose(START, END)
+    lines = node.during(START, END, "nic", "vmbr0", "no-carrier").lines(BOOT, LAST)
+    polls = (START + timedelta(seconds=seconds) for seconds in range(8, 180, 10))
+    lines += "".join(logged(at, "pvestatd[5]: storage 'nas' is not online") for at in polls)
+    lines += task(START, "qmshutdown") + task(END, "qmstart")
+    bridge = "auto vmbr0\niface vmbr0 inet static\n\taddress 192.0.2.11/24\n\tbridge-ports none\n"
+    case = analyze_with(tmp_path, lines, interfaces=bridge, vm="memory: 2048\nnet0: virtio,bridge=vmbr0\n")
+    (offline,) = (finding for finding in case.findings if finding.rule == "storage-offline")
+    assert (recorded_findings(case), offline.causes[0].cause) == ([], "server_off")
+
+
+MEANWHILE = (START + timedelta(seconds=50), START + timedelta(seconds=100))
+
+
+@pytest.mark.parametrize(("state", "details"), [("paused", {"lock": "backup"}), ("unknown", {})])
+def test_a_pause_lasts_until_the_guest_runs(tmp_path, state, details):
+    node = FAULTS["recorded-guest-pause"](alpha()).during(*MEANWHILE, "guest", "vm:100", state, **details)
+    assert has_one_period(analyze_with(tmp_path, node.lines(BOOT, LAST)), "vm:100")
+
+
+@pytest.mark.parametrize("onboot", [0, 1])
+def test_sleep_is_an_outage_of_a_guest_that_should_run(tmp_path, onboot):
+    lines = alpha().during(START, END, "guest", "vm:100", "suspended").lines(BOOT, LAST)
+    assert len(analyze_with(tmp_path, lines, vm=f"memory: 2048\nonboot: {onboot}\n").outages) == onboot
+
+
+def test_a_soft_mount_that_hangs_and_fails_in_turn_has_one_outage(tmp_path):
+    node = hung_share(alpha())
+    for failed in (START + timedelta(seconds=seconds) for seconds in range(10, 170, 12)):
+        node.during(failed, failed + timedelta(seconds=6), "storage", "nas", "failing")
+    assert has_one_period(analyze_with(tmp_path, node.lines(BOOT, LAST)), "storage:nas@alpha")
+
+
+@pytest.mark.parametrize(("state", "status"), [("unmounted", Status.ONGOING), ("responding", Status.UNKNOWN)])
+def test_an_unmount_is_no_recovery(tmp_path, state, status):
+    lines = hung_share(alpha()).during(END, LAST, "storage", "nas", state).lines(BOOT, LAST)
+    lines += logged(END, r"systemd[1]: srv-usb\x2ddisk.mount: Deactivated successfully.")
+    case = analyze_with(tmp_path, lines, storages="dir: nas\n\tpath /srv/usb-disk/pve\n\tcontent backup\n")
+    assert case.summary.status is status
+
+
+def test_a_server_that_is_configured_by_name_is_found_by_its_storages(tmp_path):
+    node = FAULTS["recorded-server-silent"](alpha())
+    node.targets[NAS]["storages"] = "iso,nas"
+    case = analyze_with(tmp_path, node.lines(BOOT, LAST), storages=STORAGES.replace(NAS, "nas.example.net"))
+    assert cause_rule(case) == "recorded-server-silent"
+
+
+def test_lines_that_a_terminal_has_padded_are_read(tmp_path):
+    lines = hung_share(alpha()).lines(BOOT, LAST).replace("\n", " \t \n")
+    assert has_one_period(analyze_with(tmp_path, lines), "storage:nas@alpha")

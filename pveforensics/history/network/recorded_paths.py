@@ -3,17 +3,26 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
-from pveforensics.common.grouping import group_by_key
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.episodes import is_due_to_shutdown
+from pveforensics.history.network.second_signs import SecondSigns
+from pveforensics.history.nodes.recorded_states import track_filter_changes
 from pveforensics.history.nodes.states import NodeCondition, state_at
+from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, whole_number
 from pveforensics.index.recorded import RecordedPeriod, recorded_periods
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval, join_names
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _TOGETHER_S = 15
+_LOSSY_TOGETHER_S = 60
+"""Under partial loss, it is chance how many pings to a target pass before the first is lost."""
 _SHORTEST_US = 10 * SECOND
 """Applying the network configuration or failing over a bond interrupts the traffic for less than this."""
 _SHORTEST_LOSS_US = 30 * SECOND
@@ -33,33 +42,66 @@ _Trouble = list[RecordedPeriod]
 """The consecutive periods in which one target did not answer properly."""
 
 
-def track(view: TimelineIndex) -> Iterator[Interval]:
-    """Yield the state `recorded.path` for each fault of an interface or of the network behind it."""
-    for node in view.nodes:
-        periods = recorded_periods(view, node)
-        local = (period for kind in ("nic", "port", "address") for period in periods[kind] if period.is_change)
-        changes = SpanIndex(local, lambda period: (period.first.at.us, period.first.at.us))
-        for via, targets in group_by_key((each.first.fields.get("via"), each) for each in periods["target"]).items():
-            for troubles in _lost_together(view, targets) if via else ():
-                yield from _as_fault(view, troubles, changes)
+def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `recorded.path` for each fault of an interface or its network, and the filter changes that cut one."""
+    pinging = (node for node in view.nodes if recorded_periods(view, node)["target"])
+    paths = [path for node in pinging for path in _paths_of_node(view, node, SecondSigns(view, node, intervals))]
+    yield from paths
+    yield from track_filter_changes(view, [*intervals, *(path for path in paths if "only_pings" not in path.fields)])
+
+
+def _paths_of_node(view: TimelineIndex, node: str, signs: SecondSigns) -> Iterator[Interval]:
+    """Yield the faults that more than pings show. Of the others, only a loss of unrelated hosts is worth a remark."""
+    by_interface = group_by_key((each.first.fields.get("via"), each) for each in recorded_periods(view, node)["target"])
+    losses = (loss for via, targets in by_interface.items() if via for loss in _lost_together(view, targets))
+    for troubles in losses:
+        path = _as_fault(view, troubles)
+        if path is None:
+            continue
+        targets = [trouble[0].first for trouble in troubles]
+        if path.fields["fault"] in _LOCAL_FAULTS.values() or signs.confirm(path, targets):
+            yield path
+        elif "gateway" in path.fields["roles"] and not _changes_near(view, troubles[0][0], "filter"):
+            yield replace(path, fields={**path.fields, "only_pings": "yes"})
+
+
+@remembered
+def _local_changes(view: TimelineIndex, node: str) -> SpanIndex[RecordedPeriod]:
+    periods = recorded_periods(view, node)
+    changes = (period for kind in ("nic", "port", "address", "filter") for period in periods[kind] if period.is_change)
+    return SpanIndex(changes, lambda period: (period.first.at.us, period.first.at.us))
+
+
+def _changes_near(view: TimelineIndex, target: RecordedPeriod, kind: str) -> list[RecordedPeriod]:
+    near = _local_changes(view, target.node).around(target.first.at, _TOGETHER_S * SECOND)
+    return [change for change in near if change.first.kind == kind]
 
 
 def _lost_together(view: TimelineIndex, targets: Sequence[RecordedPeriod]) -> Iterator[list[_Trouble]]:
     """Yield the troubles that began together and spared no target. A peer that went down shows nothing."""
-    troubles = SpanIndex(_find_troubles(targets), lambda trouble: (trouble[0].first.at.us, trouble[0].first.at.us))
+    troubles = sorted(_find_troubles(targets), key=lambda trouble: trouble[0].first.at)
+    by_start = SpanIndex(troubles, lambda trouble: (trouble[0].first.at.us, trouble[0].first.at.us))
     working = (period for period in targets if period.first.state == "answering")
     answering = SpanIndex(working, lambda period: (period.first.at.us, period.until_us))
     covered_us = -FOREVER_US
-    for start in sorted(trouble[0].first.at for trouble in troubles.touching(-FOREVER_US, FOREVER_US)):
-        later = start.plus(_TOGETHER_S)
+    for earliest in troubles:
+        start = earliest[0].first.at
+        later = start.plus(_LOSSY_TOGETHER_S if _main_symptom([earliest]) == "lossy" else _TOGETHER_S)
         if start.us <= covered_us or is_due_to_shutdown(view, targets[0].node, start):
             continue
-        near = troubles.touching(start.us, later.us)
-        together = [trouble for trouble in near if not _has_gone_down(view, trouble[0], later)]
+        near = by_start.touching(start.us, later.us)
+        together = [trouble for trouble in near if not _has_gone_down(view, trouble[0], start.plus(_TOGETHER_S))]
         spared = {period.first.name for period in answering.touching(start.us, later.us)}
-        if together and not spared - {trouble[0].first.name for trouble in near}:
+        spared -= {trouble[0].first.name for trouble in near}
+        if together and (not spared or _has_lost_uplink(view, together)):
             covered_us = later.us
             yield together
+
+
+def _has_lost_uplink(view: TimelineIndex, troubles: Sequence[_Trouble]) -> bool:
+    """Return whether the gateway fell silent with a local fault. What still answers then is not behind that NIC."""
+    gateways = (trouble[0] for trouble in troubles if trouble[0].first.fields.get("role") == "gateway")
+    return any(gateway.first.state == "silent" and _find_local_fault(view, gateway) for gateway in gateways)
 
 
 def _find_troubles(targets: Sequence[RecordedPeriod]) -> list[_Trouble]:
@@ -86,16 +128,35 @@ def _is_witness(view: TimelineIndex, target: RecordedPeriod) -> bool:
     return not peer or state_at(view, peer, target.first.at.plus(_TOGETHER_S)).is_alive
 
 
-def _find_local_fault(target: RecordedPeriod, changes: SpanIndex[RecordedPeriod]) -> RecordedPeriod | None:
-    """Return the change of an interface on the path with which a target fell silent."""
+def _interfaces_below(view: TimelineIndex, target: RecordedPeriod) -> Sequence[str]:
+    """Return what the interface of a target rests on. For Open vSwitch, the kernel does not show the recorder that."""
     fields = target.first.fields
-    path = [fields["via"], *fields.get("below", "").split(",")]
-    near = changes.around(target.first.at, _TOGETHER_S * SECOND)
-    for kind_and_state in _LOCAL_FAULTS:
-        alike = (period for period in near if (period.first.kind, period.first.state) == kind_and_state)
+    if "below" in fields:
+        return fields["below"].split(",")
+    ports = _ovs_ports(view, target.node)
+    configured = setup_of(view).interfaces_below(target.node, fields["via"], target.first.at).or_else(())
+    return configured or (ports if len(ports) == 1 and not _is_on_nic(view, target) else ())
+
+
+@remembered
+def _ovs_ports(view: TimelineIndex, node: str) -> Sequence[str]:
+    periods = recorded_periods(view, node)
+    ports = {port.first.name for port in periods["port"] if port.first.fields.get("to") == "ovs-system"}
+    return sorted(ports & {nic.first.name for nic in periods["nic"]})
+
+
+def _is_on_nic(view: TimelineIndex, target: RecordedPeriod) -> bool:
+    return setup_of(view).interface_named(target.node, target.first.fields["via"]).kind is ResourceKind.NIC
+
+
+def _find_local_fault(view: TimelineIndex, target: RecordedPeriod) -> RecordedPeriod | None:
+    """Return the change of an interface on the path with which a target fell silent."""
+    path = [target.first.fields["via"], *_interfaces_below(view, target)]
+    for kind, state in _LOCAL_FAULTS:
+        alike = (period for period in _changes_near(view, target, kind) if period.first.state == state)
         by_interface = {_interface_of(period): period for period in alike}
         # A bond or bridge loses its carrier with its ports, but takes them down with itself.
-        for name in reversed(path) if kind_and_state[1] == "no-carrier" else path:
+        for name in reversed(path) if state == "no-carrier" else path:
             if name in by_interface:
                 return by_interface[name]
     return None
@@ -107,28 +168,41 @@ def _interface_of(period: RecordedPeriod) -> str:
     return period.first.name
 
 
-def _as_fault(
-    view: TimelineIndex, troubles: Sequence[_Trouble], changes: SpanIndex[RecordedPeriod]
-) -> Iterator[Interval]:
-    """Yield the fault, unless it was slight or the other end of a single connection would explain it as well."""
+def _as_fault(view: TimelineIndex, troubles: Sequence[_Trouble]) -> Interval | None:
+    """Return the fault, unless it was slight or the other end of a single connection would explain it as well."""
     targets = sorted((trouble[0] for trouble in troubles), key=lambda period: period.first.at)
     symptom = _main_symptom(troubles)
-    local = _find_local_fault(targets[0], changes) if symptom == "silent" else None
+    local = _find_local_fault(view, targets[0]) if symptom == "silent" else None
+    if local and local.first.state == "no-carrier" and not _has_known_nic(view, targets[0]):
+        return None  # A bridge without a NIC loses its carrier with its last guest.
     first = local or targets[0]
     last = _last_period(troubles, symptom, local)
     fields = {
         **_describe_targets(targets),
-        "fault": _LOCAL_FAULTS[local.first.kind, local.first.state] if local else symptom,
-        "nic": _interface_of(local) if local else _nic_of(targets[0]),
+        **_describe_interface(view, targets[0], symptom, local),
         "loss": _measured(troubles, "loss"),
         "size": _measured(troubles, "size"),
         "closed_by": last.closed_by,
     }
-    if _is_slight(fields, last.until_us - first.first.at.us) or not _is_proven(view, fields["fault"], targets):
-        return
+    if _is_slight(fields, last.until_us - first.first.at.us) or not _is_of_path(view, fields["fault"], targets):
+        return None
     signs = filter(None, (first.first, *(target.first for target in targets[:3]), last.following))
     lines = distinct_lines(*(line for sign in signs for line in sign.evidence))
-    yield Interval(f"recorded:{fields['via']}@{first.node}", "path", first.first.at, last.end, fields, lines)
+    return Interval(f"recorded:{fields['via']}@{first.node}", "path", first.first.at, last.end, fields, lines)
+
+
+def _has_known_nic(view: TimelineIndex, target: RecordedPeriod) -> bool:
+    return bool(_interfaces_below(view, target)) or _is_on_nic(view, target)
+
+
+def _describe_interface(
+    view: TimelineIndex, target: RecordedPeriod, symptom: str, local: RecordedPeriod | None
+) -> dict[str, str]:
+    """Return the `fault` and its `nic`. Without a local fault, that is the only interface below, or else the top one."""
+    if local:
+        return {"fault": _LOCAL_FAULTS[local.first.kind, local.first.state], "nic": _interface_of(local)}
+    nic = only_name(_interfaces_below(view, target)) or target.first.fields["via"]
+    return {"fault": symptom, "nic": nic, "link": "up" if _has_known_nic(view, target) else ""}
 
 
 def _last_period(troubles: Sequence[_Trouble], symptom: str, local: RecordedPeriod | None) -> RecordedPeriod:
@@ -162,7 +236,8 @@ def _main_symptom(troubles: Sequence[_Trouble]) -> str:
     return durations.most_common(1)[0][0]
 
 
-def _is_proven(view: TimelineIndex, fault: str, targets: Sequence[RecordedPeriod]) -> bool:
+def _is_of_path(view: TimelineIndex, fault: str, targets: Sequence[RecordedPeriod]) -> bool:
+    """Return whether the targets themselves cannot explain a fault."""
     has_witness = any(_is_witness(view, target) for target in targets)
     are_several = len({target.first.name for target in targets}) > 1
     match fault:
@@ -175,13 +250,6 @@ def _is_proven(view: TimelineIndex, fault: str, targets: Sequence[RecordedPeriod
         case "lossy" | "dropping-large":
             return any(target.first.fields.get("role") != "gateway" for target in targets)  # Routers limit pings.
     return True
-
-
-def _nic_of(target: RecordedPeriod) -> str:
-    """Return the only interface at the bottom of the path, or else the one at its top."""
-    fields = target.first.fields
-    below = fields.get("below", "")
-    return below if below and "," not in below else fields["via"]
 
 
 def _name_of(target: RecordedPeriod) -> str:

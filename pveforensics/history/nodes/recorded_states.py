@@ -2,17 +2,21 @@
 
 from collections.abc import Iterator, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.episodes import is_due_to_shutdown, is_starting
 from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.nodes.states import state_at
 from pveforensics.index.by_node import remembered
-from pveforensics.index.recorded import RecordedPeriod, recorded_periods
+from pveforensics.index.recorded import RecordedLine, RecordedPeriod, recorded_periods
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.setup.dated import setup_of
+from pveforensics.setup.parts import without_port
 from pveforensics.timebase import SECOND, Instant
 
 _SHORTEST_US = 30 * SECOND
@@ -23,6 +27,12 @@ _HALTED_GUESTS = ("paused", "frozen")
 """Backups, snapshots and migrations halt a guest on purpose, and hold its lock meanwhile."""
 _POWERED_OFF = "shutdown"
 """QEMU keeps running after its guest has powered off, until qmeventd ends it."""
+_ASLEEP = "suspended"
+_STILL_HALTED = (*_FAULTY_GUESTS, *_HALTED_GUESTS, _ASLEEP, "unknown")
+_FAILED_STORAGES = ("hung", "failing")
+_UNMOUNT_US = 10 * SECOND
+"""The recorder probes what it finds at a path within this time."""
+_ADDRESS = LazyPattern(r"[\d.]+|.*:.*")
 _WORKING_STATES = ("responding", "running", "attached", "loaded")
 _GUEST_PORT = LazyPattern(r"(?:tap|veth|fwpr)(\d+)[ip]\d+")
 _PAUSING_TASKS = ("qmpause", "qmsuspend", "vzsuspend")
@@ -36,10 +46,61 @@ def track(view: TimelineIndex) -> Iterator[Interval]:
         if runs and runs[-1].end is None:
             yield Interval(f"recorded:recorder@{node}", "running", runs[-1].first.at, None, {}, runs[-1].first.evidence)
         targets = SpanIndex(periods["target"], lambda period: (period.first.at.us, period.until_us))
-        for period in (each for kind in ("service", "storage", "guest") for each in periods[kind]):
-            if _has_lasted(view, period) and _is_failure(view, period):
+        for period in (each for kind in ("service", "storage", "guest") for each in _failures(view, node, kind)):
+            if _has_lasted(view, period):
                 is_storage = period.first.kind == "storage"
                 yield _as_state(period, _fields_of_storage(view, period, targets) if is_storage else {})
+
+
+def _failures(view: TimelineIndex, node: str, kind: str) -> Iterator[RecordedPeriod]:
+    """Yield each failure as one period, however often its state changed before it was over."""
+    return (_join(view, series) for series in _failure_series(view, node, kind))
+
+
+def _failure_series(view: TimelineIndex, node: str, kind: str) -> list[list[RecordedPeriod]]:
+    found: list[list[RecordedPeriod]] = []
+    latest: dict[str, list[RecordedPeriod]] = {}
+    for period in recorded_periods(view, node)[kind]:
+        series = latest.get(period.first.name)
+        if series and series[-1].following is period.first and _prolongs(series, period.first):
+            series.append(period)
+        elif _is_failure(view, period):
+            found.append([period])
+            latest[period.first.name] = found[-1]
+    return found
+
+
+def _prolongs(series: Sequence[RecordedPeriod], line: RecordedLine) -> bool:
+    if line.kind == "guest":
+        return line.state in (series[0].first.state, *_STILL_HALTED)
+    if line.kind != "storage":
+        return False
+    if line.state == "flapping":
+        # Each call on a soft mount waits and then fails. Any other storage flaps because it works now and then.
+        return len(series) > 1 or "error" in line.fields
+    return line.state in (*_FAILED_STORAGES, "unmounted")
+
+
+def _join(view: TimelineIndex, series: Sequence[RecordedPeriod]) -> RecordedPeriod:
+    last = series[-1]
+    if last.first.state == "unknown" and last.following is None:
+        last = series[-2]  # Nothing shows that the failure has lasted.
+    following = last.following or (last.first if last.first.state == "unmounted" else None)
+    if following and following.kind == "storage" and _is_of_parent_mount(view, last.node, following):
+        following = following._replace(state="unmounted", evidence=())
+    return replace(last, first=series[0].first, previous=series[0].previous, following=following)
+
+
+def _is_of_parent_mount(view: TimelineIndex, node: str, line: RecordedLine) -> bool:
+    """Return whether a directory responded because it was unmounted. The recorder of 0.6.0 then probed its parent."""
+    storage = setup_of(view).storages(line.at).or_else({}).get(line.name)
+    if storage is None or storage.type != "dir" or "unmounted" in (line.state, line.fields.get("was")):
+        return False
+    near = (line.at.us - _UNMOUNT_US, line.at.us + _UNMOUNT_US)
+    unmounts = view.events_between(node, *near, "filesystem.unmounted", "storage.unmounted")
+    units = (event.fields.get("path") or f"mnt-pve-{event.fields['mount']}" for _, event in unmounts)
+    paths = (unit.replace("-", "/").replace("\\x2d", "-") for unit in units)
+    return any(f"{storage.options.get('path')}/".startswith(f"/{path}/") for path in paths)
 
 
 def track_detached_ports(view: TimelineIndex) -> Iterator[Interval]:
@@ -73,31 +134,61 @@ def _is_failure(view: TimelineIndex, period: RecordedPeriod) -> bool:
         return line.state == "hung" or (line.kind == "storage" and line.state == "failing")
     if line.state == _POWERED_OFF:
         return "lock" not in line.fields  # qmeventd keeps the process of a VM until its backup is complete.
+    if line.state == _ASLEEP:
+        return _was_running(period) and _should_run(view, period)
     if line.state not in _HALTED_GUESTS:
         return line.state in _FAULTY_GUESTS
     requests = requests_between(view, line.name, line.at.us - _NEAR_US, line.at.us + _NEAR_US)
     is_requested = any(request.type in _PAUSING_TASKS for request in requests)
-    return line.fields["was"] == "running" and "lock" not in line.fields and not is_requested
+    return _was_running(period) and "lock" not in line.fields and not is_requested
+
+
+def _was_running(period: RecordedPeriod) -> bool:
+    """Return whether the last known state of a guest was `running`. A slow pvestatd leaves it unknown for a while."""
+    while period.previous and period.first.fields.get("was") == "unknown":
+        period = period.previous
+    return period.first.fields.get("was") == "running"
+
+
+def _should_run(view: TimelineIndex, period: RecordedPeriod) -> bool:
+    """Return whether a guest is meant to be always on. A desktop may well go to sleep."""
+    guest, at = period.first.name, period.first.at
+    return bool(starts_at_boot(view, guest, period.node, at) or setup_of(view).ha_resource(guest, at).value)
 
 
 def _closed_by(period: RecordedPeriod) -> ClosedBy:
     """Return how a failure ended. Only a state in which the subject works is a recovery."""
-    if period.following is None or period.following.state in _WORKING_STATES:
+    if period.end is None or period.following is None or period.following.state in _WORKING_STATES:
         return period.closed_by
     return ClosedBy.STOPPED
 
 
 def _fields_of_storage(view: TimelineIndex, hang: RecordedPeriod, targets: SpanIndex[RecordedPeriod]) -> dict[str, str]:
-    """Return what the pings showed of the server of a storage once it was hanging."""
-    storage = setup_of(view).storages(hang.first.at).or_else({}).get(hang.first.name)
-    servers = storage.servers if storage else ()
-    pinged = (target.first for target in targets.around(hang.first.at.plus(15)) if target.first.name in servers)
-    return next(({"server": line.name, "pings": line.state} for line in pinged), {})
+    """Return what the pings showed of the server of a storage once it was hanging, and how it was `left`."""
+    lines = (target.first for target in targets.around(hang.first.at.plus(15)))
+    pinged = (line for line in lines if serves_storage(view, line, hang.first.name))
+    fields = next(({"server": line.name, "pings": line.state} for line in pinged), {})
+    is_unmounted = hang.following is not None and hang.following.state == "unmounted"
+    return {**fields, "left": "unmounted"} if is_unmounted else fields
+
+
+def serves_storage(view: TimelineIndex, target: RecordedLine, name: str) -> bool | None:
+    """Return whether a pinged address is that of a storage, or None if the bundle does not show that."""
+    if name in target.fields.get("storages", "").split(","):
+        return True
+    storage = setup_of(view).storages(target.at).or_else({}).get(name)
+    if storage is None:
+        return None
+    servers = list(map(without_port, storage.servers))
+    if target.name in servers:
+        return True
+    return False if all(map(_ADDRESS.fullmatch, servers)) else None
 
 
 @remembered
 def _storage_hangs(view: TimelineIndex, node: str) -> SpanIndex[RecordedPeriod]:
-    hangs = (period for period in recorded_periods(view, node)["storage"] if period.first.state == "hung")
+    failures = _failure_series(view, node, "storage")
+    hangs = (_join(view, series) for series in failures if any(period.first.state == "hung" for period in series))
     return SpanIndex(hangs, lambda period: (period.first.at.us, period.until_us))
 
 

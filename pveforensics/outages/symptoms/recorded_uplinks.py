@@ -15,6 +15,10 @@ _FAULTS_OF_HOST = ("unaddressed",)
 _TOGETHER_US = 10 * SECOND
 
 
+def _has_cut_off(path: Interval) -> bool:
+    return path.fields["fault"] not in _PARTIAL_FAULTS and "only_pings" not in path.fields
+
+
 def find_extent(
     view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
 ) -> Iterator[tuple[int, dict[str, str]]]:
@@ -24,7 +28,7 @@ def find_extent(
     behind = GuestsBehindPorts(view, configuration, intervals)
     for position, path in paths:
         fault = path.fields["fault"]
-        if path.start is None or fault in _PARTIAL_FAULTS:
+        if path.start is None or not _has_cut_off(path):
             continue
         guests = "" if fault in _FAULTS_OF_HOST else behind.fields_of(path, path.fields["via"]).get("guests", "")
         is_uplink = bool(guests) or "gateway" in path.fields["roles"]

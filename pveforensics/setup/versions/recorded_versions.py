@@ -35,7 +35,7 @@ def recorded_versions(
     for file, own in group_by_key(edits).items():
         if file in current:
             newest_first = sorted(own, key=lambda edit: edit.at, reverse=True)[:_MOST_EDITS]
-            yield from ((file, version) for version in _undo_edits(current[file].settings, newest_first))
+            yield from ((file, version) for version in _undo_edits(current[file], newest_first))
 
 
 def _file_of(edit: RecordedLine, node: str) -> FileId:
@@ -44,13 +44,14 @@ def _file_of(edit: RecordedLine, node: str) -> FileId:
     return FileId(edit.name, "" if edit.name.startswith("/etc/pve/") else node)
 
 
-def _undo_edits(settings: Settings, newest_first: Sequence[RecordedLine]) -> list[FileVersion]:
+def _undo_edits(current: FileVersion, newest_first: Sequence[RecordedLine]) -> list[FileVersion]:
     """Return the versions before the edits, the oldest first.
 
     An edit is skipped unless the file has its new value. Each node logs the edits of a shared file, and the recorder
     may have missed a later one.
     """
     versions: list[FileVersion] = []
+    settings = current.settings
     for edit in newest_first:
         key = _key_of(edit, settings)
         old = _value_before(edit, settings.get(key, UNSET).text) if key else None
@@ -64,6 +65,9 @@ def _undo_edits(settings: Settings, newest_first: Sequence[RecordedLine]) -> lis
             continue
         if versions:
             versions[-1] = replace(versions[-1], settings=later, since=edit.at)
+        elif current.since is None or current.since > edit.at.plus(_POLL_S):
+            # A copy can lack the time of its file, or have that of the copying.
+            versions.append(FileVersion(ValueSource.RECORDER, later, edit.at, edit.at))
         versions.append(FileVersion(ValueSource.RECORDER, settings, None, before))
     return versions[::-1]
 

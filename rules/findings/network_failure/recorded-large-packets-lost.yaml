@@ -14,6 +14,8 @@ headline:
   lead: "Small packets were answered, which points to a smaller MTU on the switch port."
 criticality: high
 severity_reason: "storage, cluster and migration traffic stalls if its large packets are dropped"
+criticality_when:
+  - {to: info, because: "only pings were lost, and neither corosync nor a storage failed", when: {state: recorded.path, where: {only_pings: "yes", via: "{path.fields.via}"}, on: same, between: [path.start, path.start]}}
 confidence: 0.95
 find:
   - {as: path, state: recorded.path, where: {fault: dropping-large}}
@@ -38,10 +40,12 @@ examples:
         Mar 14 02:00:00 alpha pveforensics-recorder[812]: recorder/1 target 10.0.0.20 is answering (role=storage via=vmbr0 below=eno1)
         Mar 14 02:13:13 alpha pveforensics-recorder[812]: recorder/1 target 10.0.0.1 is dropping-large (was=answering age=6 size=1500 role=gateway via=vmbr0 below=eno1)
         Mar 14 02:13:13 alpha pveforensics-recorder[812]: recorder/1 target 10.0.0.20 is dropping-large (was=answering age=6 size=1500 role=storage via=vmbr0 below=eno1)
+        Mar 14 02:13:15 alpha pveforensics-recorder[812]: recorder/1 storage nas is hung (was=responding age=6)
+        Mar 14 02:16:09 alpha pveforensics-recorder[812]: recorder/1 storage nas is responding (was=hung age=2)
         Mar 14 02:16:11 alpha pveforensics-recorder[812]: recorder/1 target 10.0.0.1 is answering (was=dropping-large age=4 role=gateway via=vmbr0 below=eno1)
         Mar 14 02:16:11 alpha pveforensics-recorder[812]: recorder/1 target 10.0.0.20 is answering (was=dropping-large age=4 role=storage via=vmbr0 below=eno1)
         Mar 14 02:40:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {fires: {nodes: [alpha], count: 1}}
+    expect: {fires: {nodes: [alpha], count: 1, criticality: high}}
   - name: one target still answers them
     lines:
       alpha: |

@@ -1,7 +1,7 @@
 id: recorded-packet-loss
 class: network_failure
 title: "{path.fields.nic}[[ on {node}]] lost {path.fields.loss}% of its packets"
-summary: "{path.fields.nic}[[ on {node}]] kept its link, but {path.fields.loss}% of the pings to {path.fields.targets} were lost[[ from {path.start}]][[ until {path.end}]]."
+summary: "{path.fields.nic}[[ on {node}]] lost {path.fields.loss}% of the pings to {path.fields.targets}[[ from {path.start}]][[ until {path.end}]].[[ The link stayed {path.fields.link}.]]"
 check: {name: "Packet loss that the recorder measured", fallback: true}
 course: outage
 headline:
@@ -11,9 +11,11 @@ headline:
   now: "has {path.fields.loss}% packet loss"
   recovered: "had no packet loss"
   reason: "{path.fields.nic}[[ on {elsewhere}]] had {path.fields.loss}% packet loss"
-  lead: "{path.fields.nic} kept its link while {path.fields.loss}% of the pings to {path.fields.targets} were lost."
+  lead: "{path.fields.nic} lost {path.fields.loss}% of the pings to {path.fields.targets}[[ while its link stayed {path.fields.link}]]."
 criticality: medium
 severity_reason: "packet loss slows storage traffic and can break up the cluster"
+criticality_when:
+  - {to: info, because: "only pings were lost, and neither corosync nor a storage failed", when: {state: recorded.path, where: {only_pings: "yes", via: "{path.fields.via}"}, on: same, between: [path.start, path.start]}}
 confidence: 0.95
 merge: {within: 2m, by: [via]}
 find:
@@ -38,10 +40,12 @@ examples:
         Mar 14 02:00:00 alpha pveforensics-recorder[812]: recorder/1 target 10.0.0.20 is answering (role=storage via=vmbr0 below=eno1)
         Mar 14 02:13:13 alpha pveforensics-recorder[812]: recorder/1 target 10.0.0.1 is lossy (was=answering age=6 loss=60 role=gateway via=vmbr0 below=eno1)
         Mar 14 02:13:13 alpha pveforensics-recorder[812]: recorder/1 target 10.0.0.20 is lossy (was=answering age=6 loss=60 role=storage via=vmbr0 below=eno1)
+        Mar 14 02:13:15 alpha pveforensics-recorder[812]: recorder/1 storage nas is hung (was=responding age=6)
+        Mar 14 02:16:09 alpha pveforensics-recorder[812]: recorder/1 storage nas is responding (was=hung age=2)
         Mar 14 02:16:11 alpha pveforensics-recorder[812]: recorder/1 target 10.0.0.1 is answering (was=lossy age=4 role=gateway via=vmbr0 below=eno1)
         Mar 14 02:16:11 alpha pveforensics-recorder[812]: recorder/1 target 10.0.0.20 is answering (was=lossy age=4 role=storage via=vmbr0 below=eno1)
         Mar 14 02:40:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {fires: {nodes: [alpha], count: 1}}
+    expect: {fires: {nodes: [alpha], count: 1, criticality: medium}}
   - name: only the gateway limits its replies
     lines:
       alpha: |

@@ -8,6 +8,7 @@ phrases:
     io-error: "QEMU paused it after an I/O error on one of its disks."
     internal-error: "QEMU paused it after an internal error of KVM."
     guest-panicked: "Its operating system had crashed."
+    suspended: "Its operating system had gone to sleep."
     signaled: "A signal had stopped its QEMU process."
     "*": "No task of Proxmox VE had requested the pause."
 check: {name: "Pauses of guests that the recorder saw", fallback: true}
@@ -29,7 +30,7 @@ severity_reason: "a running guest did no work"
 confidence: 0.97
 breaks: "unpaused:{name}"
 find:
-  - {as: pause, state: recorded.guest, where: {how: [paused, frozen, signaled, io-error, internal-error, guest-panicked]}}
+  - {as: pause, state: recorded.guest, where: {how: [paused, frozen, suspended, signaled, io-error, internal-error, guest-panicked]}}
 guests: "{pause.fields.name}"
 impact: {effect: hung, text: "Paused"}
 diagnose:

@@ -1,7 +1,7 @@
 id: recorded-storage-hang
 class: storage_failure
 title: "Storage {hang.fields.name} {hang.fields.how}[[ on {node}]]"
-summary: "Storage {hang.fields.name} {hang.fields.how}[[ on {node}]][[ from {hang.start}]][[ until {hang.end}]].[[ Its server {hang.fields.server} {hang.fields.pings}.]]"
+summary: "Storage {hang.fields.name} {hang.fields.how}[[ on {node}]][[ from {hang.start}]][[ until {hang.end}]].[[ Its server {hang.fields.server} {hang.fields.pings}.]][[ It was then {hang.fields.left}, and no new mount is logged.]]"
 phrases:
   hang.fields.how: {hung: hung, failing: returned errors}
   hang.fields.pings:
@@ -19,6 +19,7 @@ headline:
   recovered: "responded again"
   nodes_after: "on"
   reason: "storage {hang.fields.name} {hang.fields.how}"
+  consequence: "[[It was then {hang.fields.left}.]]"
   lead: "[[Its server {hang.fields.server} {hang.fields.pings}.]]"
 criticality: medium
 severity_reason: "guests, backups and other tasks could not use the storage"
@@ -29,6 +30,11 @@ find:
   - {as: hang, state: recorded.storage}
 storages: "{hang.fields.name}"
 diagnose:
+  - text: "Check that storage {hang.fields.name} is mounted again, because writes to a bare directory fill the system disk"
+    on: "{node}"
+    command: "findmnt --real"
+    expect: "the mount of the storage is listed."
+    where: {left: unmounted}
   - text: "Check the log of the storage server, or the state of the disks, for the time of the outage"
     where: {pings: ["", answering]}
 why: |
