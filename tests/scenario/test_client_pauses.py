@@ -48,3 +48,12 @@ def test_a_pause_after_a_crash_of_pveproxy_adds_no_outage():
     log.say(601, "systemd[1]: pveproxy.service: Failed with result 'signal'.")
     log.say(895, "systemd[1]: Started pveproxy.service - PVE API Proxy Server.")
     assert [row for row in analyze(log).outages if row.effect == "unreachable"] == []
+
+
+def test_a_pause_while_a_guest_was_shut_down_is_no_outage():
+    log = RepairLog()
+    for second, kind in ((605, "vzshutdown"), (880, "vzstart")):
+        upid = f"UPID:alpha:{second:08X}:00000001:{START.us // 10**6 + second:08X}:{kind}:200:ops@pve:"
+        log.say(second, f"pvedaemon[7]: <ops@pve> starting task {upid}")
+        log.say(second + 3, f"pvedaemon[7]: <ops@pve> end task {upid} OK")
+    assert [(row.subject, row.planned) for row in analyze(log).outages] == [("ct:200", True)]

@@ -9,6 +9,7 @@ from pveforensics.advice.states.context import StateContext
 from pveforensics.advice.states.guests_down import GUEST_DOWN
 from pveforensics.model import Course, Criticality, Finding
 from pveforensics.model.outages import Aspect
+from pveforensics.setup.parts import Storage
 
 _FAILED_STARTS = ("guest-start-error", "guest-start-unexplained")
 
@@ -20,7 +21,7 @@ def add_storage_checks(needs: Sequence[Need], repairs: Sequence[Need], context: 
     for need in needs:
         is_plain_start = need.procedure == GUEST_DOWN and need.subject not in with_failed_start
         if is_plain_start or need.procedure in _FAILED_STARTS:
-            kinds = {_kind_of(failure) for failure in failures if _may_concern(failure, need, context)}
+            kinds = {_kind_of(each, need, context) for each in failures if _may_concern(each, need, context)}
             yield replace(need, facts={**need.facts, "failing_storages": sorted(kinds)})
         else:
             yield need
@@ -39,11 +40,28 @@ def _can_block_disks(finding: Finding) -> bool:
 
 def _may_concern(failure: Finding, need: Need, context: StateContext) -> bool:
     """Return whether a guest uses the storage. Without its configuration, any storage of its node may have its disks."""
-    is_unconfigured = need.subject not in context.configuration.guests
-    return need.subject in failure.guests or (is_unconfigured and need.facts["node"] in failure.nodes)
+    if need.subject in failure.guests:
+        return True
+    if need.facts["node"] not in failure.nodes:
+        return False
+    guest = context.configuration.guests.get(need.subject)
+    if guest is None or not set(guest.storages).isdisjoint(failure.storages):
+        return True
+    # The errors of a Ceph client name no storage.
+    is_of_ceph = failure.is_about("ceph") or failure.subject_name in ("ceph", "rbd")
+    return is_of_ceph and bool(_ceph_storages(need, context))
 
 
-def _kind_of(failure: Finding) -> str:
+def _ceph_storages(need: Need, context: StateContext) -> list[Storage]:
+    guest = context.configuration.guests.get(need.subject)
+    defined = context.configuration.storages or {}
+    used = filter(None, map(defined.get, guest.storages if guest else ()))
+    return [storage for storage in used if storage.type in ("rbd", "cephfs")]
+
+
+def _kind_of(failure: Finding, need: Need, context: StateContext) -> str:
     if failure.is_about("ceph"):
-        return "ceph"
+        # An external cluster has a configuration and a key of its own, which `ceph -s` does not read.
+        is_external = any("monhost" in storage.options for storage in _ceph_storages(need, context))
+        return "other" if is_external else "ceph"
     return "zfs" if any(thing.startswith(f"{Aspect.POOL}:") for thing in failure.needs_working) else "other"

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
+from pveforensics.history.jobs.tasks import NodeTask, lines_of_backup, tasks_of_node
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.row_times import row_time
@@ -30,8 +30,22 @@ _DELIVERIES = {
 
 def find_notifications(view: TimelineIndex) -> tuple[Notification, ...]:
     """Return the logged attempts in order of time, and since when there has been no target, if that is so."""
-    attempts = (_as_notification(view, at, event) for at, event in view.events_of_all(*_DELIVERIES))
+    attempts = [_as_notification(view, at, event) for at, event in view.events_of_all(*_DELIVERIES)]
+    logged_jobs = {(attempt.node, attempt.job_start) for attempt in attempts}
+    jobs = (task for node in view.nodes for task in tasks_of_node(view, node) if task.type == "vzdump")
+    for job in jobs:
+        if not job.has_succeeded and (job.node, job.start) not in logged_jobs:
+            attempts += _of_task_log(view, job)
     return tuple(sorted((*attempts, *_missing_target(view)), key=lambda notification: notification.at.us))
+
+
+def _of_task_log(view: TimelineIndex, job: NodeTask) -> Iterator[Notification]:
+    """Yield the attempts that only the log of a backup job has. They have no time, but are its last step."""
+    for event in lines_of_backup(view, job, "notification.sent", "notification.failed"):
+        end = row_time(view, job.node, event.fields.get("at", "")) or job.end
+        if end and event.at is None:
+            lines = tuple(replace(line, at=end) for line in event.evidence[:1])
+            yield Notification(end, job.node, _DELIVERIES[event.kind], job.type, lines, job.start)
 
 
 def _as_notification(view: TimelineIndex, at: Instant, event: Event) -> Notification:

@@ -17,7 +17,12 @@ from pveforensics.history.guests.guest_requests import (
     is_stop_for_unlogged_reboot,
     requests_between,
 )
-from pveforensics.history.guests.missed_guests import find_missed_boot, find_stalled_start, find_undone_deletion
+from pveforensics.history.guests.missed_guests import (
+    find_missed_boot,
+    find_stalled_start,
+    find_undone_deletion,
+    is_id_reused,
+)
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
@@ -306,7 +311,7 @@ def _why_started_again(view: TimelineIndex, down: Interval, setup: GuestSetup) -
     if since is None or until is None or not down.is_planned or until.us - since.us < MINUTE:
         return ""
     start = _only_start(view, setup.guest, since, until)
-    if start is None:
+    if start is None or is_id_reused(view, down):
         return ""
     if down.fields.get("request") == "stop" and "@" in down.fields.get("actor", "") and setup.should_run:
         return "request"

@@ -3,18 +3,21 @@
 from itertools import pairwise
 
 from pveforensics.common.medians import median
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests.guest_requests import GuestRequest, requester_of, requests_between
 from pveforensics.history.guests.starts import starts_at_boot
+from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Evidence, Interval
-from pveforensics.sources.task_types import REMOVING_TASKS, REPLACING_TASKS
-from pveforensics.timebase import Instant, duration_words
+from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot
+from pveforensics.sources.task_types import REMOVING_TASKS, REPLACING_TASKS, STARTING_TASKS
+from pveforensics.timebase import MINUTE, Instant, duration_words
 
 _CORRECTION_S = 3600.0
 """A setting that is changed this soon after a guest was started manually belongs to the repair."""
 _SHORTEST_ABSENCE_S = 60
 """A guest that is restored sooner after its deletion was deleted for that purpose."""
+_CREATING_TASKS = ("qmcreate", "vzcreate", "qmrestore", "vzrestore")
 _SHORTEST_STALL_S = 60
 _STALL_FACTOR = 10
 """A start with PCI passthrough always takes long, so a stall must also take this many times as long as usual."""
@@ -32,16 +35,53 @@ def find_missed_boot(view: TimelineIndex, down: Interval) -> Interval | None:
 
 def find_undone_deletion(view: TimelineIndex, down: Interval) -> Interval | None:
     """Return a whole downtime if its guest was deleted and then restored."""
-    if down.start is None or down.end is None:
-        return None
-    tasks = requests_between(view, down.subject_name, down.start.us, down.end.us)
-    for removal, following in pairwise(task for task in tasks if task.has_succeeded):
-        is_undone = removal.type in REMOVING_TASKS and following.type in REPLACING_TASKS
-        if is_undone and following.at.seconds_since(removal.at) >= _SHORTEST_ABSENCE_S:
+    for removal, restore in _replacements(view, down):
+        is_undone = _is_same_guest(view, removal, restore)
+        if down.start and is_undone and restore.at.seconds_since(removal.at) >= _SHORTEST_ABSENCE_S:
             actor = requester_of(view, removal.node, removal.guest, removal.at, removal.actor)
-            lines = (*removal.evidence, *following.evidence)
+            lines = (*removal.evidence, *restore.evidence)
             return _missed_since(down, down.start, lines, why="deleted", actor=actor or "a task")
     return None
+
+
+def is_id_reused(view: TimelineIndex, down: Interval) -> bool:
+    """Return whether a downtime only seems to end, because another guest got the ID of one that was deleted."""
+    return not all(_is_same_guest(view, removal, creation) for removal, creation in _replacements(view, down))
+
+
+def _replacements(view: TimelineIndex, down: Interval) -> list[tuple[GuestRequest, GuestRequest]]:
+    """Return each deletion during a downtime with the next task under that ID."""
+    if down.start is None or down.end is None:
+        return []
+    tasks = requests_between(view, down.subject_name, down.start.us, down.end.us)
+    pairs = pairwise(task for task in tasks if task.has_succeeded)
+    return [(removal, following) for removal, following in pairs if removal.type in REMOVING_TASKS]
+
+
+def _is_same_guest(view: TimelineIndex, removal: GuestRequest, restore: GuestRequest) -> bool:
+    """Return whether a task brought back the guest that was deleted. Restore tests only use its free ID again."""
+    if restore.type not in REPLACING_TASKS or _is_from_other_guest(view, restore):
+        return False
+    # A copy for a test is absent for longer than it exists.
+    absence_us = restore.at.us - removal.at.us
+    before = requests_between(view, removal.guest, removal.at.us - absence_us, removal.at.us)
+    after = requests_between(view, removal.guest, restore.at.us, restore.at.us + absence_us)
+    was_new = any(task.type in _CREATING_TASKS and task.has_succeeded for task in before)
+    is_discarded = any(task.type in REMOVING_TASKS and task.has_succeeded for task in after)
+    return not was_new and not is_discarded
+
+
+def _is_from_other_guest(view: TimelineIndex, restore: GuestRequest) -> bool:
+    """Return whether the log of a restore names the backup of another ID."""
+    vmid = restore.guest.partition(":")[2]
+    logs = _restore_logs(view, restore.node).around(restore.at, MINUTE)
+    return any(log.fields["restored_from"] != vmid for log in logs if log.fields["tid"] == vmid)
+
+
+@remembered
+def _restore_logs(view: TimelineIndex, node: str) -> SpanIndex[Snapshot]:
+    logs = (log for log in view.snapshots_of(node, "task_log") if "restored_from" in log.fields)
+    return SpanIndex(logs, lambda log: span_of_times(log.at))
 
 
 def find_stalled_start(view: TimelineIndex, down: Interval) -> Interval | None:
@@ -54,12 +94,19 @@ def find_stalled_start(view: TimelineIndex, down: Interval) -> Interval | None:
         return None
     earlier = requests_between(view, down.subject_name, 0, down.start.us)
     durations_s = [_seconds_of(task) for task in earlier if task.has_started_guest and task.end]
-    if not durations_s:
+    if not durations_s or _loads_memory(view, start):
         return None
     usual_s = median(durations_s)
     if _seconds_of(start) < max(_SHORTEST_STALL_S, _STALL_FACTOR * usual_s):
         return None
     return _missed_since(down, start.at, start.evidence, why="stalled", usual=duration_words(usual_s))
+
+
+def _loads_memory(view: TimelineIndex, start: GuestRequest) -> bool:
+    """Return whether a start resumed a hibernated VM, which takes as long as reading its memory."""
+    done = (task.type for task in requests_between(view, start.guest, 0, start.at.us - 1) if task.has_succeeded)
+    power_changes = [kind for kind in done if kind in ("qmsuspend", "qmresume", *STARTING_TASKS)]
+    return power_changes[-1:] == ["qmsuspend"]
 
 
 def _seconds_of(task: GuestRequest) -> float:

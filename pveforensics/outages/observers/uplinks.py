@@ -1,6 +1,6 @@
 """Whether a node could be reached. No line says so, but unrelated peers behind one uplink do not fail together."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -10,10 +10,11 @@ from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.nodes.states import NodeCondition, state_at
+from pveforensics.index.recorded import recorded_periods
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Evidence, Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
-from pveforensics.outages.observers.clients import find_client_pauses
+from pveforensics.outages.observers.clients import ClientPause, find_client_pauses
 from pveforensics.outages.observers.states import failed, worked
 from pveforensics.outages.symptoms.cut_off_guests import GuestsBehindPorts
 from pveforensics.outages.symptoms.network_restarts import last_restart
@@ -54,7 +55,7 @@ def observe_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
             lines = restart.event.evidence[:1]
             yield replace(failed(reachable, Effect.UNREACHABLE, restart.stopped, restart.started), evidence=lines)
             yield worked(reachable, restart.started, lines)
-        losses = _find_lost_peers(view, node, by_node[node])
+        losses = _find_lost_peers(view, node, by_node[node], find_client_pauses(view, node, intervals))
         for uplink, behind in group_by_key((_uplink_to(view, node, loss.address), loss) for loss in losses).items():
             for together in _lost_together(view, node, uplink, behind) if uplink else ():
                 yield from _of_dead_uplink(reachable, uplink, together, guests)
@@ -66,9 +67,11 @@ def _uplink_to(view: TimelineIndex, node: str, address: str) -> str:
     return stanza.name if stanza else ""
 
 
-def _find_lost_peers(view: TimelineIndex, node: str, states: Sequence[Interval]) -> Iterator[_LostPeer]:
+def _find_lost_peers(
+    view: TimelineIndex, node: str, states: Sequence[Interval], pauses: Iterable[ClientPause]
+) -> Iterator[_LostPeer]:
     """Yield the losses of cluster nodes, storage servers, the QDevice, the clients of the API and the time source."""
-    for pause in find_client_pauses(view, node):
+    for pause in pauses:
         network_address = pause.network.partition("/")[0]
         yield _LostPeer(_CLIENTS, network_address, pause.first_missed, pause.resumed, True, pause.evidence)
     for state in states:
@@ -124,7 +127,9 @@ def _lost_together(
         lost = {loss.address for loss in together}
         expected = {address for address in running if _uplink_to(view, node, address) == uplink}
         has_survivor = not lost >= expected or _has_spared_storage(view, node, together, losses)
-        if _are_independent(together) and not has_survivor and not _has_client_connected(view, node, uplink, together):
+        if has_survivor or not _are_independent(together):
+            continue
+        if not _has_carried_traffic(view, node, uplink, together):
             covered_us = first.start.us + _TOGETHER_US
             yield together
 
@@ -144,7 +149,21 @@ def _has_spared_storage(
 
 def _are_independent(losses: Sequence[_LostPeer]) -> bool:
     """Return whether several hosts of several kinds were lost, which have no reason to fail together."""
-    return len({loss.address for loss in losses}) > 1 and len({loss.kind for loss in losses}) > 1
+    # The QDevice often runs on the NAS or next to the backup server, under an address of its own.
+    kinds = {"storage" if loss.kind == "qdevice" else loss.kind for loss in losses}
+    return len({loss.address for loss in losses}) > 1 and len(kinds) > 1
+
+
+def _has_carried_traffic(view: TimelineIndex, node: str, uplink: str, losses: Sequence[_LostPeer]) -> bool:
+    start = min(loss.start for loss in losses)
+    return _has_gateway_answered(view, node, uplink, start) or _has_client_connected(view, node, uplink, losses)
+
+
+def _has_gateway_answered(view: TimelineIndex, node: str, uplink: str, at: Instant) -> bool:
+    """Return whether the recorder kept reaching the gateway behind an interface around a time."""
+    answering = (each for each in recorded_periods(view, node)["target"] if each.first.state == "answering")
+    steady = (each.first for each in answering if each.first.at < at and at.us + _TOGETHER_US < each.until_us)
+    return any((line.fields.get("role"), line.fields.get("via")) == ("gateway", uplink) for line in steady)
 
 
 def _running_peers(view: TimelineIndex, node: str, at: Instant) -> set[str]:

@@ -31,8 +31,10 @@ from pveforensics.sources.documents.dumps.tasks.task_text import (
     has_lost_guest,
     is_named_after_task,
     names_of_guests,
+    notifications_of_job,
     read_backup_states,
     read_task_text,
+    restored_vmid,
     says_what_task_does,
     seconds_stopped,
     unfinished_backups,
@@ -188,6 +190,7 @@ def _read_log(lines: tuple[str, ...], upid: dict[str, str], name: str) -> Docume
     ending = lines[number - 1].strip()[:300]
     node = upid.get("node", "")
     rows = (*finished_backups(lines), *(unfinished_backups(lines) if result != "ok" else ()))
+    rows += tuple(notifications_of_job(lines) if result == "error" else ())
     at = task_start_us(upid)
     fields |= _details_of_log(lines, fields, text.began)
     if any(line.startswith("task started by HA resource agent") for line in lines[:5]):
@@ -236,13 +239,15 @@ def _details_of_log(lines: Sequence[str], fields: dict[str, str], began: str) ->
 
     A backup has the `names` of its guests, such as `vm:101=web`, and `left_stopped` and `restart_reason` for a guest
     that it could not start again. A failed task has `failed_after_s`, the seconds from its start to its last error, if
-    the log dates both.
+    the log dates both. A restore has the ID of the guest whose backup it read in `restored_from`.
     """
     details = {}
     if fields["type"] == "vzdump" and (names := names_of_guests(lines, fields["tid"])):
         details["names"] = " ".join(f"{guest}={name}" for guest, name in names.items())
     if fields["type"] == "vzdump":
         details["left_stopped"], details["restart_reason"] = failed_restart(lines)
+    elif fields["type"] in ("qmrestore", "vzrestore") and (vmid := restored_vmid(lines)):
+        details["restored_from"] = vmid
     failures = failure_times(lines) if fields["result"] == "error" else []
     first_us = parse_local(began)
     if not failures or first_us is None or failures[-1] < first_us:

@@ -39,6 +39,7 @@ _BACKUP_STEP = LazyPattern(
 )
 _STEP_AFTER_BACKUP = LazyPattern(r"(?P<prune>error pruning backups)|(?P<hook> (?:backup-end \w+ \d+|job-end)' failed)")
 _BACKUP_STORAGE = LazyPattern(r"^INFO: starting new backup job: .* --storage (?P<id>[\w.-]+)")
+_BACKUP_NAME = LazyPattern(r"\b(?:vzdump-(?:qemu|lxc)-|(?:vm|ct)/)(?P<vmid>\d+)[-/]\d{4}[-_]")
 _BACKUP_ARCHIVE = LazyPattern(r"^INFO: creating [\w ]*archive '(?:/\S*/dump/)?(?P<name>(?:vzdump-|vm/|ct/)[\w./:-]+)'")
 _GUEST_START = LazyPattern(r"^INFO: Starting Backup of VM (?P<vmid>\d+) ")
 _GUEST_NAME = LazyPattern(r"^INFO: (?P<kind>VM|CT) Name: (?P<name>[\w.-]{1,253})\s*$")
@@ -362,6 +363,24 @@ def _continue_error(error: str, following: Sequence[str]) -> str:
         return f"{error} {rest}"
     failure = _FAILED_REPLY.search(rest)
     return f"{error} … {failure['message']}" if failure else f"{error} …"
+
+
+def restored_vmid(lines: Sequence[str]) -> str:
+    """Return the ID of the guest whose backup a restore read, or an empty string."""
+    return next((found["vmid"] for line in lines[:100] if (found := _BACKUP_NAME.search(line))), "")
+
+
+def notifications_of_job(lines: Sequence[str]) -> Iterator[dict[str, str]]:
+    """Yield a row for each notification at the end of a backup job, `at` the time at which its last guest ended."""
+    last = lines[-20:]
+    ended = ""
+    for number, line in enumerate(last, len(lines) - len(last) + 1):
+        if line.startswith(("INFO: Backup finished at ", "INFO: Failed at ")):
+            ended = line.partition(" at ")[2].strip()
+        elif line.startswith("INFO: notified via target "):
+            yield {"kind": "notification.sent", "at": ended, **cite_line(number, line)}
+        elif line.startswith("ERROR: could not notify via target "):
+            yield {"kind": "notification.failed", "at": ended, **cite_line(number, line)}
 
 
 def seconds_stopped(lines: Sequence[str]) -> str:
