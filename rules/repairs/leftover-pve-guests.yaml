@@ -1,6 +1,10 @@
 id: leftover-pve-guests
 stage: leftovers
 goal: Shut down the guests of {node} yourself before its next reboot. pve-guests failed at {at}, so it will not do that.
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered a node with HA guests and other guests, through its next reboot.
 steps:
   - role: change
     text: >-

@@ -3,6 +3,10 @@ stage: leftovers
 goal: Return to the normal number of expected votes, which was lowered on {node} at {at}.
 cautions:
   - Do not raise the expected votes manually while nodes are missing, because {node} could lose quorum.
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered the return of the missing node and the QDevice. With a QDevice, `pvecm expected 1` did not restore quorum.
 steps:
   - role: verify
     text: Verify the votes once the missing nodes have rejoined or were removed. Corosync raises the value when they join.

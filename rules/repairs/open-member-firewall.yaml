@@ -2,6 +2,10 @@ id: open-member-firewall
 rules: member-behind-firewall
 stage: services
 goal: Restore access to {node}.
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: It covered a rule in host.fw and a security group, but neither the IP set `blacklist` nor proxmox-firewall.
 steps:
   - role: check
     text: Check that the block in line {block.fields.number} is still there and is not intended.

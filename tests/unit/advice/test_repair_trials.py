@@ -15,8 +15,7 @@ from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.procedures import Procedure, RepairRisk, RepairTrial, StepTemplate, TrialExtent
 
 MANUAL = Path(__file__).parents[3] / "docs/reference/repairs.md"
-HEADER = "| Lab test | Stops at a check | Repairs |\n|---|---|---|\n"
-NAMES_IN_A_ROW = 8
+HEADER = "| Lab test | Repairs |\n|---|---|\n"
 TESTED = RepairTrial(TrialExtent.COMMANDS, "Proxmox VE 9.1")
 
 
@@ -71,18 +70,14 @@ def test_the_record_says_when_a_check_stopped_the_repair():
 
 
 def result_in_manual(repair):
-    extent = describe_trial(RepairTrial(repair.tested.extent, repair.tested.version)).rstrip(".")
-    return f"{extent} | {'Yes' if repair.tested.stopped_when else 'Not tested'}"
+    return describe_trial(RepairTrial(repair.tested.extent, repair.tested.version)).rstrip(".")
 
 
-def test_the_manual_lists_every_risky_repair(pack):
+def test_the_manual_lists_every_risky_repair_without_a_complete_test(pack):
     risky = (repair for repair in pack.procedures if repair.goal and describe_risks(repair, pack.procedures))
-    names_by_result = group_by_key((result_in_manual(repair), f"`{repair.id}`") for repair in risky)
-    rows = [
-        f"| {result} | {', '.join(sorted(names)[first : first + NAMES_IN_A_ROW])} |\n"
-        for result, names in sorted(names_by_result.items())
-        for first in range(0, len(names), NAMES_IN_A_ROW)
-    ]
+    exceptions = (repair for repair in risky if repair.tested.extent is not TrialExtent.REPAIR)
+    names_by_result = group_by_key((result_in_manual(repair), f"`{repair.id}`") for repair in exceptions)
+    rows = [f"| {result} | {', '.join(sorted(names))} |\n" for result, names in sorted(names_by_result.items())]
     introduction, _ = MANUAL.read_text().split(HEADER)
     expected = introduction + HEADER + "".join(rows)
     if os.environ.get("UPDATE_GOLDEN"):
