@@ -43,10 +43,17 @@ class ReportClock:
         clock.utc = clock if self.is_utc else self.utc.for_list(known)
         return clock
 
-    def rounded(self) -> "ReportClock":
-        """Return the clock for a reader to whom seconds do not matter."""
+    def with_dates(self) -> "ReportClock":
+        """Return the clock for times that are usually of other days, such as those of earlier backups."""
         clock = copy.copy(self)
-        clock.is_rounded = True
+        clock._dates_every_time = True  # noqa: SLF001 - a copy of this object
+        clock.utc = clock if self.is_utc else self.utc.with_dates()
+        return clock
+
+    def with_rounding(self, *, is_rounded: bool = True) -> "ReportClock":
+        """Return the clock for a reader to whom seconds do not matter, or the exact one again."""
+        clock = copy.copy(self)
+        clock.is_rounded = is_rounded
         return clock
 
     def for_day(self, us: int) -> "ReportClock":

@@ -2,7 +2,6 @@
 
 import math
 import re
-from collections.abc import Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.timebase import duration_words
@@ -20,11 +19,9 @@ def round_durations(text: str) -> str:
     return _DURATION.sub(_round_to_minutes, text)
 
 
-def with_same_units(column: Sequence[str]) -> list[str]:
-    """Return the durations of a table with `1 min 52 s` for `112 s` if another one has minutes."""
-    if not any(" min" in cell for cell in column):
-        return list(column)
-    return [_DURATION.sub(_split_into_minutes, cell) for cell in column]
+def with_minutes(text: str) -> str:
+    """Return a text with `1 min 52 s` for `112 s`, which is easier to compare with a longer duration."""
+    return _DURATION.sub(_split_into_minutes, text)
 
 
 def _seconds_of(found: re.Match[str]) -> int:

@@ -21,7 +21,7 @@ from pveforensics.report.impact_table import (
     worst_first,
 )
 from pveforensics.report.phrases import as_sentence, known_times, time_us
-from pveforensics.report.rounding import with_same_units
+from pveforensics.report.rounding import with_minutes
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 _MOST_NAMED = 4
@@ -111,8 +111,9 @@ def list_unavailable(
         rows += _rows_of_guest(guest, by_subject.pop((guest.incident, guest.guest), []), _INTENTS[may_be_mistake])
     others = (outage for outage in outages if (outage.incident or "", outage.subject) in by_subject)
     rows += group_outages(others, may_be_mistake=may_be_mistake)
-    durations = with_same_units([row.duration for row in rows])
-    return [row._replace(duration=duration) for row, duration in zip(rows, durations, strict=True)]
+    if not any(" min" in row.duration + row.data_loss for row in rows):
+        return rows
+    return [row._replace(duration=with_minutes(row.duration), data_loss=with_minutes(row.data_loss)) for row in rows]
 
 
 def impact_sentence(impact: schema.ImpactRow) -> str:

@@ -33,7 +33,9 @@ def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: Repo
         return None
     dated = ((number, time_us(step.at)) for number, step in enumerate(steps, 1))
     marks = [ActionMark(us, number, "") for number, us in dated if us is not None]
-    canvas = Canvas(NARROW, (row.cells.what for row in rows), _window(rows, marks), clock)
+    # The ticks of a short axis are less than a minute apart.
+    exact_clock = clock.with_rounding(is_rounded=False)
+    canvas = Canvas(NARROW, (row.cells.what for row in rows), _window(rows, marks), exact_clock)
 
     def percent(x: float) -> float:
         return round(100 * (x - canvas.margin) / (canvas.width - canvas.margin), 1)

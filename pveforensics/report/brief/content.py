@@ -57,7 +57,7 @@ class Brief:
         )
         self.rows = [row._replace(cells=row.cells._replace(what=private.label(row.cells.what))) for row in rows]
         clock = report.clock if self._is_lead or self.near is None else report.clock.for_day(self.near)
-        self.clock = clock if self._do_seconds_matter() else clock.rounded()
+        self.clock = clock.with_rounding(is_rounded=not self._do_seconds_matter())
         self._recovery = report.recovery_of(incident) if self.status == Status.RECOVERED else None
         self._response = response_section(incident)
         self._narrative = self._select_narrative()
@@ -88,8 +88,8 @@ class Brief:
         self.causes = (
             repeats.add_new(map(self._private.prose, select_causes(self._incident.cause))) if needs_cause else []
         )
-        # Lost data is the most urgent remark of a headline, and its box is more exact.
-        has_box = self._is_failure and any(map(has_lost_data, self._impact))
+        # After a recovery, a headline ends with the lost data, for which the box is more exact.
+        has_box = self.status == Status.RECOVERED and any(map(has_lost_data, self._impact))
         self.headline = [title, *(() if has_box else repeats.add_new(remarks))]
 
     def _select_impact(self) -> list[schema.ImpactRow]:

@@ -5,7 +5,7 @@ from itertools import zip_longest
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.model import NarrativeTopic, Purpose
+from pveforensics.model import NarrativeTopic, Purpose, Status
 from pveforensics.report.brief.privacy import split_sentences
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import as_sentence
@@ -30,6 +30,8 @@ def choose_follow_ups(
         [goal for goal in dict.fromkeys(kind) if concerns_reader(goal.text)]
         for kind in _find_candidates(report, incident)
     )
+    if incident.status == Status.ONGOING and remaining:
+        prevention = []  # It must not displace a repair.
     tests = tests[:1] if is_open else []
     in_turns = [goal for turn in zip_longest(remaining, prevention, tests) for goal in turn if goal]
     return [goal for goal in (*remaining, *tests, *prevention) if goal in in_turns[:_MOST_FOLLOW_UPS]]

@@ -29,7 +29,7 @@ _FILLERS = frozenset(
         "was",
         "were",
     }
-    | {"because", "as", "result", "likely", "possible", "possibly", "same", "time", "then"}
+    | {"because", "as", "result", "likely", "possible", "possibly", "same", "time", "then", "this", "triggered", "when"}
 )
 
 

@@ -59,7 +59,7 @@ def fenced():
     ],
 )
 def test_rounding_keeps_bounds_true_and_quotations_unchanged(exact, rounded):
-    assert plain_prose(exact, CLOCK.rounded()) == rounded
+    assert plain_prose(exact, CLOCK.with_rounding()) == rounded
 
 
 @pytest.mark.parametrize(
