@@ -676,6 +676,7 @@ class ResponseStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     basis: str = "logged"
     evidence: list[str] = []
     automatic: bool = False
+    routine: bool = False
     short: str = ""
     attempt: str = ""
 

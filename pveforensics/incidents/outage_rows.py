@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.close_bounds import mark_close_bounds
+from pveforensics.incidents.close_bounds import is_noticed_at_once, mark_close_bounds
 from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.record import AssessedIncident
@@ -149,6 +149,7 @@ def _row_of_outage(index: CaseIndex, outage: Outage, subject: str, *, is_ongoing
         basis="inferred" if first.is_inferred else "logged",
         evidence=outage.evidence,
         condition=_CONDITIONS.get((outage.capability.aspect, outage.effect), first.condition),
+        start_close=is_noticed_at_once(outage),
         name=index.name_of_guest(resource.name) if resource.kind is ResourceKind.GUEST else "",
     )
     end = None if is_ongoing else outage.end or Instant(outage.last_sign_us, meaning=Meaning.LAST_LINE)

@@ -35,6 +35,8 @@ class ResponseStep(Struct, frozen=True):
     basis: str = "logged"
     evidence: tuple[Evidence, ...] = ()
     automatic: bool = False
+    routine: bool = False
+    """Whether it is the usual sequel of another step, as the start of a guest is after the boot of its node."""
     short: str = ""
     """The text without the command, the login and the time of the recovery. It is empty if `text` has none of these."""
     attempt: str = ""

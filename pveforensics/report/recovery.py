@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.phrases import time_us
-from pveforensics.report.unavailable import is_of_guest
+from pveforensics.report.unavailable import is_of_guest, kind_of
 from pveforensics.timebase import SECOND
 
 
@@ -19,9 +19,9 @@ class RecoveryTime(NamedTuple):
 
 
 def find_recovery(outages: Sequence[schema.OutageRow], restored: str | None) -> RecoveryTime | None:
-    """Return when the last guest was back, or else the milestone `restored`, or else the end of the last outage."""
+    """Return the milestone `restored`, unless it is unknown or a guest or a rebooted node came back after it."""
     failures = [row for row in outages if not row.planned] or outages
-    deciding = list(filter(is_of_guest, failures))
+    deciding = [row for row in failures if is_of_guest(row) or (row.during_repair and kind_of(row) == "node")]
     restored_us = time_us(restored)
     ends = [end for end in map(_end_of, failures) if end]
     if restored_us is not None and all((time_us(row.end) or 0) <= restored_us for row in deciding):

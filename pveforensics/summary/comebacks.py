@@ -36,6 +36,7 @@ def write_comebacks(comebacks: Sequence[Comeback]) -> Iterator[ResponseStep]:
             basis="inferred" if is_bound else "logged",
             evidence=last.evidence,
             automatic=True,
+            routine=last.kind is ComebackKind.NODE,
         )
 
 

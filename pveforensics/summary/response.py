@@ -144,9 +144,16 @@ def _write_step(group: _Group) -> ResponseStep:
         basis="inferred" if is_inferred else "logged",
         evidence=tuple(dict.fromkeys(lines))[:_LINES_PER_STEP],
         automatic=first.is_automatic,
+        routine=_is_routine(first),
         short=_shorten_step(group),
         attempt=name_attempt(actions) if group[0].result is ActionResult.NO_EFFECT else "",
     )
+
+
+def _is_routine(action: Action) -> bool:
+    if action.verb is Verb.START:
+        return action.actor == START_AT_BOOT
+    return action.is_automatic and action.verb in (Verb.SHUT_DOWN, Verb.STOP, Verb.MIGRATE)
 
 
 def _shorten_step(group: _Group) -> str:

@@ -6,10 +6,16 @@ sentences:
   - role: trigger
     text: "{run.at}, a backup job on {run.node} ended early[[, while it was backing up {run.fields.interrupted}]]."
     link: ended early
+    unless: has_trigger
+  - role: trigger
+    text: "{run.at}, a backup job on {run.node} ended early[[, while it was backing up {run.fields.interrupted}]]."
+    link: ended early
+    when: has_trigger
+    topic: detail
   - text: "The logs do not show what killed it."
     when: run.fields.how=killed
     unless: has_trigger
-  - text: "It skipped {run.fields.skipped}."
+  - text: "The job skipped {run.fields.skipped}."
     link: skipped
 examples:
   - name: the job is killed at its first guest
@@ -21,4 +27,4 @@ examples:
       alpha/var/log/pve/tasks/0/UPID:alpha:00001000:00002000:69B3CF10:vzdump::root@pam:: |
         INFO: starting new backup job: vzdump --all 1 --storage nas
         INFO: Starting Backup of VM 100 (qemu)
-    expect: {says: [while it was backing up VM 100, It skipped VM 101]}
+    expect: {says: [while it was backing up VM 100, The job skipped VM 101]}

@@ -10,6 +10,7 @@ sentences:
       - "{read_only.at}, {failure}. The kernel does this to prevent further damage."
       - "{failure}."
     link: read-only
+    topic: failure
   - text: "The file system stays read-only until it is mounted again, and it needs a check before that."
     when: is_ongoing
 examples:

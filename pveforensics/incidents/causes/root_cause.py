@@ -433,9 +433,10 @@ def _rules_of_missing_redundancy(view: IncidentView) -> set[str]:
 
 
 def has_disrupted_cluster(view: IncidentView) -> bool:
-    """Return whether an incident affected quorum, HA or a node. A NIC that only slowed a storage did not."""
+    """Return whether a fault affected quorum, HA or a node. A reboot during its repair does not count."""
     effects_on_cluster = {"quorum_loss", "near_miss", "ha_failure", *NODE_ENDING_CLASSES}
-    return any(finding.class_ in effects_on_cluster for finding in view.findings)
+    of_fault = (finding for finding in view.findings if finding.id not in view.incident.during_repair)
+    return any(finding.class_ in effects_on_cluster for finding in of_fault)
 
 
 def _has_other_cause(fault: Finding) -> bool:

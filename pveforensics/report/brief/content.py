@@ -4,19 +4,20 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.model import CauseBasis, IncidentCategory, Status, join_names
+from pveforensics.incidents.durations import bounded_duration
+from pveforensics.model import IncidentCategory, Status, join_names
 from pveforensics.model.wording import guest_label
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
 from pveforensics.report.brief.log_lines import find_proofs, select_lines
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
 from pveforensics.report.brief.rows import select_rows
 from pveforensics.report.brief.steps import BriefStep, select_steps
-from pveforensics.report.brief.story import RepeatFilter, select_causes, select_events, select_questions
+from pveforensics.report.brief.story import LOSS_SYNONYMS, RepeatFilter, select_causes, select_events, select_questions
 from pveforensics.report.clock import timestamp
 from pveforensics.report.completeness import may_lack_logs
 from pveforensics.report.content import ReportContent
 from pveforensics.report.data_loss import describe_data_loss, has_lost_data
-from pveforensics.report.impact_table import worst_first
+from pveforensics.report.impact_table import duration_text, model_row, worst_first
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import time_us
 from pveforensics.report.response import quote_note, response_section
@@ -45,13 +46,15 @@ class Brief:
         self._incident = incident = incident or schema.IncidentSummary(incident="", category=IncidentCategory.RISK)
         self._id = incident.incident
         self._is_lead = self._id == report.lead_id
-        self._is_failure = incident.category in _FAILURES
+        # If nothing new has failed, the worst known problem has only its sentence and its repair.
+        self._is_old_news = self._is_lead and incident.long_standing and report.summary.status == Status.NO_FAILURE
+        self._is_failure = incident.category in _FAILURES and not self._is_old_news
         self._findings = {key for role in incident.roles for key in role.findings}
         self._guest = report.doc.guest_story
         self._impact = self._select_impact()
         self.near = time_us(incident.start or incident.end)
         self.status = incident.status if self._is_failure and not self._guest else report.summary.status
-        outages = report.outages_of(self._id)
+        outages = [] if self._is_old_news else report.outages_of(self._id)
         rows, self.omitted_rows = select_rows(
             outages, report.end_of_logs, may_be_mistake=report.may_be_mistake(self._id)
         )
@@ -71,7 +74,7 @@ class Brief:
 
     def _select_narrative(self) -> list[schema.NarrativeSentence]:
         """Return the sentences for this reader. The trigger stays even if it is about another guest."""
-        if self._incident.category == IncidentCategory.RISK:
+        if self._incident.category == IncidentCategory.RISK or self._is_old_news:
             return []
         first, rest = self._incident.narrative[:1], self._incident.narrative[1:]
         return [*first, *(sentence for sentence in rest if self._concerns_reader(sentence.text, sentence.evidence))]
@@ -88,14 +91,24 @@ class Brief:
         self.causes = (
             repeats.add_new(map(self._private.prose, select_causes(self._incident.cause))) if needs_cause else []
         )
-        # After a recovery, a headline ends with the lost data, for which the box is more exact.
-        has_box = self.status == Status.RECOVERED and any(map(has_lost_data, self._impact))
-        self.headline = [title, *(() if has_box else repeats.add_new(remarks))]
+        if loss := describe_data_loss(self._impact):
+            repeats.add_new([f"{loss} {sum(map(has_lost_data, self._impact))} guests {LOSS_SYNONYMS}"])
+        self.headline = list(map(self._as_in_table, (title, *repeats.add_new(remarks))))
+
+    def _as_in_table(self, sentence: str) -> str:
+        """Return a sentence with "about" for the longest downtime, if its lower bound is within a poll of the truth."""
+        longest = max(self._impact, key=lambda row: row.duration_s or 0, default=None)
+        if longest is None or longest.bound != "at_least" or longest.ongoing or longest.duration_s is None:
+            return sentence
+        own = [row.cells for row in self.rows if longest.guest in row.cells.subjects]
+        is_estimate = len(own) == 1 and all(outage.bound in ("about", "exact") for outage in own[0].outages)
+        estimate = bounded_duration(model_row(longest).affected_s, "about")
+        return sentence.replace(duration_text(longest), estimate) if is_estimate else sentence
 
     def _select_impact(self) -> list[schema.ImpactRow]:
         """Return the rows of the incident. The owner of a guest also learns what another incident still costs them."""
         if self._guest is None:
-            return worst_first(self._report.impacts[self._id])
+            return [] if self._is_old_news else worst_first(self._report.impacts[self._id])
         rows = self._report.doc.impact
         return [row for row in rows if row.incident == self._id or row.ongoing or has_lost_data(row)]
 
@@ -151,7 +164,11 @@ class Brief:
             yield LabeledText("Still affected", f"{_name_guests(lasting)}.")
         if loss := describe_data_loss(self._impact):
             yield LabeledText("Data loss", loss)
-        elif self._incident.impact_level == "critical" and not lasting and self._incident.impact_reason:
+        elif (
+            self._incident.impact_level == "critical"
+            and not (lasting or self._is_old_news)
+            and self._incident.impact_reason
+        ):
             yield LabeledText("Critical", self._private.prose(self._incident.impact_reason))
 
     @property
@@ -172,6 +189,8 @@ class Brief:
     @property
     def leads(self) -> list[str]:
         """What preceded a failure whose cause is unknown."""
+        if self._is_old_news:
+            return []
         own = (lead.text for lead in self._incident.leads if self._concerns_reader(lead.text, lead.evidence))
         return self._texts(own)
 
@@ -205,10 +224,9 @@ class Brief:
     @property
     def follow_ups(self) -> list[FollowUp]:
         """The few goals that follow from this incident."""
-        if not self._is_failure:
+        if self._incident.category not in _FAILURES:
             return []
-        is_open = not self.stated_cause and (bool(self.questions) or self._incident.cause.basis == CauseBasis.UNKNOWN)
-        goals = choose_follow_ups(self._report, self._incident, self._concerns_reader, is_open=is_open)
+        goals = choose_follow_ups(self._report, self._incident, self._concerns_reader, is_open=bool(self.questions))
         return [goal._replace(text=self._private.prose(goal.text)) for goal in goals]
 
     @property

@@ -22,6 +22,8 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 _MOST_ROWS = 12
 _SHORTEST_S = 3
+_RESTART_S = 60
+_REBOOT_S = 300
 _SIMILAR_SHARE = 0.25
 _INTERNALS = ("service", "replication", "lock", "qdevice")
 BAR_STYLES = {"down": "Guest outage", "supporting": "Other outage", "planned": "Planned or requested"}
@@ -52,6 +54,7 @@ def select_rows(
     """Return the rows with the guests first, and how many did not fit. What still lasts is left out last."""
     noticeable = map(_with_close_bounds_as_times, _select_noticeable(outages))
     table = _join_successive(map(_with_one_duration, group_outages(noticeable, may_be_mistake=may_be_mistake)))
+    table = _without_restarts(table)
     by_need = sorted(table, key=lambda cells: (cells.until != ONGOING, not cells.is_of_guests))
     shown = [BriefRow(cells, _span(cells, end_of_logs)) for cells in table if cells in by_need[:_MOST_ROWS]]
     return shown, len(table) - len(shown)
@@ -65,6 +68,8 @@ def _select_noticeable(outages: Sequence[schema.OutageRow]) -> Sequence[schema.O
     def is_needless(row: schema.OutageRow) -> bool:
         if row.duration_s is not None and row.duration_s < _SHORTEST_S and row.bound != "at_least":
             return True
+        if row.during_repair and kind_of(row) not in ("guest", "node"):
+            return (row.duration_s or 0) < _REBOOT_S
         if kind_of(row) == "quorum" or row.condition == "left_cluster":
             of_node = by_subject.get(row.subject.replace("quorum:", "node:"), ())
             return were_guests_out and any(_ends_with(row, node) for node in of_node if not node.condition)
@@ -113,6 +118,17 @@ def _join_successive(table: Iterable[UnavailableCells]) -> list[UnavailableCells
             latest[frozenset(cells.subjects)] = len(joined)
             joined.append(cells)
     return joined
+
+
+def _without_restarts(table: Sequence[UnavailableCells]) -> list[UnavailableCells]:
+    """Leave out the short restart that repaired a guest whose failure has a row. The steps have it."""
+    restarts = [cells for cells in table if cells.is_of_guests and all(map(_is_restart, cells.outages))]
+    failed = {guest for cells in table if cells not in restarts for guest in cells.subjects}
+    return [cells for cells in table if cells not in restarts or not failed.issuperset(cells.subjects)]
+
+
+def _is_restart(row: schema.OutageRow) -> bool:
+    return row.during_repair and not row.ongoing and row.duration_s is not None and row.duration_s < _RESTART_S
 
 
 def _continues(earlier: UnavailableCells, later: UnavailableCells) -> bool:

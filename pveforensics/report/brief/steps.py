@@ -32,6 +32,8 @@ def select_steps(response: Sequence[schema.ResponseStep], recovered_us: int | No
     steps = [step for step in response if is_credited(step) or not step.automatic]
     if recovered_us is not None:
         steps = [step for step in steps if (time_us(step.at) or 0) <= recovered_us + SECOND]
+    if any(is_credited(step) and not step.routine for step in steps):
+        steps = [step for step in steps if not step.routine or step is steps[-1]]
     lines = list(_share_lines(steps))
     newest_first = lines[::-1]
     shown = sorted(newest_first, key=lambda line: _dispensability(line[0]))[:_MOST_STEPS]
@@ -64,6 +66,9 @@ def _describe_line(steps: Sequence[schema.ResponseStep]) -> str:
         attempts = list(dict.fromkeys(step.attempt for step in steps))
         if omitted := len(attempts[_MOST_ATTEMPTS:]):
             attempts[_MOST_ATTEMPTS:] = [count_words(omitted, "more attempt")]
+        has_inner_list = len(attempts) > 1 and any(" and " in attempt for attempt in attempts)
+        if has_inner_list:
+            return f"These attempts did not help: {'; '.join(attempts)}."
         return f"{capitalize(join_names(attempts, None))} did not help."
     if len(steps) == 1:
         return first.short or first.text

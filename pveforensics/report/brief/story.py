@@ -31,6 +31,8 @@ _FILLERS = frozenset(
     }
     | {"because", "as", "result", "likely", "possible", "possibly", "same", "time", "then", "this", "triggered", "when"}
 )
+LOSS_SYNONYMS = "lost recent writes or data, restarted from an older replica or replicas, with data that was old"
+"""The words in which a headline says no more than the box on lost data."""
 
 
 class RepeatFilter:

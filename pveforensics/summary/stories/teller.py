@@ -26,6 +26,7 @@ from pveforensics.summary.stories.general import GeneralForm, describe_end, desc
 from pveforensics.summary.stories.guests import GuestPart, StartSettings
 from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
+from pveforensics.summary.triggers import deed_as_reason
 
 _LABELED_ROLES = (NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN)
 _MOST_OBSTACLES = 3
@@ -160,6 +161,8 @@ class _Narration:
         first = plot.with_equals(view, self._incident.cause.finding)
         between = [self._tell(group) for group in plot.find_steps_between(view, [*self._covered.values(), *first])]
         opening = self._tell(first)
+        if opening and deed_as_reason(self._incident):
+            opening[0] = opening[0].as_detail()  # The sentence on the trigger has this stop.
         if opening:
             opening += background.tell_requester(find_stop_requests(self._index, first))
         if self._incident.graver_effects:

@@ -103,6 +103,30 @@ def test_futile_attempts_share_a_line_and_later_work_is_no_repair():
     assert lines == ["Rebooting VM 100 and rebooting oak did not help.", "Step of 02:20."]
 
 
+@pytest.mark.parametrize(
+    ("order", "shown"), [("boot fix", "fix"), ("fix boot", "fix boot"), ("boot boot", "boot boot")]
+)
+def test_a_start_at_boot_is_listed_only_as_the_end_or_the_whole_of_the_repair(order, shown):
+    steps = [schema.ResponseStep(result="ended", text=name, routine=name == "boot") for name in order.split()]
+    assert [step.text for step in select_steps(steps, None)] == shown.split()
+
+
+@pytest.mark.slow
+def test_the_box_on_lost_data_replaces_no_other_part_of_the_headline(fenced):
+    headline = "gamma hung. During the repair, VM 105 ran twice. VM 105 (shop) lost recent writes."
+    incidents = [replace(incident, headline=headline) for incident in fenced.summary.incidents]
+    brief = brief_of(replace(fenced, summary=replace(fenced.summary, incidents=incidents)))
+    assert brief.headline == ["gamma hung.", "During the repair, VM 105 ran twice."]
+
+
+@pytest.mark.slow
+def test_a_known_problem_is_not_presented_as_the_outage_of_a_quiet_night(fenced):
+    incidents = [replace(incident, long_standing=True, status="ongoing") for incident in fenced.summary.incidents]
+    summary = replace(fenced.summary, incidents=incidents, news_status="no_failure", headline="Nothing new has failed.")
+    brief = brief_of(replace(fenced, summary=summary))
+    assert (brief.headline, brief.status, brief.rows, brief.story) == ([summary.headline], "no_failure", [], [])
+
+
 def test_one_new_word_keeps_a_sentence():
     texts = ["At 2026-03-14 02:00:00 UTC, NIC eno1 lost its link.", "NIC eno2 lost its link."]
     assert RepeatFilter("oak was reset because NIC eno1 lost its link.").add_new(texts) == texts[1:]
