@@ -7,7 +7,7 @@ from pveforensics.model.actions import Delivery
 from pveforensics.timebase import duration_words
 
 ALERTS = "alerts"
-_MONITOR = "Set up monitoring for this kind of failure"
+_MONITOR = "Monitor for this failure"
 _ADD_TARGET = "Set up monitoring and a notification target"
 
 

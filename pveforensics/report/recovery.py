@@ -21,14 +21,24 @@ class RecoveryTime(NamedTuple):
 def find_recovery(outages: Sequence[schema.OutageRow], restored: str | None) -> RecoveryTime | None:
     """Return the milestone `restored`, unless it is unknown or a guest or a rebooted node came back after it."""
     failures = [row for row in outages if not row.planned] or outages
-    deciding = [row for row in failures if is_of_guest(row) or (row.during_repair and kind_of(row) == "node")]
+    deciding = list(filter(_delays_recovery, failures))
     restored_us = time_us(restored)
-    ends = [end for end in map(_end_of, failures) if end]
     if restored_us is not None and all((time_us(row.end) or 0) <= restored_us for row in deciding):
-        matching = (end for end in ends if abs(end.us - restored_us) < SECOND)
-        return min(matching, key=lambda end: end.is_upper_bound, default=RecoveryTime(restored_us, is_upper_bound=True))
-    needed = list(map(_end_of, deciding or failures))
+        return _at_milestone(failures, restored_us)
+    # The return from a reboot during the repair does not show that the failure itself was over.
+    shows_end = restored_us is not None or not all(row.during_repair for row in deciding)
+    needed = list(map(_end_of, deciding if shows_end else failures))
     return max(filter(None, needed), default=None) if all(needed) else None
+
+
+def _delays_recovery(row: schema.OutageRow) -> bool:
+    return is_of_guest(row) or (row.during_repair and kind_of(row) == "node")
+
+
+def _at_milestone(failures: Sequence[schema.OutageRow], us: int) -> RecoveryTime:
+    """Return a milestone with the bound of the outage that ended then, because the report stores none for it."""
+    matching = (end for end in map(_end_of, failures) if end and abs(end.us - us) < SECOND)
+    return min(matching, key=lambda end: end.is_upper_bound, default=RecoveryTime(us, is_upper_bound=True))
 
 
 def _end_of(row: schema.OutageRow) -> RecoveryTime | None:

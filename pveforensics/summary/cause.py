@@ -27,8 +27,8 @@ _COMMON_PARTS = {
         "The nodes lost their connections at the same time, which points to something that they share, such as a switch."
     ),
     CommonPart.STORAGE_SERVER: (
-        "The nodes lost the storage at the same time and stayed in the cluster, which points to its server or to the "
-        "connection of that server."
+        "The nodes lost the storage at the same time and stayed in the cluster, which points to its server or its "
+        "connection."
     ),
 }
 

@@ -105,7 +105,7 @@ def write_brief_status(
     bad, at_end = _describe_problems(index, leading, stated)
     undecided = [row for row in impact if row.undecided and row.observed == "stopped"]
     good = _describe_totals(index, at_end, leading, stated, has_undecided=bool(undecided))
-    good = good or _sum_up_recovery(index, at_end, status) or _describe_working(index, _without_stated(at_end, stated))
+    good = good or _describe_working_briefly(index, _without_stated(at_end, stated), status)
     good += _describe_running_without_storage(index, at_end, stated)
     unknown = _describe_unknown(index, _with_guests_in_doubt(at_end, impact))
     if status is Status.ONGOING:
@@ -153,11 +153,11 @@ def _describe_working(index: CaseIndex, at_end: AtEnd) -> list[str]:
     return [*nodes, *_running_guests(index, at_end), *_guest_sentences(at_end, _STOPPED_GUESTS)]
 
 
-def _sum_up_recovery(index: CaseIndex, at_end: AtEnd, status: Status) -> list[str]:
-    """Return the state of the nodes and one sentence for several guests, if all of these are running again."""
+def _describe_working_briefly(index: CaseIndex, at_end: AtEnd, status: Status) -> list[str]:
+    """Return what works, with one sentence for several guests if all of these are running again."""
     are_running = len(at_end.guests) > 1 and all(guest.state is GuestState.RUNNING for guest in at_end.guests)
     if status is not Status.RECOVERED or not are_running or at_end.ongoing:
-        return []
+        return _describe_working(index, at_end)
     return [*_node_sentences(at_end, _GOOD_NODES, index.count_nodes()), "All affected guests are running."]
 
 

@@ -18,8 +18,8 @@ sentences:
     cite: lock
     topic: failure
   - role: effect
-    text: "{failure.at}, {guests} could not be {lock.fields.refused} because of this lock."
-    link: because of this lock
+    text: "{failure.at}, {guests} could not be {lock.fields.refused} because of the lock."
+    link: because of the lock
     covers: [lock-file-timeout, guest-locked, guest-start-failed, task-failed]
 examples:
   - name: the removal of a snapshot failed

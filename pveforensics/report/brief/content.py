@@ -91,9 +91,17 @@ class Brief:
         self.causes = (
             repeats.add_new(map(self._private.prose, select_causes(self._incident.cause))) if needs_cause else []
         )
-        if loss := describe_data_loss(self._impact):
-            repeats.add_new([f"{loss} {sum(map(has_lost_data, self._impact))} guests {LOSS_SYNONYMS}"])
+        repeats.add_new(self._restate_impact())
         self.headline = list(map(self._as_in_table, (title, *repeats.add_new(remarks))))
+
+    def _restate_impact(self) -> Iterator[str]:
+        """Yield what the box on lost data and the table show, in the words that a headline has for it."""
+        if loss := describe_data_loss(self._impact):
+            yield f"{loss} {sum(map(has_lost_data, self._impact))} guests {LOSS_SYNONYMS}"
+        guests = [row.cells for row in self.rows if row.cells.is_of_guests and not row.cells.is_planned]
+        if guests:
+            yield f"{len({guest for cells in guests for guest in cells.subjects})} guests were down."
+            yield f"This affected {' '.join(cells.what for cells in guests)}."
 
     def _as_in_table(self, sentence: str) -> str:
         """Return a sentence with "about" for the longest downtime, if its lower bound is within a poll of the truth."""

@@ -73,7 +73,8 @@ def _select_noticeable(outages: Sequence[schema.OutageRow]) -> Sequence[schema.O
         if kind_of(row) == "quorum" or row.condition == "left_cluster":
             of_node = by_subject.get(row.subject.replace("quorum:", "node:"), ())
             return were_guests_out and any(_ends_with(row, node) for node in of_node if not node.condition)
-        return kind_of(row) in _INTERNALS and (were_guests_out or row.planned)
+        is_single_run = kind_of(row) == "backup" and row.duration_s is None
+        return (is_single_run or kind_of(row) in _INTERNALS) and (were_guests_out or row.planned)
 
     return [row for row in outages if row.ongoing or not is_needless(row)] or outages
 

@@ -28,13 +28,8 @@ class BriefStep(NamedTuple):
 
 
 def select_steps(response: Sequence[schema.ResponseStep], recovered_us: int | None) -> list[BriefStep]:
-    """Return the steps up to the recovery. The retries of HA and systemd are part of the failure."""
-    steps = [step for step in response if is_credited(step) or not step.automatic]
-    if recovered_us is not None:
-        steps = [step for step in steps if (time_us(step.at) or 0) <= recovered_us + SECOND]
-    if any(is_credited(step) and not step.routine for step in steps):
-        steps = [step for step in steps if not step.routine or step is steps[-1]]
-    lines = list(_share_lines(steps))
+    """Return the lines of the repair. Of too many, the last ones and those of people stay."""
+    lines = list(_share_lines(_deciding_steps(response, recovered_us)))
     newest_first = lines[::-1]
     shown = sorted(newest_first, key=lambda line: _dispensability(line[0]))[:_MOST_STEPS]
     return [
@@ -42,6 +37,16 @@ def select_steps(response: Sequence[schema.ResponseStep], recovered_us: int | No
         for line in lines
         if line in shown
     ]
+
+
+def _deciding_steps(response: Sequence[schema.ResponseStep], recovered_us: int | None) -> list[schema.ResponseStep]:
+    """Return the steps up to the recovery, without automatic retries and the routine that follows from another step."""
+    steps = [step for step in response if is_credited(step) or not step.automatic]
+    if recovered_us is not None:
+        steps = [step for step in steps if (time_us(step.at) or 0) <= recovered_us + SECOND]
+    if all(step.routine for step in filter(is_credited, steps)):
+        return steps
+    return [step for step in steps if not step.routine or step is steps[-1]]
 
 
 def _share_lines(steps: Sequence[schema.ResponseStep]) -> Iterator[list[schema.ResponseStep]]:

@@ -29,7 +29,21 @@ _FILLERS = frozenset(
         "was",
         "were",
     }
-    | {"because", "as", "result", "likely", "possible", "possibly", "same", "time", "then", "this", "triggered", "when"}
+    | {
+        "because",
+        "as",
+        "result",
+        "likely",
+        "possible",
+        "possibly",
+        "same",
+        "time",
+        "then",
+        "this",
+        "triggered",
+        "when",
+        "etc/pve",
+    }
 )
 LOSS_SYNONYMS = "lost recent writes or data, restarted from an older replica or replicas, with data that was old"
 """The words in which a headline says no more than the box on lost data."""
