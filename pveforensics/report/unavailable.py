@@ -122,7 +122,7 @@ def impact_sentence(impact: schema.ImpactRow) -> str:
 
 
 def _rows_of_guest(impact: schema.ImpactRow, outages: _Outages, intent: str) -> list[UnavailableCells]:
-    """Return a row for each period of one guest. The last has the data that it lost, and its last backup."""
+    """Return a row for each period of one guest. Its last failure has the data that it lost, and its last backup."""
     cells = impact_cells(impact)
     label, times = guest_label(impact.guest, impact.name), tuple(known_times(impact.start, impact.end))
     whole = UnavailableCells(label, cells.effect, cells.start, cells.until, cells.duration, (impact.guest,), times)
@@ -136,8 +136,15 @@ def _rows_of_guest(impact: schema.ImpactRow, outages: _Outages, intent: str) -> 
         effect = f"{whole.effect} (inferred)" if failures[0].basis == "inferred" else whole.effect
         rows = [row for row in rows if row.is_planned and not _is_part_of(row, impact)]
         rows.append(whole._replace(effect=effect, outages=failures))
-    rows[-1] = rows[-1]._replace(labels=cells.labels, data_loss=cells.data_loss, last_backup=cells.last_backup)
+    main = _last_failure(rows)
+    rows[main] = rows[main]._replace(labels=cells.labels, data_loss=cells.data_loss, last_backup=cells.last_backup)
     return rows
+
+
+def _last_failure(rows: Sequence[UnavailableCells]) -> int:
+    """Return the position of the last row that people did not bring about, or else that of the last one."""
+    are_requested = (any(outage.planned or outage.during_repair for outage in row.outages) for row in rows)
+    return max((position for position, is_requested in enumerate(are_requested) if not is_requested), default=-1)
 
 
 def _has_own_row(impact: schema.ImpactRow, failures: _Outages) -> bool:
@@ -150,13 +157,23 @@ def _is_part_of(row: UnavailableCells, impact: schema.ImpactRow) -> bool:
     return bool(row.times) and (time_us(impact.start) or 0) <= row.times[0] < (time_us(impact.end) or FOREVER_US)
 
 
-def group_outages(outages: Iterable[schema.OutageRow], *, may_be_mistake: bool = False) -> list[UnavailableCells]:
+def group_outages(
+    outages: Iterable[schema.OutageRow], *, may_be_mistake: bool = False, most_periods: int = _MOST_ROWS
+) -> list[UnavailableCells]:
     """Return one row for equal outages, with the guests first. A stop that `may_be_mistake` is not called planned."""
     intent = _INTENTS[may_be_mistake]
     by_kind = group_by_key((kind_of(outage), outage) for outage in outages)
     by_kind["node"] = _without_lost_quorum(by_kind["node"], by_kind["quorum"])
-    rows = [_cells(kind, group, intent) for kind in _LABELS for group in _alike(kind, by_kind[kind])]
+    rows = [_cells(kind, group, intent) for kind in _LABELS for group in _periods(kind, by_kind[kind], most_periods)]
     return [*_rows_of_guests(by_kind["guest"], intent), *rows[:_MOST_ROWS]]
+
+
+def _periods(kind: str, outages: _Outages, most_periods: int) -> list[list[schema.OutageRow]]:
+    """Return the outages of each row. A subject that flapped more than `most_periods` times has one row for all."""
+    counts = Counter(outage.subject for outage in outages)
+    flaps = [outage for outage in outages if counts[outage.subject] > most_periods]
+    others = [outage for outage in outages if counts[outage.subject] <= most_periods]
+    return [*(part for group in _by_manner(flaps) for part in _with_same_nodes(group)), *_alike(kind, others)]
 
 
 def _without_lost_quorum(of_nodes: _Outages, of_quorum: _Outages) -> list[schema.OutageRow]:

@@ -21,6 +21,7 @@ from pveforensics.report.unavailable import (
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 _MOST_ROWS = 12
+_MOST_PERIODS = 8
 _SHORTEST_S = 3
 _RESTART_S = 60
 _REBOOT_S = 300
@@ -53,7 +54,9 @@ def select_rows(
 ) -> tuple[list[BriefRow], int]:
     """Return the rows with the guests first, and how many did not fit. What still lasts is left out last."""
     noticeable = map(_with_close_bounds_as_times, _select_noticeable(outages))
-    table = _join_successive(map(_with_one_duration, group_outages(noticeable, may_be_mistake=may_be_mistake)))
+    table = _join_successive(
+        map(_with_one_duration, group_outages(noticeable, may_be_mistake=may_be_mistake, most_periods=_MOST_PERIODS))
+    )
     table = _without_restarts(table)
     by_need = sorted(table, key=lambda cells: (cells.until != ONGOING, not cells.is_of_guests))
     shown = [BriefRow(cells, _span(cells, end_of_logs)) for cells in table if cells in by_need[:_MOST_ROWS]]
@@ -66,7 +69,7 @@ def _select_noticeable(outages: Sequence[schema.OutageRow]) -> Sequence[schema.O
     by_subject = group_by_key((row.subject, row) for row in outages)
 
     def is_needless(row: schema.OutageRow) -> bool:
-        if row.duration_s is not None and row.duration_s < _SHORTEST_S and row.bound != "at_least":
+        if _is_momentary(row):
             return True
         if row.during_repair and kind_of(row) not in ("guest", "node"):
             return (row.duration_s or 0) < _REBOOT_S
@@ -77,6 +80,10 @@ def _select_noticeable(outages: Sequence[schema.OutageRow]) -> Sequence[schema.O
         return (is_single_run or kind_of(row) in _INTERNALS) and (were_guests_out or row.planned)
 
     return [row for row in outages if row.ongoing or not is_needless(row)] or outages
+
+
+def _is_momentary(row: schema.OutageRow) -> bool:
+    return row.duration_s is not None and row.duration_s < _SHORTEST_S and row.bound != "at_least"
 
 
 def _ends_with(loss: schema.OutageRow, of_node: schema.OutageRow) -> bool:

@@ -70,10 +70,11 @@ def test_the_effect_is_the_most_exact_one(subject, fields, effect):
     assert [row.effect for row in list_unavailable([outage(subject, "10:00", "11:00", **fields)])] == [effect]
 
 
-def test_a_row_of_many_periods_does_not_read_as_one():
-    flaps = [outage("vm:100", f"{minute}:00", f"{minute}:30", duration_s=30) for minute in range(10, 50, 2)]
+@pytest.mark.parametrize("subject", ["vm:100", "storage:nas@oak"])
+def test_a_row_of_many_periods_does_not_read_as_one(subject):
+    flaps = [outage(subject, f"{minute}:00", f"{minute}:30", duration_s=30) for minute in range(10, 50)]
     (row,) = list_unavailable(flaps)
-    assert (row.effect, row.duration) == ("Failing, 20 times", "30 s each time")
+    assert (row.effect, row.duration) == ("Failing, 40 times", "30 s each time")
 
 
 def test_the_durations_of_a_table_have_the_same_units():
