@@ -190,9 +190,10 @@ def _result_before(
 ) -> ActionResult:
     """Return the result of an action that did not end a disruption. Errors can continue between an edit and a restart."""
     action = judged.action
+    if action.verb is Verb.BOOT and action.resource == judged.disruption.resource and judged.disruption.end:
+        return ActionResult.PREPARED  # The node did come up, and then had to wait for its peers.
     can_prepare = ending is not None and judged.bearing >= Bearing.NEEDED
-    awaits_restart = ending is not None and ending.verb in ATTEMPTS and action.verb is Verb.RUN
-    has_failed_since = _has_failed_after(action, last_failure_us) and not awaits_restart
+    has_failed_since = _has_failed_after(action, last_failure_us) and not _awaits_restart(ending, judged)
     was_in_vain = action.at.us <= tried_until_us or (not can_prepare and (has_failed_since or _has_lasted(judged)))
     # Forced votes are known only from their effect, so they always had one.
     if action.has_succeeded is False or (was_in_vain and action.verb is not Verb.FORCE):
@@ -200,6 +201,15 @@ def _result_before(
     if can_prepare and ending and ending.at.us - action.last_us <= _SAME_SITTING_US:
         return ActionResult.PREPARED
     return ActionResult.UNKNOWN
+
+
+def _awaits_restart(ending: Action | None, judged: JudgedAction) -> bool:
+    """Return whether a change can have needed a restart or reload, even one that left no line."""
+    action = judged.action
+    if ending is not None:
+        return ending.verb in ATTEMPTS and action.verb is Verb.RUN
+    is_of_file = action.resource is not None and action.resource.kind is ResourceKind.FILE
+    return is_of_file and judged.disruption.end_us <= _takes_effect_by_us(action)
 
 
 def _has_failed_after(action: Action, last_failure_us: int) -> bool:

@@ -1,11 +1,12 @@
 """The response to an incident: its notification, its actions with their results, its milestones, and what is unknown."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from itertools import chain, filterfalse
+from itertools import chain, filterfalse, pairwise
 
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.action_index import ActionIndex
@@ -22,7 +23,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.footing import full_storage_of
 from pveforensics.incidents.comebacks import Comeback, find_comebacks
 from pveforensics.incidents.disruptions import Disruption, find_disruptions
-from pveforensics.incidents.failures import is_failed_start, is_failure, is_only_observed
+from pveforensics.incidents.failures import is_failed_start, is_failure, is_only_observed, runs_twice
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.unlogged_changes import (
     UnloggedChange,
@@ -32,7 +33,7 @@ from pveforensics.incidents.unlogged_changes import (
     infer_change,
     met_config_lock,
 )
-from pveforensics.model import LIKELY, FailureHarm, Finding, ImpactRow, Status
+from pveforensics.model import LIKELY, FailureHarm, Finding, GuestOutage, ImpactRow, Status
 from pveforensics.model.actions import (
     AUTOMATIC_ACTORS,
     START_AT_BOOT,
@@ -124,6 +125,7 @@ def find_response(
         return None
     outages = _without_lost_data(outages, failures)
     disruptions = _mark_passing_errors(find_disruptions(failures, first_sign, outages, impact))
+    disruptions = _one_for_each_downtime(disruptions, index.outages_in(view.incident.id))
     test = BearingTest(failures, index.case.history)
     judge = ActionJudge(index, test, first_sign, is_ongoing=status is Status.ONGOING)
     results = {disruption: _without_causes(judge.judge(disruption), view) for disruption in disruptions}
@@ -132,7 +134,9 @@ def find_response(
     bound_us = _bound_of_recovery_us(failures, disruptions) if status is Status.RECOVERED else 0
     actions = _one_result_each([judged for judged in every if _is_worth_listing(judged, status, bound_us)])
     actions = [judged for judged in actions if not _has_begun_downtime(judged, disruptions)]
-    actions = _with_unlocks(actions, failures)
+    actions = _one_result_each(
+        [*_with_unlocks(actions, failures), *_takeovers(index, failures, disruptions, first_sign)]
+    )
     notification = find_notification(index, failures, first_sign)
     comebacks = _find_comebacks(index, by_disruption)
     rebooted = {back.disruption for back in comebacks if back.kind.is_boot}
@@ -155,6 +159,34 @@ def _without_lost_data(outages: Sequence[Outage], failures: Sequence[Finding]) -
     return [
         outage for outage in outages if outage.capability not in lost or outage.capability.aspect is not Aspect.OTHER
     ]
+
+
+def _one_for_each_downtime(disruptions: Sequence[Disruption], downtimes: Sequence[GuestOutage]) -> list[Disruption]:
+    """Split the row of a guest that went down several times, because each of its starts ended one period."""
+    by_guest = group_by_key((down.guest, down) for down in downtimes if not (down.planned or down.kept_running))
+    split = []
+    for disruption in disruptions:
+        is_row = disruption.is_downtime and disruption.aspect is Aspect.RUNNING
+        rest = disruption
+        for earlier, later in pairwise(by_guest[disruption.guest] if is_row else ()):
+            if earlier.down_to and later.down_from:
+                again_us = later.down_from.us
+                split.append(replace(rest, end=earlier.down_to, is_watched=not earlier.down_to.meaning.is_latest))
+                rest = replace(rest, start_us=again_us, last_failure_us=again_us, down_from_us=again_us)
+        split.append(rest)
+    return split
+
+
+def _takeovers(
+    index: CaseIndex, failures: Sequence[Finding], disruptions: Sequence[Disruption], first_sign: Instant
+) -> Iterator[JudgedAction]:
+    """Yield the steps with which somebody started a second instance during an outage. They get no credit."""
+    by_guest = {disruption.guest: disruption for disruption in disruptions}
+    for failure in filter(runs_twice, failures):
+        for disruption in filter(None, map(by_guest.get, failure.guests if failure.start else ())):
+            before = index.actions.on_resource(disruption.resource, first_sign.us + 1, start_us(failure))
+            steps = (action for action in before if action.verb in (Verb.MOVE, Verb.START) and not action.is_automatic)
+            yield from (JudgedAction(step, ActionResult.UNKNOWN, disruption) for step in steps)
 
 
 def _mark_passing_errors(disruptions: Sequence[Disruption]) -> list[Disruption]:
@@ -218,6 +250,8 @@ def _bound_of_recovery_us(failures: Sequence[Finding], disruptions: Sequence[Dis
 def _is_worth_listing(judged: JudgedAction, status: Status, bound_us: int) -> bool:
     """Return False for what may be no action at all, or may have come after a failure whose end is not known."""
     action = judged.action
+    if action.is_of_system and action.verb in STOPS and action.has_succeeded is not False:
+        return judged.result is ActionResult.ENDED  # Otherwise, it is only part of a reboot or a migration.
     if judged.result.is_credited:
         return True
     if action.is_harmless or (action.guest and action.trace is ActionTrace.FILE_TIME and not action.actor):

@@ -3,11 +3,13 @@ class: ha_replication_mismatch
 title: "{twice.fields.guest} ran on {twice.node} and {twice.fields.other} at the same time"
 summary: "{twice.fields.guest} was started on {twice.node} at {twice.start} while it was still running on {twice.fields.other}.[[ One of the instances ended {twice.duration} later.]] A shared disk may be corrupted, and replicated disks may have diverged."
 headline:
-  subject: "{twice.fields.guest}"
+  subject: "{guests}"
   says: "ran on {twice.node} and {twice.fields.other} at the same time"
   since: "has been running on both {twice.node} and {twice.fields.other}"
+  since_many: "have been running on both {twice.node} and {twice.fields.other}"
+  now_many: "are running on both {twice.node} and {twice.fields.other}"
   now: "is running on both {twice.node} and {twice.fields.other}"
-  consequence: "Its disks may be corrupted or may have diverged."
+  consequence: "The disks may be corrupted or may have diverged."
 check: "Guests running on two nodes"
 component: cluster
 course: outage
