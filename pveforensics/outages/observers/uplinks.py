@@ -6,7 +6,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import SpanIndex, span_of_times
+from pveforensics.common.span_index import SpanIndex, open_span, span_of_times
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.nodes.states import NodeCondition, state_at
@@ -117,6 +117,7 @@ def _lost_together(
     if not _are_independent(losses):
         return
     by_start = SpanIndex(losses, lambda loss: span_of_times(loss.start))
+    by_period = SpanIndex(losses, lambda loss: open_span(loss.start, loss.end))
     covered_us = -FOREVER_US
     for first in sorted(losses, key=lambda loss: loss.start):
         if first.start.us <= covered_us or is_stopping(view, node, first.start):
@@ -124,7 +125,8 @@ def _lost_together(
         running = _running_peers(view, node, first.start)
         near = by_start.touching(first.start.us, first.start.us + _TOGETHER_US)
         together = [loss for loss in near if loss.kind != "link" or loss.address in running]
-        lost = {loss.address for loss in together}
+        # A server that had been off all along does not show that the uplink worked.
+        lost = {loss.address for loss in (*together, *by_period.around(first.start))}
         expected = {address for address in running if _uplink_to(view, node, address) == uplink}
         has_survivor = not lost >= expected or _has_spared_storage(view, node, together, losses)
         if has_survivor or not _are_independent(together):
