@@ -58,7 +58,11 @@ class _JobTraces:
 @remembered
 def _traces_by_guest(view: TimelineIndex) -> Mapping[str, Mapping[str, _JobTraces]]:
     """Return the traces by VMID and job ID. The ID is empty for a state that no source relates to a job."""
-    traces = (*_snapshots(view), *(trace for node in view.nodes for trace in _logged(view, node)))
+    traces = (
+        *_snapshots(view),
+        *_former_snapshots(view),
+        *(trace for node in view.nodes for trace in _logged(view, node)),
+    )
     by_guest = group_by_key((*((trace.job.partition("-")[0], trace) for trace in traces), *_recorded(view)))
     by_job = {vmid: group_by_key((trace.job, trace) for trace in own) for vmid, own in by_guest.items()}
     return {vmid: {job: _JobTraces(own) for job, own in jobs.items()} for vmid, jobs in by_job.items()}
@@ -76,6 +80,18 @@ def _snapshots(view: TimelineIndex) -> Iterator[_Trace]:
                     job, epoch = run
                     (at,) = instants_of_epochs([epoch])
                     yield _Trace(job, at, node, has_succeeded=True, dataset=dataset, line=snapshot.evidence)
+
+
+def _former_snapshots(view: TimelineIndex) -> Iterator[_Trace]:
+    """Yield the snapshots in the pool histories of two nodes. That of a failed run exists only on its source."""
+    rows = ((dump.node, row) for dump in view.dumps("zpool_history") for row in dump.rows if row["of_job"])
+    for name, nodes in group_by_key((row["arguments"], node) for node, row in rows).items():
+        dataset, _, snapshot = name.partition("@")
+        holders = sorted(set(nodes))
+        if len(holders) > 1 and (run := replication_snapshot_time(snapshot)):
+            job, epoch = run
+            (at,) = instants_of_epochs([epoch])
+            yield from (_Trace(job, at, node, has_succeeded=True, dataset=dataset) for node in holders)
 
 
 def _logged(view: TimelineIndex, node: str) -> Iterator[_Trace]:
