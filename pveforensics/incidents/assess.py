@@ -9,7 +9,7 @@ from pveforensics.incidents.causes.aggravations import find_aggravations
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.common_parts import find_common_part
 from pveforensics.incidents.causes.fences import find_fence_facts
-from pveforensics.incidents.causes.holdups import find_holdup
+from pveforensics.incidents.causes.holdups import find_holdup, with_risks_of_holdup
 from pveforensics.incidents.causes.root_cause import (
     decide_cause,
     find_graver_effects,
@@ -111,7 +111,8 @@ def assess_incident(
         status = status_of_incident(index, view, impact)
     outages = outages_of_incident(index, view)
     cause = decide_cause(index, view, outages)
-    risks = find_risks(index, view)
+    holdup = find_holdup(index, view)
+    risks = with_risks_of_holdup(index, holdup, find_risks(index, view))
     period = period_of_failure(index, view)
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = period.start if period and period.is_of_one_outage else first_sign
@@ -156,7 +157,7 @@ def assess_incident(
         trigger=origin.trigger,
         correction=origin.correction,
         common_part=find_common_part(view, cause, origin),
-        holdup=find_holdup(index, view),
+        holdup=holdup,
         aggravations=find_aggravations(index, view, impact),
         recurrence=find_recurrence(index, view.findings),
         relapses=find_relapses(index, view),

@@ -186,7 +186,9 @@ def _takeovers(
         for disruption in filter(None, map(by_guest.get, failure.guests if failure.start else ())):
             before = index.actions.on_resource(disruption.resource, first_sign.us + 1, start_us(failure))
             steps = (action for action in before if action.verb in (Verb.MOVE, Verb.START) and not action.is_automatic)
-            yield from (JudgedAction(step, ActionResult.UNKNOWN, disruption) for step in steps)
+            # An earlier move was refused for lack of quorum, or else there would be no second one.
+            last_of_each = {step.verb: step for step in steps}.values()
+            yield from (JudgedAction(step, ActionResult.UNKNOWN, disruption) for step in last_of_each)
 
 
 def _mark_passing_errors(disruptions: Sequence[Disruption]) -> list[Disruption]:

@@ -85,7 +85,7 @@ def error_of(failure: Finding) -> str:
     if failure.class_ not in _OPERATIONS or not failure.facts:
         return ""
     fields = failure.facts[-1].first.fields
-    return _NUMBER.sub("", fields.get("cause") or fields.get("reason", ""))
+    return _NUMBER.sub("", fields.get("cause") or fields.get("reason", fields.get("error", "")))
 
 
 def _subjects_of(failure: Finding) -> list[_FailedSubject]:

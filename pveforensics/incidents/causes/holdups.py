@@ -8,6 +8,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time, is_failure
 from pveforensics.incidents.impact.guest_surroundings import has_failed_to_start
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.model import Finding, GuestOutage
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.timebase import MINUTE, Instant
@@ -38,6 +39,12 @@ def find_holdup(index: CaseIndex, view: IncidentView) -> Holdup | None:
         return None
     guests = tuple(guest for one in worst for guest in one.guests)
     return worst[0]._replace(guests=guests, until=max(one.until for one in worst))
+
+
+def with_risks_of_holdup(index: CaseIndex, holdup: Holdup | None, risks: Sequence[Finding]) -> list[Finding]:
+    """Return the risks of an incident with those that let it last, such as two nodes without a QDevice."""
+    rules = CLASSES.get(holdup.obstacle.class_, {}).get("repeated_by", ()) if holdup else ()
+    return [*risks, *(risk for risk in index.findings_of_rules(rules) if risk not in risks and not risk.earlier)]
 
 
 def _holdup_of(index: CaseIndex, outage: GuestOutage) -> Holdup | None:

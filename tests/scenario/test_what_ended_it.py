@@ -1,0 +1,111 @@
+"""A report credits only what ended an outage, says why it lasted, and counts what a takeover by hand lost."""
+
+from pathlib import Path
+
+import pytest
+from case_facts import leading_incident
+from pve import case
+from query_outputs import query_output
+from repair_logs import START, RepairLog, failed_start
+from shared_cases import shared_case
+
+FIXTURES = Path(__file__).parents[1] / "fixtures"
+POWER_CUT = "overnight/power-cut-one-node-returns"
+FROZEN_NAS = "overnight/nas-frozen-wrong-node-rebooted"
+TAKEOVER = "overnight/guests-run-twice"
+
+
+def recorded(name):
+    return shared_case(FIXTURES / f"{name}.tar.xz")
+
+
+def clock(at):
+    return at.iso()[11:19]
+
+
+def rows(report):
+    return {row.guest: row for row in report.impact if row.incident == report.summary.incident}
+
+
+@pytest.mark.parametrize(
+    ("name", "at", "actor", "result"),
+    [
+        (FROZEN_NAS, "23:10:50", "tiago", "no_effect"),  # The reboot of the wrong node.
+        (FROZEN_NAS, "23:13:45", None, "ended"),  # That node rejoins.
+        (FROZEN_NAS, "23:16:48", "bia@pve", "ended"),
+        (POWER_CUT, "22:42:50", None, "prepared"),  # The boot without quorum.
+        (POWER_CUT, "23:09:26", "root", "no_effect"),
+        (TAKEOVER, "23:10:49", None, "ended"),  # The cable is plugged in.
+        (TAKEOVER, "23:11:51", "root", "ended"),  # The reboot ends the first instances.
+        ("episodes/qdevice-dead-in-maintenance", "23:32:36", None, "ended"),
+        ("overnight/disk-io-errors", "22:48:12", None, "ended"),
+    ],
+)
+def test_the_result_of_a_step(name, at, actor, result):
+    steps = leading_incident(recorded(name)).response
+    assert {(step.actor, step.result) for step in steps if clock(step.at) == at} == {(actor, result)}
+
+
+def test_a_server_that_returns_is_a_step():
+    steps = leading_incident(recorded(FROZEN_NAS)).response
+    (back,) = (step for step in steps if "truenas" in step.text)
+    assert (back.actor, back.result) == (None, "ended")
+    assert "23:15:30" <= clock(back.at) <= "23:16:10"
+
+
+def test_the_stop_of_a_hung_guest_is_no_recovery():
+    assert clock(rows(recorded(FROZEN_NAS))["vm:151"].end) == "23:16:49"
+
+
+@pytest.mark.parametrize(
+    ("name", "facts"),
+    [
+        (POWER_CUT, ("22:42:50", "23:12:35", "CT 160", "VM 150", "quorum")),
+        ("overnight/thin-pool-not-activated", ("21:20:59", "23:52:30", "local-lvm")),
+    ],
+)
+def test_one_sentence_says_why_it_lasted(name, facts):
+    story = leading_incident(recorded(name)).narrative
+    assert sum(all(fact in sentence.text for fact in facts) for sentence in story) == 1
+
+
+def test_a_wait_for_quorum_asks_for_a_qdevice():
+    assert "qdevice" in {step.remedy.goal for step in recorded(POWER_CUT).steps if step.immediate}
+
+
+def test_a_repaired_thin_pool_is_not_repaired_again():
+    remedies = (step.remedy for step in recorded("overnight/thin-pool-not-activated").steps)
+    assert not any("lvconvert" in f"{remedy.text} {remedy.command} {remedy.expect}" for remedy in remedies)
+
+
+def test_a_takeover_loses_the_writes_from_the_last_sync_to_the_end_of_the_first_instance():
+    report = recorded(TAKEOVER)
+    doubled = [finding for finding in report.findings if finding.rule == "running-on-two-nodes"]
+    assert {guest for finding in doubled for guest in finding.guests} == {"ct:160", "vm:150"}
+    assert {guest: row.data_age_s for guest, row in rows(report).items() if row.data_age_s} == {
+        "ct:160": 705,
+        "vm:150": 715,
+    }
+    # One copy is overwritten, so there is nothing left to hold or to choose from.
+    assert [remedy for finding in doubled for remedy in finding.remedies] == []
+
+
+def test_each_start_ends_its_own_downtime():
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    for second in (200, 800):
+        log.say(second, "systemd[1]: 100.scope: A process of this unit has been killed by the OOM killer.")
+        log.say(second, "systemd[1]: 100.scope: Failed with result 'oom-kill'.")
+        log.task(second + 200, "qmstart", 100)
+    steps = leading_incident(log.analyze()).response
+    assert [(step.at.seconds_since(START), step.result) for step in steps] == [(400, "ended"), (1000, "ended")]
+
+
+@pytest.mark.parametrize(("time", "is_action"), [("02:10:00", True), ("09:00:00", False)])
+def test_a_time_after_the_collection_is_no_action(time, is_action):
+    status = "Quorum information\n---\nDate: Sat Mar 14 02:50:00 2026\nQuorum provider: corosync_votequorum\nNodes: 1\nQuorate: Yes\n"
+    row = {"at": f"2026-03-14 {time} UTC", "action": "zpool clear", "arguments": "tank", "user": "root"}
+    history = query_output("alpha", "zpool_history", [row], began="2026-03-14T02:50:00+0000")
+    files = {"alpha/pvecm-status.txt": status, "alpha/commands/zpool-history.txt": history}
+    actions = case(failed_start().files() | files, rules=False).history.actions
+    assert any(action.command == "zpool clear tank" for action in actions) is is_action
