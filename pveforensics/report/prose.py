@@ -7,7 +7,7 @@ from typing import NamedTuple
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import name_guests
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.rounding import round_durations
+from pveforensics.summary.rounding import round_durations
 
 _SPECIAL = LazyPattern(
     r"`(?P<code>[^`]+)`"

@@ -21,7 +21,7 @@ from pveforensics.report.impact_table import (
     worst_first,
 )
 from pveforensics.report.phrases import as_sentence, known_times, time_us
-from pveforensics.report.rounding import with_minutes
+from pveforensics.summary.rounding import with_minutes
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 _MOST_NAMED = 4

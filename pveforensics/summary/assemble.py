@@ -53,7 +53,7 @@ from pveforensics.summary.accepted_findings import (
 )
 from pveforensics.summary.cause import describe_root_cause
 from pveforensics.summary.gaps import add_gaps
-from pveforensics.summary.headline import add_guest_names, write_headline
+from pveforensics.summary.headline import finish_headline, write_headline
 from pveforensics.summary.headline_parts import StatedFacts, plain_text
 from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
@@ -254,7 +254,7 @@ def _summarize(
     findings = _findings_behind_headline(opening, lead)
     worst = most_severe(findings, lead.view.head if lead else findings[0]) if findings else None
     rating = lead.rating if lead else _rate_without_incident(index, findings, status)
-    headline = add_guest_names(index, lead, opening.headline) if lead else opening.headline
+    headline = finish_headline(index, lead, opening.headline) if lead else opening.headline
     is_all_clear = status is Status.NO_FAILURE and index.case.guest_story is None
     scope = describe_scope(index.case.history.scope) if is_all_clear else ()
     summary = Summary(

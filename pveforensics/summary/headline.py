@@ -14,6 +14,7 @@ from pveforensics.incidents.durations import joint_duration
 from pveforensics.incidents.failures import (
     is_failed_start,
 )
+from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, Phrase
@@ -46,6 +47,7 @@ from pveforensics.summary.remarks import (
     remarks_on_present,
     urgent_remarks,
 )
+from pveforensics.summary.rounding import round_durations
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.summary.triggers import deed_as_reason, suspected_deed
 
@@ -171,7 +173,15 @@ def _conjunction(explanation: Explanation, qualifier: str) -> str:
     return " because" if is_covered else explanation.conjunction
 
 
-def add_guest_names(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
+def finish_headline(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
+    """Return the headline with the names of its guests, and without seconds if the outage was a long one."""
+    lengths_s = [row.affected_s for row in incident.impact if not row.ongoing]
+    is_long = max([incident.period.seconds if incident.period else 0, *lengths_s]) >= LONG_OUTAGE_S
+    rounded = tuple(replace(phrase, text=round_durations(phrase.text)) for phrase in headline) if is_long else headline
+    return _add_guest_names(logs, incident, rounded if count_headline_words(rounded) <= MOST_WORDS else headline)
+
+
+def _add_guest_names(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
     """Return the headline with `VM 105 (web)` for the first mention of each guest, if that displaces nothing."""
     named = _insert_names(logs, incident, headline)
     options = (named, _with_local_zone(logs, incident, named))

@@ -10,7 +10,7 @@ from pveforensics.model import Finding, ImpactLevel, IncidentCause, IncidentSumm
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
-from pveforensics.summary.headline import add_guest_names
+from pveforensics.summary.headline import finish_headline
 from pveforensics.summary.headline_parts import plain_text
 from pveforensics.summary.impact import (
     describe_backup_coverage,
@@ -62,7 +62,7 @@ def summarize_incident(
         impact_reason=incident.rating.reason,
         chart_label=_chart_label(incident),
         narrative=narrative,
-        headline=plain_text(add_guest_names(logs, incident, write_own_headline(logs, incident, times).sentence)),
+        headline=plain_text(finish_headline(logs, incident, write_own_headline(logs, incident, times).sentence)),
         cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,

@@ -21,6 +21,7 @@ from pveforensics.report.impact_table import duration_text, model_row, worst_fir
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import time_us
 from pveforensics.report.response import quote_note, response_section
+from pveforensics.summary.rounding import round_durations
 from pveforensics.timebase import SECOND
 
 _SHORT_OUTAGE_S = 120
@@ -111,7 +112,9 @@ class Brief:
         own = [row.cells for row in self.rows if longest.guest in row.cells.subjects]
         is_estimate = len(own) == 1 and all(outage.bound in ("about", "exact") for outage in own[0].outages)
         estimate = bounded_duration(model_row(longest).affected_s, "about")
-        return sentence.replace(duration_text(longest), estimate) if is_estimate else sentence
+        exact = duration_text(longest)
+        bound = exact if exact in sentence else round_durations(exact)
+        return sentence.replace(bound, estimate) if is_estimate else sentence
 
     def _select_impact(self) -> list[schema.ImpactRow]:
         """Return the rows of the incident. The owner of a guest also learns what another incident still costs them."""

@@ -193,3 +193,13 @@ def test_a_diverged_replica_is_never_cut_from_the_known_problems():
     problems = [schema.OtherProblem(text=name, findings=[name], long_standing=True) for name in "abcdef"]
     lines = list_known_problems(problems, [schema.Finding(id="f", class_="replication_divergence")])
     assert lines == [*"abcf", "The full report lists 2 more."]
+
+
+@pytest.mark.slow
+def test_the_headline_of_a_long_outage_has_no_seconds_and_its_brief_tells_the_repair_in_three_steps():
+    case = shared_case(Path(__file__).parents[2] / "fixtures" / "overnight" / "nas-frozen-wrong-node-rebooted.tar.xz")
+    brief = brief_of(make_document(case))
+    assert case.summary.headline.endswith(" 34 min.")
+    assert plain_prose(brief.headline[-1], brief.clock).endswith("about 34 min.")
+    assert [step.is_credited for step in brief.steps] == [False, True, True]
+    assert len(brief.causes) == 1

@@ -1,4 +1,4 @@
-"""Rewrites the durations in a text for its reader, as `prose` does with its times."""
+"""Rewrites the durations in a text for its reader. The stored numbers stay exact."""
 
 import math
 import re
@@ -7,6 +7,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.timebase import duration_words
 
 _DURATION = LazyPattern(
+    r"`[^`]*`|“[^”]*”|"  # Code and quotations match without any seconds, and so stay as they are.
     r"(?P<bound>\b(?:[Uu]p to|[Aa]t least|[Aa]bout|[Mm]ore than|[Oo]ver) )?"
     r"(?<![\w.,])(?:(?P<minutes>\d{1,2}) min )?(?P<seconds>\d{1,3}) s\b"
 )
@@ -25,7 +26,7 @@ def with_minutes(text: str) -> str:
 
 
 def _seconds_of(found: re.Match[str]) -> int:
-    return 60 * int(found["minutes"] or 0) + int(found["seconds"])
+    return 60 * int(found["minutes"] or 0) + int(found["seconds"] or 0)
 
 
 def _round_to_minutes(found: re.Match[str]) -> str:
