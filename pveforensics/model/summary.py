@@ -326,7 +326,7 @@ class Summary(Struct, frozen=True):
     selection: str = ""
     """The sentence that says which incident `--at` selected."""
     news_status: Status | None = None
-    """The status that people read below the headline, if long-standing trouble or other incidents decide `status`."""
+    """The status that people read below the headline, if known problems or other incidents decide `status`."""
     worse_outage: str = ""
     """A sentence on a recent outage that was worse than the leading incident."""
     since_then: str = ""

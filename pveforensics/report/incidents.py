@@ -1,6 +1,6 @@
 """The incidents on the page with their findings: the leading one, and as many others in full as the size allows."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import zip_longest
 from typing import NamedTuple
 
@@ -109,14 +109,22 @@ def _causal_links(report: ReportContent, incident: schema.Incident) -> list[Caus
     return list({(each.cause.title, each.effect.title, each.why): each for each in links}.values())
 
 
-def at_option(incident: schema.IncidentSummary) -> str:
-    """Return the value of `--at` that makes an incident lead, or nothing unless it is a failure with a time."""
-    us = time_us(incident.start or incident.end)
-    if us is None or incident.category in (IncidentCategory.RISK, IncidentCategory.PLANNED):
+def at_option(incident: schema.IncidentSummary, incidents: Iterable[schema.IncidentSummary]) -> str:
+    """Return the value of `--at` that makes one of some incidents lead, or nothing if no time does."""
+    time = incident.start or incident.end
+    us = time_us(time)
+    if time is None or us is None or incident.category in (IncidentCategory.RISK, IncidentCategory.PLANNED):
         return ""
+    # Of the incidents that began at the given time, `--at` chooses the one that matters most.
+    second = time.partition(".")[0]
+    rivals = [
+        other.start for other in incidents if other.rank < incident.rank and (other.start or "").startswith(second)
+    ]
+    if rivals:
+        return "" if time in rivals or us % SECOND == 0 else time
     # A full minute would stand for all of that minute, in which other incidents may have begun.
     is_full_minute = us % MINUTE < SECOND
-    return rfc3339(us - us % SECOND + SECOND // 1000) if is_full_minute else option_time(us)
+    return rfc3339(max(us, us - us % SECOND + SECOND // 1000)) if is_full_minute else option_time(us)
 
 
 class OtherIncident(NamedTuple):
@@ -125,11 +133,8 @@ class OtherIncident(NamedTuple):
     summary: schema.IncidentSummary
     status: str
     part: IncidentPart | None
-
-    @property
-    def at_value(self) -> str:
-        """The value of `--at` that makes this incident lead, if there is one."""
-        return at_option(self.summary)
+    at_value: str
+    """The value of `--at` that makes this incident lead, if there is one."""
 
     @property
     def cause(self) -> str:
@@ -190,7 +195,9 @@ def _group_of_equal_incidents(
         position = places[each.incident]
         part = IncidentPart(report, each.incident, each.roles) if position < MOST_IN_FULL else None
         if position < MOST_LISTED:
-            listed.append(OtherIncident(each, status_of_incident(each), part))
+            listed.append(
+                OtherIncident(each, status_of_incident(each), part, at_option(each, report.summary.incidents))
+            )
     is_one_title = len({each.title for each in members}) == 1
     return IncidentKind(
         title=members[0].title if is_one_title else members[0].kind_title,

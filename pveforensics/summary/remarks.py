@@ -51,12 +51,14 @@ def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[Headlin
 
 
 def remark_on_graver_effect(logs: LogContext, incident: AssessedIncident) -> HeadlinePart | None:
-    """Return what does more harm than the main failure, with its reason, unless guests are down for another one."""
+    """Return what does more harm than the main failure, with its reason, unless another harm is more urgent."""
     failures = incident.graver_effects
     if not failures or doubt_about(failures[0]) or doubt_about(incident.view.head):
         return None
     still_down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down"}
     worst = failures[0]
+    if worst not in incident.ongoing and not still_down and find_threats_to_data(incident.ongoing):
+        return None
     not_recovered = {guest for failure in failures for guest in failure.guests if failure.class_ in HA_CLASSES}
     if still_down and still_down.isdisjoint(not_recovered):
         return None
