@@ -50,6 +50,11 @@ def is_orderly_shutdown(finding: Finding | schema.Finding) -> bool:
     return finding.class_ == "planned_shutdown" and finding.criticality == Criticality.INFO
 
 
+def is_reboot(shutdown: Finding) -> bool:
+    """Return whether a node was asked to come back at once from a shutdown."""
+    return any(match.first.fields.get("outcome") == "reboot" for match in shutdown.facts)
+
+
 def runs_twice(failure: Finding) -> bool:
     """Return whether a guest or a cluster ran twice. However brief that was, it can have damaged data."""
     return failure.traits.harm in (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN)

@@ -104,7 +104,8 @@ def kind_of_harm(incident: AssessedIncident) -> LossKind:
     if any(row.duration_s or row.ongoing for row in rows) or (rows and not has_failed_start):
         return LossKind.GUESTS
     is_of_storage = view.head.class_ == "storage_failure"
-    has_stopped_node = view.depth is not None and view.depth <= Depth.SERVICE and not is_of_storage
+    is_harmless = incident.rating.level is ImpactLevel.NONE
+    has_stopped_node = view.depth is not None and view.depth <= Depth.SERVICE and not (is_of_storage or is_harmless)
     is_serious = incident.is_outage or incident.rating.level is ImpactLevel.CRITICAL
     if has_stopped_node or is_serious or has_failed_start:
         return LossKind.NODE_OR_MANAGEMENT

@@ -11,6 +11,7 @@ from pveforensics.incidents.failures import (
     is_failed_start,
     is_only_observed,
     is_problem,
+    is_reboot,
     nodes_of,
 )
 from pveforensics.incidents.gravity import Gravity, gravity_of
@@ -270,8 +271,7 @@ def _is_quorum_given_up(index: CaseIndex, view: IncidentView) -> bool:
 
 
 def _is_prompt_reboot(stop: Finding) -> bool:
-    is_reboot = any(match.first.fields.get("outcome") == "reboot" for match in stop.facts)
-    return is_reboot and stop.end is not None and stop.end.us - start_us(stop) <= _LONGEST_REBOOT_US
+    return is_reboot(stop) and stop.end is not None and stop.end.us - start_us(stop) <= _LONGEST_REBOOT_US
 
 
 def _is_side_effect(problem: Finding, stops: Iterable[Finding]) -> bool:

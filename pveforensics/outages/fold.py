@@ -33,6 +33,8 @@ _STAY_BROKEN = (Aspect.RUNNING, Aspect.UNLOCKED, Aspect.BACKUP, Aspect.BACKUPS)
 """Each success of these is logged, so without one they are still out, however rarely they are tried."""
 _UNWATCHED_US = 3 * MINUTE
 """For this long before a node stops and after it boots, its errors are disregarded."""
+_FIRST_SILENCE_OF_JOB_US = 15 * MINUTE
+"""The first retry of a replication comes after five minutes, and the pauses then grow."""
 _LONGEST_SILENCE_OF_JOB_US = 4 * LONGEST_RETRY_US
 """A failed replication is retried regardless of its schedule, and a run can take a while."""
 
@@ -124,7 +126,7 @@ def _fold(
 def _has_fallen_silent(latest: Observation, failure: Observation, reboots: SpanIndex[Boot]) -> bool:
     """Return whether something whose successes are not logged has logged no failure for long, while its node was up."""
     capability = latest.capability
-    longest_us = _longest_silence_us(capability)
+    longest_us = _longest_silence_us(capability, lasted_us=latest.last_us - latest.at.us)
     first_us, last_us = latest.last_us, failure.at.us
     if latest.is_open or last_us - first_us <= longest_us:
         return False
@@ -136,11 +138,11 @@ def _has_fallen_silent(latest: Observation, failure: Observation, reboots: SpanI
     return last_us - first_us - unwatched_us > longest_us
 
 
-def _longest_silence_us(capability: Capability) -> int:
+def _longest_silence_us(capability: Capability, lasted_us: int) -> int:
     if capability.is_polled:
         return QUIET_US
     if capability.aspect is Aspect.JOB:
-        return _LONGEST_SILENCE_OF_JOB_US
+        return min(_FIRST_SILENCE_OF_JOB_US + 2 * lasted_us, _LONGEST_SILENCE_OF_JOB_US)
     return FOREVER_US if capability.aspect in _STAY_BROKEN else RELAPSE_WINDOW_US
 
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import Span, SpanIndex, span_of_times
-from pveforensics.model import Course, Criticality, Ending, FailureHarm, Finding, History
+from pveforensics.model import Course, Criticality, Ending, FailureHarm, Finding, History, NodeState
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.outages import Aspect, Capability, Depth
 from pveforensics.timebase import DAY, HOUR, LONGEST_DAILY_PAUSE, MINUTE, WEEK, Meaning
@@ -85,7 +85,7 @@ def error_of(failure: Finding) -> str:
     if failure.class_ not in _OPERATIONS or not failure.facts:
         return ""
     fields = failure.facts[-1].first.fields
-    return _NUMBER.sub("", fields.get("cause") or fields.get("reason", fields.get("error", "")))
+    return _NUMBER.sub("", fields.get("cause") or fields.get("reason") or fields.get("error", ""))
 
 
 def _subjects_of(failure: Finding) -> list[_FailedSubject]:
@@ -131,7 +131,17 @@ class _AgeJudge:
                 known += series[:count]
                 others += series[count:]
                 persists |= self._persists(series[-1])
+            elif self._is_as_old_as_its_log(series[0]):
+                known += series
         return KnownFailures(sorted(known, key=_start_us), True, others) if persists else None
+
+    def _is_as_old_as_its_log(self, failure: Finding) -> bool:
+        """Return whether a failure is there from the first lines of its node, so that nothing shows it spreading."""
+        periods = (period for node in failure.nodes for period in self._history.node_periods.get(node, ()))
+        first = next(
+            (period.start for period in periods if period.start and period.state is not NodeState.UNKNOWN), None
+        )
+        return first is not None and _start_us(failure) - first.us <= _SETTLING_US
 
     def _count_old_failures(self, series: Sequence[Finding]) -> int:
         """Return how many failures of a series there are up to the last one with an error that is old."""
@@ -264,6 +274,8 @@ def _since_last_recovery(failures: Sequence[Finding]) -> Sequence[Finding]:
 def _recovery_us(failure: Finding) -> int | None:
     """Return when a failure is known to have been over. The end of a failed task is the failure itself."""
     is_logged = failure.ending is Ending.RECOVERY and failure.class_ != "task_failure"
+    if not is_logged and failure.traits.harm is FailureHarm.NONE:
+        return None  # Its daemon works all along, so that proves nothing about this error.
     recovery = failure.end if is_logged else failure.recovered_by
     return recovery.us if recovery else None
 

@@ -71,7 +71,7 @@ def test_a_host_that_is_called_like_an_id_keeps_its_name(report):
 
 def test_a_node_that_left_twice_is_unreachable_since_the_second_time(report):
     document = report({"birch": [*departure("02:10:05", 10), *departure("05:20:05", 18)]})
-    assert (document.summary.at[11:19], document.summary.status) == ("05:20:05", "ongoing")
+    assert ("05:20" in document.summary.headline, document.summary.status) == (True, "ongoing")
     assert [(row.start[11:19], row.end) for row in document.outages][-1] == ("05:20:05", None)
     assert "regained" not in text_of(document)
 

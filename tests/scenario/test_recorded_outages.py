@@ -35,8 +35,7 @@ def findings_at(case, minute):
         ("04:35", "self-fence", {104, 105, 106}, "04:34:37"),
         ("04:39", "not-recovered-while-disarmed", {100, 103, 200, 201}, "04:40:00"),
         ("04:48", "running-on-two-nodes", set(), "04:47:3"),
-        ("04:52", "started-without-its-disk", {101, 102, 106, 202}, "04:52:44"),
-        ("05:02", "no-common-snapshot", {102, 202}, "05:03:02"),
+        ("04:52", "started-without-its-disk", {101, 102, 106, 200, 202}, "04:52:44"),
     ],
 )
 def test_each_outage_has_its_own_findings_guests_and_first_error(case, minute, rule, vmids, first_error):
@@ -45,13 +44,14 @@ def test_each_outage_has_its_own_findings_guests_and_first_error(case, minute, r
     lines = (line for excerpt in case.log_excerpts if excerpt.incident == key for line in excerpt.lines)
     assert rule in findings_at(case, minute)
     assert {int(row.guest[3:]) for row in rows} == vmids
-    assert all(row.outage_count == 1 for row in rows)
+    has_relapse = minute == "04:52"
+    assert any(row.outage_count > 1 for row in rows) is has_relapse
     assert first_error in next(line.at.iso() for line in lines if line.first_error)
 
 
 def test_only_the_last_fault_is_not_recovered(case):
     failures = (incident for incident in case.summary.incidents if incident.category != "risk")
-    assert [failure for failure in failures if failure.status != "recovered"] == [incident_at(case, "05:02")]
+    assert [failure for failure in failures if failure.status != "recovered"] == [incident_at(case, "04:52")]
 
 
 def test_the_report_after_a_reboot_leads_with_that_reboot(case):
@@ -64,7 +64,7 @@ def test_the_age_of_lost_data_is_an_upper_bound(case):
 
 
 def test_a_job_without_a_common_snapshot_is_not_said_to_overwrite_data(case):
-    assert "overwrites" not in findings_at(case, "05:02")["came-back-with-old-data"].summary
+    assert "overwrites" not in findings_at(case, "04:52")["came-back-with-old-data"].summary
 
 
 def test_one_changed_host_key_is_one_incident(case):

@@ -117,8 +117,8 @@ def test_a_guest_is_followed_through_two_fences_and_failbacks(report):
     simulation = fenced_twice()
     case = report(simulation)
     assert places(case) == {"vm:203": "ash"}
-    assert [row.effect for row in case.impact] == ["down", "down"]
-    assert [outage.node_after for outage in case.guest_outages if not outage.planned] == ["oak", "oak"]
+    assert [row.effect for row in case.impact] == ["down"]
+    assert [outage.node_after for outage in case.guest_outages if outage.recovered_to] == ["oak", "oak"]
     # The guest runs until the log of its isolated node ends.
     assert case.impact[0].start.us == (simulation.begin.timestamp() + CUT + 70) * 1_000_000
 

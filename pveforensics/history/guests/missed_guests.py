@@ -13,8 +13,8 @@ from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot
 from pveforensics.sources.task_types import REMOVING_TASKS, REPLACING_TASKS, STARTING_TASKS
 from pveforensics.timebase import MINUTE, Instant, duration_words
 
-_CORRECTION_S = 3600.0
-"""A setting that is changed this soon after a guest was started manually belongs to the repair."""
+_CORRECTION_S = 86_400.0
+"""A setting that is changed on the day of a manual start belongs to the repair. A later one is a new decision."""
 _SHORTEST_ABSENCE_S = 60
 """A guest that is restored sooner after its deletion was deleted for that purpose."""
 _CREATING_TASKS = ("qmcreate", "vzcreate", "qmrestore", "vzrestore")

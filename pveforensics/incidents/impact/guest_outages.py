@@ -325,6 +325,8 @@ def _node_ends(
 
 def _classes_of_node_ends(index: CaseIndex, outage: GuestOutage) -> frozenset[str]:
     """Return the classes of findings about a node that can explain a downtime that began in this state."""
+    if outage.interval.fields.get("request") in ("backup", "migration"):
+        return frozenset()
     if outage.state in _OWN_ENDS:
         may_be_shutdown = outage.state in ("ended", "stopped") and has_ended_boot(index, outage.node_before)
         return _SHUTDOWNS if may_be_shutdown else frozenset()

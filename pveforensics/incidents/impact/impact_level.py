@@ -147,7 +147,7 @@ def _lost_writes(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
 
 def _large_outage(outages: Sequence[ImpactRow]) -> str:
     """Return a sentence on an outage that was long or affected many guests, or nothing."""
-    is_long = any((row.duration_s or 0) >= LONG_OUTAGE_S for row in outages)
+    is_long = any(row.affected_s >= LONG_OUTAGE_S for row in outages)
     is_wide = len({row.guest for row in outages}) >= _MANY_GUESTS
     return _describe_outages(outages) if is_long or is_wide else ""
 

@@ -327,7 +327,15 @@ def row_of_findings(index: CaseIndex, incident: str, guest: str, findings: Seque
     is_shared = len(finding.guests) > 1 and (finding.intermittent or are_separate)
     if is_shared or _gathers_guests_of_runs(finding) or not index.is_from_logs(finding):
         return row
-    return _with_times_of(finding, row)
+    return _from_start_of_guest(index, _with_times_of(finding, row))
+
+
+def _from_start_of_guest(index: CaseIndex, row: ImpactRow) -> ImpactRow:
+    """Return the row of a guest without a network from its own start on, if it was still off when that failed."""
+    down = index.record_of(row.guest).downtime_at(row.start) if row.start and row.effect == "unreachable" else None
+    if down is None or down.end is None or (row.end is not None and row.end <= down.end):
+        return row
+    return replace(row, start=down.end)
 
 
 def _is_kept_down(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> bool:

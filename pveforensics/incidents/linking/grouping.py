@@ -10,11 +10,12 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.resources import are_unrelated
 from pveforensics.findings.time_order import end_us, start_us, time_order
-from pveforensics.incidents.failures import is_risk
+from pveforensics.incidents.failures import is_failed_start, is_risk
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, is_active_between, time_of_findings
 from pveforensics.model import Criticality, Ending, Finding
 from pveforensics.model.dependencies import Dependencies
+from pveforensics.outages.known_problems import error_of
 from pveforensics.timebase import DAY, MINUTE, SECOND
 
 OUTAGE_S = 120.0  # The kernel, pvestatd and other nodes report one storage outage up to this many seconds apart.
@@ -46,6 +47,7 @@ def pair_same_failures(
         *_statuses_of_jobs(failures),
         *_of_moved_jobs(failures),
         *_with_same_error(failures),
+        *_of_one_bulk_start(failures),
         *_on_same_disk(failures),
         *_of_sibling_daemons(failures),
         *_of_daemons_of_one_node(failures),
@@ -164,6 +166,15 @@ def _with_same_error(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
     for alike in group_by_key(specific).values():
         for earlier, later in pairwise(alike):
             if earlier.class_ != later.class_ and start_us(later) - start_us(earlier) <= OUTAGE_S * SECOND:
+                yield earlier.id, later.id
+
+
+def _of_one_bulk_start(failures: Sequence[Finding]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of ids of the guests of a node that failed to start one after another with the same error."""
+    starts = (failure for failure in failures if failure.start and is_failed_start(failure) and error_of(failure))
+    for alike in group_by_key(((start.nodes, error_of(start)), start) for start in starts).values():
+        for earlier, later in pairwise(alike):
+            if "bulk-action-failed-for-guest" in (earlier.rule, later.rule) and _began_together(earlier, later):
                 yield earlier.id, later.id
 
 

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.subjects import aspects_of
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.failures import is_failure, is_reboot
 from pveforensics.incidents.gravity import gravity_of
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.incidents.reported_outages import ReportedOutages
@@ -75,11 +75,13 @@ def _occurrences_in(
     ids = {failure.id for failure in main}
     ancestors = reach_all(ids, causes_of) - ids
     roots = [finding for finding in group if finding.id in ancestors and not causes_of.get(finding.id)]
-    if any(root.class_ == "planned_shutdown" for root in roots):
-        return  # Each shutdown is a cause of its own.
+    stops = [root for root in roots if root.class_ == "planned_shutdown"]
+    if any(map(is_reboot, stops)):
+        return  # Each reboot is work of its own.
+    work = frozenset((stop.rule, stop.nodes) for stop in stops)
     cause = _establish_cause(main, [root for root in roots if is_failure(root) and root.class_ != "quorum_loss"])
     for failure in main:
-        key = way_of_failing(failure, reported)
+        key = way_of_failing(failure, reported), work
         if failure.start is not None:
             yield key, _DatedMainFailure(start_us(failure), _over_us(failure), failure.id, cause)
         elif failure.end is None and collected_us is not None and reported.depth_of(failure) is not None:

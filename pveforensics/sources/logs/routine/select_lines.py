@@ -31,6 +31,7 @@ ABOUT = frozenset({"lock.guest_locked", "guest.cleanup"})
 """Events whose analysis needs every action on their guest, on any node and at any time."""
 
 _LAST_TIME_SOURCES = 20
+_LAST_DELETIONS = 20
 _LAST_TEARDOWNS = 20
 _PORT_LINES = 500
 _FEWEST_REPEATS = 10
@@ -43,6 +44,7 @@ _UNIT = re.compile(rb"(?:: (?:Starting|Started|Finished|Stopping|Stopped) | clas
 """The unit or its description without an instance name, or the class of a ZFS event with its pool."""
 
 _BULK_START = re.compile(rb":startall::")
+_DELETION = re.compile(rb"destroy:(?P<vmid>[1-9]\d{2,8}):")
 _GUEST_PATTERNS = (
     re.compile(rb"Backup of VM (?P<vmid>[1-9]\d{2,8}) \("),
     re.compile(UPID + rb"(?:[^: ]*:(?P<vmid>[1-9]\d{2,8}):|vzdump::)"),
@@ -160,6 +162,7 @@ def _select_within_log(
     # A login that was kept without its logout would seem to stay open.
     chosen.difference_update(sessions.tolist())
     chosen.update(select_session_lines(log, sessions, logins))
+    guests = guests | _deleted_guests(log)
     chosen.update(_lines_about_guests(log, guests), _rare_lines(log, index), _unfinished_backups(log, index))
     time_sources = log.places_of(index, lambda signature: signature.kind == "time.source")
     chosen.update(time_sources[-_LAST_TIME_SOURCES:].tolist())
@@ -191,6 +194,12 @@ def _ends_of_logs(
             node = node_of_path.get(scan.path, scan.path)
             ends[node] = max(end, ends.get(node, end))
     return (TimeSpan(end, end) for end in ends.values())
+
+
+def _deleted_guests(log: RoutineLog) -> set[bytes]:
+    """Return the VMIDs of the guests that were deleted last. Only their other tasks show whether that was a mistake."""
+    vmids = [found["vmid"] for _, found in log.find_all(_DELETION)]
+    return set(vmids[-_LAST_DELETIONS:])
 
 
 def _lines_about_guests(log: RoutineLog, guests: set[bytes]) -> Iterator[int]:
