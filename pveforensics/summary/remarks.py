@@ -70,7 +70,19 @@ def remark_on_graver_effect(logs: LogContext, incident: AssessedIncident) -> Hea
 
 def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
     """Return the sentences on the affected guests, the fullest first."""
-    return [*_blocked_guests(logs, incident), *_kept_down(incident), *_impact_options(incident.view, incident.impact)]
+    impact = list(_impact_options(incident.view, incident.impact))
+    return [*_blocked_guests(logs, incident), *_kept_down(incident), *_hung_backup(incident, impact), *impact]
+
+
+def _hung_backup(incident: AssessedIncident, on_impact: Sequence[HeadlinePart]) -> list[HeadlinePart]:
+    """Return the sentences on a backup that hung, which outweighs a short downtime, such as that of a reboot."""
+    head = incident.view.head
+    has_hung = any(match.first.fields.get("hung_backup") for match in head.facts)
+    is_short = all(row.end and row.affected_s < LONG_OUTAGE_S and not is_grave(row) for row in incident.impact)
+    if not (has_hung and head.headline.consequence and on_impact and is_short):
+        return []
+    backup = remark(as_sentence(head.headline.consequence))
+    return [*(backup + downtime for downtime in on_impact), backup]
 
 
 def remarks_on_present(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
@@ -107,6 +119,7 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[H
     if worst := list(_worst_guest(rows)):
         yield from worst
         return
+    yield from _stalled_in_different_ways(rows)
     for most_names in (3, 1):
         for sentence in describe_impact(described, most_names)[:1]:
             yield remark(sentence, stated)
@@ -116,6 +129,12 @@ def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[H
     if rows and is_slightly_old:
         source = "an older replica" if len(rows) == 1 else "older replicas"
         yield remark(f"{list_guests(row.guest for row in rows)} restarted from {source}.")
+
+
+def _stalled_in_different_ways(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
+    """Yield one sentence on all guests if a storage paused some of them and failed the writes of others."""
+    if len(group_by_outcome(rows)) > 1 and all(row.effect == "hung" and row.end and not is_grave(row) for row in rows):
+        yield remark(f"{list_guests((row.guest for row in rows), 1)} stopped working.")
 
 
 def remarks_on_long_outage(incident: AssessedIncident) -> list[HeadlinePart]:

@@ -76,7 +76,12 @@ def test_a_lookup_that_times_out_while_a_process_waits_is_a_hang(node, pack):
 
 
 def test_a_backup_to_another_storage_is_not_said_to_hang(node, pack):
-    replace_in(node / JOURNAL, "--storage synology", "--storage local")
+    for log in (
+        node / JOURNAL,
+        node / "commands/systemctl-status.txt",
+        *node.glob("var/log/pve/tasks/*/*6B33B3D5:vzdump:*"),
+    ):
+        replace_in(log, "--storage synology", "--storage local")
     headline = analyze_with_signs(node, pack, "errors").summary.headline
     assert "synology" in headline
     assert "CT 200" not in headline

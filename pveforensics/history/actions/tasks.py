@@ -11,6 +11,7 @@ from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
 from pveforensics.history.guests.lock_holders import TASK_NOUNS
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
+from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import WebRequest, web_requests
 from pveforensics.model import Evidence
@@ -118,6 +119,19 @@ def find_aborts(view: TimelineIndex) -> Iterator[Action]:
         if event.program and event.text.rstrip().endswith(ABORTED):
             guest = name_guest(view, event.fields["vmid"])
             yield from _abort_of(view, event.node, at, guest, "the backup", event.evidence[:1])
+    yield from _kills_of_backups(view)
+
+
+def _kills_of_backups(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the requests to stop a backup that hung. It cannot handle the signal, so it is killed and logs nothing."""
+    for request in web_requests(view):
+        if request.method != "DELETE" or "/tasks/UPID:" not in request.path or ":vzdump:" not in request.path:
+            continue
+        node, at = request.path.split("/")[1], request.at
+        failures = view.events_between(node, at.us - SECOND, at.us + _ABORT_TAKES_US, "backup.guest_failed")
+        if not failures and (guest := guest_in_backup(view, node, at)):
+            abort = Action(at, node, Verb.ABORT, guest_resource(guest), ActionTrace.REQUEST, request.evidence)
+            yield replace(abort, actor=request.user, part="the backup")
 
 
 def _abort_of(

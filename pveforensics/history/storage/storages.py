@@ -15,7 +15,6 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds, is_due_to_shutdown
 from pveforensics.history.guests.paused_guests import paused_guests
-from pveforensics.history.jobs.tasks import storage_of_backup_job
 from pveforensics.history.nodes.recorded_states import has_recorded_stale_handle, recorded_hangs
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
@@ -510,27 +509,10 @@ def _add_what_waited(view: TimelineIndex, node: str, outage: Interval) -> Interv
     blocked = set(islice(filter(None, (_what_waited(event) for _, event in near)), 200))
     brief = "yes" if outage.end is not None and outage.end.us - outage.start.us <= _LONGEST_STALL_US else "no"
     backing_up = guest_in_backup(view, node, outage.start)
-    fields = {"blocked": ", ".join(sorted(blocked)), "brief": brief, "backing_up": backing_up}
-    if backing_up and _has_held_up_backup(view, node, outage):
-        fields["hung_backup"] = "ongoing" if outage.end is None else "interrupted"
+    fields = {"blocked": join_names(sorted(blocked)), "brief": brief, "backing_up": backing_up}
     if outage.state == "offline" and outage.end is None and (paused := _guests_in_io_error(view, node)):
         fields |= {"paused": " ".join(paused), "paused_names": join_names(paused)}
     return replace(outage, fields={**outage.fields, **fields})
-
-
-def _has_held_up_backup(view: TimelineIndex, node: str, outage: Interval) -> bool:
-    """Return whether the backup that was running when a share went offline wrote to it, and never got any further."""
-    is_lost_share = outage.state == "offline" and outage.fields["kind"] in ("nfs", "cifs")
-    has_lasted = outage.fields["closed_by"] in (ClosedBy.NOTHING, ClosedBy.BOOT_END) and LAPSED_AT not in outage.fields
-    start, until = outage.start, outage.end or view.last_sign(node)
-    if not (is_lost_share and has_lasted) or start is None or until is None:
-        return False
-    jobs = view.events_between(node, start.us - _LONGEST_BACKUP_US, start.us, "backup.job_start")
-    is_target = any(storage_of_backup_job(job) in outage.fields["ids"].split() for _, job in jobs[-1:])
-    later = view.events_between(node, start.us, until.us, *_BACKUP_EVENTS, "task.end")
-    has_moved_on = any(event.kind != "task.end" or event.fields.get("type") == "vzdump" for _, event in later)
-    is_watched = until.us - start.us >= _LONGEST_STALL_US and view.covered(node, start, until)
-    return is_target and is_watched and not has_moved_on
 
 
 @remembered
