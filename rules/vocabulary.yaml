@@ -255,7 +255,7 @@ states:
     unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar emptied_at_boot option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes unapplied, shown_by: guest_config}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backing_up hung_backup writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backing_up hung_backup overcommitted writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
     without_inodes: {fields: storage mount, shown_by: inodes}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
@@ -264,11 +264,11 @@ states:
     unmounted: {fields: storage path mount mount_known closed_by, shown_by: df}
 
   memory:
-    exhausted: {fields: comm pid scope numa guest place unit asked victim limit limit_unit dated has_zfs}
+    exhausted: {fields: comm pid scope numa guest place unit asked victim limit limit_unit dated has_zfs overcommitted size raised_to}
     short: {fields: killed count closed_by has_zfs}
 
   bridge:
-    without_port: {fields: bridge port how unconfigured successor iface file number unused address guests partly count closed_by}
+    without_port: {fields: bridge port how renamed_to new_kernel unconfigured successor iface file number unused address guests partly count closed_by}
     lost_guest: {fields: bridge guest restarted closed_by}
     regained_guest: {fields: bridge guest closed_by}
     cuts_off_guests: {fields: guest_ports bridge how restarted port host tag vlans guests, shown_by: ip_addresses}

@@ -31,6 +31,7 @@ from pveforensics.history.guests import (
 from pveforensics.history.guests.data_ages import find_data_ages
 from pveforensics.history.guests.starts import find_failed_restarts
 from pveforensics.history.jobs import backup_runs, backup_server, failed_tasks, replication, unfinished_tasks, zfs_send
+from pveforensics.history.jobs.backup_hangs import find_hung_backups
 from pveforensics.history.network import (
     links,
     network_cards,
@@ -51,8 +52,10 @@ from pveforensics.history.nodes import (
     services,
     statistics,
 )
+from pveforensics.history.nodes.promised_memory import find_memory_limits
 from pveforensics.history.storage import ceph, ceph_settings, damaged_data, disks, file_systems, storages
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
+from pveforensics.history.storage.thin_provisioning import find_overcommitted_pools
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Interval
@@ -124,6 +127,9 @@ _FIELD_FINDERS = (
     find_data_ages,
     find_uses,
     find_ceph_users,
+    find_hung_backups,
+    find_overcommitted_pools,
+    find_memory_limits,
     services.find_idle_services,
     backup_runs.find_guests_of_failed_jobs,
 )

@@ -403,3 +403,13 @@ def without_port(host: str) -> str:
     if host.startswith("["):
         return host[1:].partition("]")[0]
     return host.partition(":")[0] if host.count(":") == 1 else host
+
+
+_SIZE = LazyPattern(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
+_MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}
+
+
+def parse_mib(size: str) -> int:
+    """Return a size such as `1.50g` in MiB, or 0 if it has another form."""
+    found = _SIZE.fullmatch(size)
+    return int(float(found["number"].replace(",", ".")) * _MIB_PER_UNIT[found["unit"]]) if found else 0

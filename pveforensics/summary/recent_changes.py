@@ -13,7 +13,7 @@ from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.footing import terms_in
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Case, Change, KeyFact, Phrase, join_names
+from pveforensics.model import Case, Change, Finding, KeyFact, Phrase, join_names
 from pveforensics.model.action_wording import name_object
 from pveforensics.model.change_wording import name_subject, word_edit
 from pveforensics.model.changes import REWRITTEN_FILES, SECTION_KEY, ChangeRole, ValueSource
@@ -158,11 +158,16 @@ def name_revealed_cause(logs: LogContext, incident: AssessedIncident) -> str:
     # A file that was missing had no fault of its own.
     headline = incident.cause.finding.headline
     was_missing = fix.resource is not None and f"{fix.resource.name}: No such file" in headline.detail
-    if (fix.guest or was_missing) and headline.because:
+    if (fix.guest or was_missing or _is_about_renamed_nic(incident.cause.finding)) and headline.because:
         return ""
     change = fix.change
     before = f" Its value had been {change.old}." if change and change.old else ""
     return f"The fault was likely in {name_object(fix)}, which was changed just before the recovery.{before}"
+
+
+def _is_about_renamed_nic(fault: Finding) -> bool:
+    """Return whether a NIC got a new name, which needs an edit of a file that had been right."""
+    return fault.rule == "nic-name-changed" or any(match.first.fields.get("renamed_to") for match in fault.facts)
 
 
 def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:

@@ -544,6 +544,20 @@
         old: 'eth2'
   not:
     - 'Mar 14 02:13:01 alpha kernel: ixgbe 0000:3b:00.0 enp59s0f0: NIC Link is Down'
+- id: named-iface
+  kind: net.iface_named
+  says: A network interface without a bus address got its permanent name.
+  program: [kernel]
+  match: '^(?P<new>(?:en|nic)\w+): renamed from eth\d+'
+  versions: all PVE kernels
+  source: 'torvalds/linux:net/core/dev.c'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: enp2s0: renamed from eth0'
+      fields:
+        new: 'enp2s0'
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: eth0: renamed from vethQ3xK9a'
 - id: ifupdown-error
   kind: net.ifreload_error
   says: An error or warning occurred while ifupdown2 was applying the network configuration.

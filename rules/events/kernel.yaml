@@ -893,3 +893,17 @@
   not:
     - 'Mar 14 02:14:07 alpha kernel: WARNING: Pool ''tank'' has encountered an uncorrectable I/O failure and has been suspended.'
     - 'Mar 14 02:14:07 alpha kernel: kernel BUG at mm/slub.c:553!'
+- id: oom-cgroup-limit
+  kind: host.oom_limit
+  says: The OOM killer reported the memory usage and the limit of a control group.
+  program: [kernel]
+  match: 'memory: usage \d+kB, limit (?P<limit_kib>\d{1,18})kB, failcnt'
+  versions: all
+  source: 'torvalds/linux:mm/memcontrol.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:13:07 alpha kernel: memory: usage 262144kB, limit 262144kB, failcnt 20'
+      fields:
+        limit_kib: '262144'
+  not:
+    - 'Mar 14 02:13:07 alpha kernel: swap: usage 0kB, limit 0kB, failcnt 0'

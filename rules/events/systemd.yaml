@@ -674,7 +674,7 @@
   says: A timeout occurred while systemd was waiting for a service or device.
   program: [systemd]
   pid: '1'
-  match: '(?:(?P<unit>[\w@:.\\-]+\.\w+): (?:(?:[Ss]tart|[Ss]top|[Rr]eload)[\w-]* operation timed out\.|State ''(?P<state>[\w-]+)'' timed out\.)|Timed out (?:starting|waiting for device) (?P<desc>.+?)\.\s*$)'
+  match: '(?:(?P<unit>[\w@:.\\-]+\.\w+): (?:(?:[Ss]tart|[Ss]top|[Rr]eload)[\w-]* operation timed out\.|State ''(?P<state>[\w-]+)'' timed out\.)|Timed out (?:starting|waiting for device) (?P<desc>(?:\S+\.device - )?(?P<disk>/dev/(?:(?:sd|vd|md|nvme)\w+|[\w.+]{3,}/\S+))|.+?)\.\s*$)'
   versions: Debian 9-13 (wording of the state varies)
   source: 'systemd/systemd:src/core/service.c'
   severity: err
@@ -683,6 +683,10 @@
       fields:
         unit: 'pvestatd.service'
         state: 'stop-sigterm'
+    - line: 'Mar 14 02:01:35 alpha systemd[1]: Timed out waiting for device dev-sdb1.device - /dev/sdb1.'
+      fields:
+        desc: 'dev-sdb1.device - /dev/sdb1'
+        disk: '/dev/sdb1'
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: pveproxy.service: Service RestartSec=100ms expired, scheduling restart.'
 - id: sd-unit-stuck

@@ -23,7 +23,7 @@
 - kinds: [memory_wait]
   verdict: trouble
   diagnose: [memory, kernel-log]
-- kinds: [oom_kill, host.oom_detail, host.oom_invoked, service.oom_killed]
+- kinds: [oom_kill, host.oom_detail, host.oom_invoked, host.oom_limit, service.oom_killed]
   verdict: trouble
   diagnose: [oom, memory]
   rules: [out-of-memory]

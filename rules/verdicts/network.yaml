@@ -80,7 +80,7 @@
 - kinds: [guest.updated]
   verdict: depends
   when: It is harmless if the change was intended.
-- kinds: [change.iface_renamed]
+- kinds: [change.iface_renamed, net.iface_named]
   verdict: depends
   when: It is normal at every boot. It matters only if the new name differs from the name in the network configuration.
   diagnose: [interfaces, network-conf]

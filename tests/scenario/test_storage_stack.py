@@ -80,6 +80,30 @@ def test_a_guest_that_kept_writing_to_a_full_pool_is_not_affected():
     assert {row.guest for row in recorded("thin-pool-full").impact} == {"ct:200", "ct:201", "vm:101"}
 
 
+@pytest.mark.parametrize(
+    ("name", "rule", "facts"),
+    [
+        ("thin-pool-full", "thin-pool-full", ["1 GiB for 4 guest disks", "VM 101 (nextcloud) wrote", "80% full"]),
+        ("nic-renamed", "bridge-without-port", ["renamed to enp2s0np0", "kernel 7.2.12-2-pve"]),
+        ("oom-in-container", "guest-out-of-memory", ["limit of 256 MiB", "raised to 512 MiB"]),
+        ("root-full-of-backups", "cfs-lock-timeout", ["root file system", "/mnt/usb"]),
+    ],
+)
+def test_the_story_goes_one_level_below_the_failure(name, rule, facts):
+    story = " ".join(sentence.text for sentence in incident_with(recorded(name), rule).narrative)
+    assert [fact for fact in facts if fact not in story] == []
+
+
+def test_a_pause_may_have_begun_when_the_kernel_reported_the_full_pool():
+    assert {time_of_day(row.start) for row in recorded("thin-pool-full").impact} == {"21:35:28"}
+
+
+def test_the_stop_of_a_hung_backup_is_a_step_although_the_task_logs_nothing():
+    incident = incident_with(recorded("nfs-hang-in-backup"), "backup-task-aborted")
+    assert "The backup of CT 201" in incident.headline
+    assert time_of_day(incident.response[0].at) == "03:52:25"
+
+
 def test_each_time_that_ceph_blocked_io_has_its_row():
     case = shared_case(FIXTURES / "kernel/ceph-full-after-outage.tar.xz")
     rows = (row for row in case.outages if row.subject == "storage:vmpool@px1")

@@ -11,7 +11,8 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Finding, StepMatch
 from pveforensics.model.wording import sort_names
 from pveforensics.outages.symptoms.backup_states import NEARLY_FULL
-from pveforensics.setup.dependencies.disks import name_thin_pool, parse_mib
+from pveforensics.setup.dependencies.disks import name_thin_pool
+from pveforensics.setup.parts import parse_mib
 
 _CONTAINER_DATASET = LazyPattern(r"subvol-(?P<vmid>\d+)-disk-\d+$")
 _THIN_POOL_USAGE = LazyPattern(r"\s*\d+[.,]\d+\s+(?P<metadata>\d{1,3})[.,]")

@@ -68,11 +68,12 @@ def _kernel_parameters(view: TimelineIndex, node: str) -> Iterator[Change]:
 
 def _renamed_nics(view: TimelineIndex, node: str) -> Iterator[Change]:
     """Yield the NICs with a new name. A card in another slot, or with several ports at one address, is not traced."""
-    renames = [(view.boot_at(node, at), at, event) for at, event in view.dated_events(node, "change.iface_renamed")]
+    named = view.dated_events(node, "change.iface_renamed", "net.iface_named")
+    renames = [(view.boot_at(node, at), at, event) for at, event in named]
     by_boot = group_by_key(
-        ((event.fields["pci"], boot.start), (at, event.fields["new"], event.evidence[:1]))
+        ((event.fields.get("pci"), boot.start), (at, event.fields["new"], event.evidence[:1]))
         for boot, at, event in renames
-        if boot and event.fields.get("pci")
+        if boot
     )
     by_address = group_by_key((address, names[0]) for (address, _), names in by_boot.items() if len(names) == 1)
     for sightings in by_address.values():

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.actions.logins import logins_at
+from pveforensics.history.changes.boots import find_boot_changes
 from pveforensics.history.episodes import NodeEpisodes
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
@@ -40,7 +41,21 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             bridge = loss.fields["bridge"]
             unused = "yes" if is_spare_bridge(view, node, bridge) else ""
             users = {"unused": unused, "address": _address_on(view, node, bridge), **guests.fields_of(loss, bridge)}
-            yield replace(loss, fields={**loss.fields, **users})
+            yield _with_new_name(view, replace(loss, fields={**loss.fields, **users}), intervals)
+
+
+def _with_new_name(view: TimelineIndex, loss: Interval, intervals: Sequence[Interval]) -> Interval:
+    """Add the name that a missing port got in this boot, and the kernel if that was new as well."""
+    boot = view.boot_at(loss.node, loss.start) if loss.start else None
+    if boot is None:
+        return loss
+    of_node = (change for change in find_boot_changes(view, intervals) if change.node == loss.node)
+    changes = {change.subject: change for change in of_node if change.at and view.boot_at(loss.node, change.at) is boot}
+    found = {"renamed_to": changes.get(f"nic:{loss.fields['port']}"), "new_kernel": changes.get("boot:kernel")}
+    fields = {field: change.new for field, change in found.items() if change}
+    lines = (line for change in found.values() if change for line in change.evidence)
+    evidence = distinct_lines(*loss.evidence[:1], *lines, *loss.evidence[1:])
+    return replace(loss, fields={**loss.fields, **fields}, evidence=evidence)
 
 
 def _address_on(view: TimelineIndex, node: str, bridge: str) -> str:

@@ -36,8 +36,6 @@ _DEFECT_BY_THIN_FAULT = {
     "readonly": DefectKind.READ_ONLY,
     "damaged": DefectKind.FAILED,
 }
-_SIZE = LazyPattern(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
-_MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}
 
 
 def _needs_disks(
@@ -143,12 +141,6 @@ def name_thin_pool(view: TimelineIndex, node: str, fault: Mapping[str, str]) -> 
     if storage is not None and storage.thin_pool:
         return storage.thin_pool
     return only_name(list(_thin_pools(view, node)))
-
-
-def parse_mib(size: str) -> int:
-    """Return a size such as `1.50g` in MiB, or 0 if it has another form."""
-    found = _SIZE.fullmatch(size)
-    return int(float(found["number"].replace(",", ".")) * _MIB_PER_UNIT[found["unit"]]) if found else 0
 
 
 def _thin_pools(view: TimelineIndex, node: str) -> Iterator[str]:

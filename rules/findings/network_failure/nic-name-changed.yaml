@@ -10,7 +10,7 @@ headline:
   now: "is without its port"
   recovered: "had its port again"
   because: "NIC {port.fields.port} was renamed to {renamed.fields.new} at boot"
-  lead: "The network configuration still used the name {port.fields.port}."
+  lead: "[[The name changed with the first boot of kernel {loss.fields.new_kernel}. ]]The network configuration still used the name {port.fields.port}."
   reason: "NIC {port.fields.port}[[ on {elsewhere}]] was renamed to {renamed.fields.new} at boot"
 criticality: high
 severity_reason: "the node and its guests cannot reach the network through a bridge without its port"

@@ -1,7 +1,7 @@
 id: guest-out-of-memory
 class: resource_exhaustion
 title: "{kill.fields.limit}[[ on {node}]] reached its memory limit"
-summary: "{kill.fields.limit}[[ on {node}]] reached its memory limit[[ at {kill.start}]].[[ The OOM killer terminated {kill.fields.comm}.]][[ The process belonged to {kill.fields.unit}.service.]] The limit was set by a control group (cgroup)."
+summary: "{kill.fields.limit}[[ on {node}]] reached its memory limit[[ of {kill.fields.size}]][[ at {kill.start}]].[[ The OOM killer terminated {kill.fields.comm}.]][[ The process belonged to {kill.fields.unit}.service.]] The limit was set by a control group (cgroup)."
 course: event
 headline:
   subject: "{kill.fields.limit}[[ on {node}]]"
@@ -30,10 +30,12 @@ diagnose:
   - text: "Check which control group reached its limit"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {kill.start}]] --no-pager | grep oom-kill: | tail"
+    where: {limit: ["", group, group_in_guest]}
     expect: "`oom_memcg=` names the control group. For a container, it is `/lxc/` followed by the container ID. A longer path names a group inside the container."
 avoid: []
 fix:
   - text: "Raise the memory limit of the guest or service, or reduce its workload"
+    where: {raised_to: ""}
     aim: prevent
 why: |
   When a control group reaches its memory limit, the OOM killer terminates a process in that group. Other guests and

@@ -7,8 +7,10 @@ headline:
   says: "ran out of memory[[ {kill.fields.numa}]]"
   consequence: "[[The OOM killer terminated {kill.fields.victim}.]]"
   lead: "[[The OOM killer terminated {kill.fields.victim}.]]"
+  because: "[[{kill.fields.overcommitted}]]"
   reason: "the node[[ {elsewhere}]] ran out of memory"
 phrases:
+  kill.fields.overcommitted: {"yes": "the RAM was overcommitted"}
   kill.fields.numa: {"yes": "on a NUMA node"}
   kill.fields.victim:
     guest: "{kill.fields.guest}"

@@ -1,7 +1,7 @@
 id: emergency-mode
 class: service_failure
 title: "{node} booted into emergency mode"
-summary: "The boot of {node} stopped in emergency mode[[ at {halt.start}]]. In this mode, the node waits for input at its console and starts neither cluster services nor guests.[[ {mount.fields.desc} could not be mounted during this boot.]][[ The node completed a normal boot at {normal.start}.]]"
+summary: "The boot of {node} stopped in emergency mode[[ at {halt.start}]]. In this mode, the node waits for input at its console and starts neither cluster services nor guests.[[ {mount.fields.desc} could not be mounted during this boot.]][[ The disk {disk.fields.disk} was missing.]][[ The node completed a normal boot at {normal.start}.]]"
 check: "Boots into emergency mode"
 course: fault
 headline:
@@ -13,6 +13,7 @@ headline:
   now_many: "are in emergency mode"
   recovered: "completed a normal boot"
   because: "[[{mount.fields.desc} could not be mounted]][[{mount.fields.path} could not be mounted]]"
+  lead: "[[The boot required the disk {disk.fields.disk}, which was missing.]]"
   consequence: "No guests start in this mode."
   reason: "the node[[ {elsewhere}]] booted into emergency mode"
 criticality: high
@@ -27,9 +28,10 @@ find:
       - {event: service.dependency_failed, where: {unit: {contains: .mount}}, on: same, between: [halt.start - 2m, halt.start + 10s], pick: first}
       - {event: filesystem.mount_failed, on: same, between: [halt.start - 2m, halt.start + 10s], pick: first}
     optional: true
+  - {as: disk, event: service.timeout, where: {disk: {contains: /dev/}}, on: same, between: [mount.start - 1s, mount.start], pick: last, optional: true}
   - {as: normal, event: boot_target_multiuser, on: same, between: [halt.start + 2s, halt.start + 7d], pick: first, optional: true}
 end: normal.start
-proof: [halt, mount]
+proof: [halt, mount, disk]
 causes:
   - name: mount
     cause: configuration

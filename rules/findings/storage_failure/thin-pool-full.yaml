@@ -10,8 +10,10 @@ headline:
   now: "is full"
   recovered: "accepted writes again"
   consequence: "[[QEMU paused {store.fields.paused_names} after an I/O error.]]"
+  because: "[[{store.fields.overcommitted}]]"
   reason: "thin pool {store.fields.storage}[[ on {elsewhere}]] filled up"
 phrases:
+  store.fields.overcommitted: {"yes": "the pool was overcommitted"}
   store.fields.storage: {LVM: "(unnamed)"}
 impact: {effect: unknown, text: "Affected by the full thin pool"}
 check:

@@ -1,11 +1,13 @@
 """The facts of a process that the OOM killer terminated because its node ran out of memory."""
 
 from pveforensics.bundle.limits import KIB, size_words
+from pveforensics.history.nodes.promised_memory import overcommitment_of_memory
 from pveforensics.index.evidence import line_of_field, whole_number
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "memory": "The size of the node's memory.",
+    "promised": "The memory of its running guests, if they had more than that.",
     "has_no_swap": "The node has no swap space.",
     "requester": "The process whose request could not be met.",
     "victim": "The guest that was terminated, or else the name of the process.",
@@ -15,7 +17,13 @@ FACTS = {
 
 def find_facts(context: StoryContext) -> StoryFacts:
     """Return the size of the node, and the details of the kill if there was only one."""
-    return {**_describe_node(context), **_describe_kill(context)}
+    return {**_describe_node(context), **_describe_guests(context), **_describe_kill(context)}
+
+
+def _describe_guests(context: StoryContext) -> StoryFacts:
+    node, at = context.only_node, context.finding.start
+    found = overcommitment_of_memory(context.view, node, at) if node and at else None
+    return {"memory": StoryFact(found.size), "promised": StoryFact(found.promised, found.evidence)} if found else {}
 
 
 def _describe_node(context: StoryContext) -> StoryFacts:

@@ -5,10 +5,13 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from pveforensics.bundle.limits import MIB, size_words
+from pveforensics.history.storage.thin_provisioning import find_first_warning, find_grown_guest, overcommitment_of_pool
 from pveforensics.index.evidence import lines_of_rows
+from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import Snapshot
 from pveforensics.model.wording import count_words
-from pveforensics.setup.dependencies.disks import name_thin_pool, parse_mib
+from pveforensics.setup.dependencies.disks import name_thin_pool
+from pveforensics.setup.parts import parse_mib
 from pveforensics.summary.stories.context import (
     StoryContext,
     StoryFact,
@@ -18,11 +21,13 @@ from pveforensics.summary.stories.context import (
 
 FACTS = {
     "pool": "The name of the pool, such as `pve/data`.",
-    "size": "The size of the pool, if it is still full.",
+    "size": "The size of the pool when it was full.",
     "disks": "The number of guest disks in the pool, if together they are larger than the pool.",
     "provisioned": "The total size of these disks.",
     "largest": "The guest that uses more than half of the pool.",
     "largest_share": "How much of the pool that guest uses.",
+    "writer": "The guest that did nearly all writing in the hour before.",
+    "warning": "The usage in percent and the time of the first warning that led up to it.",
     "group_free": "The free space of the volume group.",
     "queued": "The time from which the kernel queued writes.",
     "rejected": "The time from which the kernel rejected writes.",
@@ -49,11 +54,30 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "queued": first_event(event for event in switches if event.fields.get("mode") == "queue IO"),
         "rejected": first_event(event for event in switches if event.fields.get("mode") == "error IO"),
     }
+    pool = name_thin_pool(context.view, node, context.fields_of("store"))
+    facts = {**times, **_describe_lead_up(context, node, pool)}
     listings = context.view.snapshots_of(node, "lvs")
     if not listings or context.finding.id not in context.index.ongoing:
-        return times
-    pool = name_thin_pool(context.view, listings[-1].node, context.fields_of("store"))
-    return {**times, **_measure_pool(context, listings[-1], pool), "group_free": _free_space(context, node, pool)}
+        return facts
+    return {**facts, **_measure_pool(context, listings[-1], pool), "group_free": _free_space(context, node, pool)}
+
+
+def _describe_lead_up(context: StoryContext, node: str, pool: str) -> StoryFacts:
+    view, at = context.view, context.finding.start
+    if at is None or not pool:
+        return {}
+    storage = MetricSubject("storage", context.fields_of("store").get("storage", ""), node)
+    facts = {"pool": StoryFact(pool)}
+    if found := overcommitment_of_pool(view, storage, at):
+        facts["size"] = StoryFact(found.size, found.evidence)
+        facts["disks"] = StoryFact(count_words(found.user_count, "guest disk"))
+        facts["provisioned"] = StoryFact(found.promised)
+    if grown := find_grown_guest(view, storage, at):
+        guest, sample = grown
+        facts["writer"] = StoryFact(context.name_guests([guest]).value, (sample,))
+    if warning := find_first_warning(view, node, pool, at):
+        facts["warning"] = StoryFact(warning.fields["percent"].partition(".")[0], warning.evidence[:1], warning.at)
+    return facts
 
 
 def _measure_pool(context: StoryContext, listing: Snapshot, pool: str) -> StoryFacts:
