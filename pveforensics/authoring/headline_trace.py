@@ -10,9 +10,9 @@ from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.errors import InputError, UsageError
 from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.gravity import gravity_of
 from pveforensics.incidents.harm import kind_of_harm
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.model import Case, Finding, Options, Phrase
 from pveforensics.model.wording import name_guests
 from pveforensics.pipeline import analyze
@@ -151,7 +151,9 @@ def _describe_incident(incident: AssessedIncident, *, is_leading: bool) -> Itera
     )
     when = f" at {incident.at.iso()}" if incident.at else ""
     yield f"  {'Leading' if is_leading else 'Other'} incident{when}: {', '.join(filter(None, facts))}"
-    for finding in sorted(view.problems, key=lambda finding: (finding is view.head, gravity_of(finding)), reverse=True):
+    for finding in sorted(
+        view.problems, key=lambda finding: (finding is view.head, seriousness_of(finding)), reverse=True
+    ):
         is_reason = incident.cause.reason is not None and incident.cause.reason.finding is finding
         yield f"    {finding.rule} ({finding.criticality}{', reason' if is_reason else ''}): {finding.title}"
 

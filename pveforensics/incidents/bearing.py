@@ -13,17 +13,17 @@ from pathlib import PurePosixPath
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.actions.resources import CONFIGURATION, vmids_in
-from pveforensics.incidents.causes.footing import (
+from pveforensics.incidents.causes.network_edits import is_network_edit
+from pveforensics.incidents.causes.prerequisites import (
     PARTS,
     ConfiguredPart,
-    Footing,
-    footing_of_fault,
+    Prerequisites,
     full_storage_of,
     name_thing,
     parts_of,
+    prerequisites_of_fault,
     terms_in,
 )
-from pveforensics.incidents.causes.network_edits import is_network_edit
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.failures import failure_time, is_failed_start, runs_twice
 from pveforensics.model import Finding, History
@@ -319,12 +319,12 @@ class BearingTest:
         return [name.split("/") for name in names if "/" in name or vmids_in([name])]
 
     @cached_property
-    def _footings(self) -> list[Footing]:
-        return [footing_of_fault(failure, self._history) for failure in self._failures]
+    def _prerequisites(self) -> list[Prerequisites]:
+        return [prerequisites_of_fault(failure, self._history) for failure in self._failures]
 
     @cached_property
     def _things(self) -> set[str]:
-        things = {thing for footing in self._footings for thing in footing.things}
+        things = {thing for prerequisites in self._prerequisites for thing in prerequisites.things}
         things.update(name_thing(str(seen.resource)) for failure in self._failures for seen in failure.observations)
         things.update(f"storage:{name}" for failure in self._failures for name in failure.storages)
         for service in [service for unit, service in SERVICES.items() if f"service:{unit}" in things]:
@@ -336,12 +336,12 @@ class BearingTest:
     def _parts(self) -> set[ConfiguredPart]:
         """The parts that failed. A guest needs both storage and network, so its error has to name one of them."""
         named = [thing for thing in self._things if thing.partition(":")[2] in self._terms]
-        parts = {part for footing in self._footings for part in footing.parts}
+        parts = {part for prerequisites in self._prerequisites for part in prerequisites.parts}
         parts.update(parts_of(thing.replace("interface:", "bridge:") for thing in named))
         # Only the subject of a network failure shows whether it is one of the cluster network.
         for class_ in {failure.class_ for failure in self._failures} - {"network_failure"}:
             parts.update(parts_of((), class_))
-        if any(footing.missing_bridge for footing in self._footings):
+        if any(prerequisites.missing_bridge for prerequisites in self._prerequisites):
             parts.add(PARTS["network"])
         if self._full_storages:
             parts.add(PARTS["storage"])

@@ -14,8 +14,8 @@ from pveforensics.incidents.failures import (
     is_reboot,
     nodes_of,
 )
-from pveforensics.incidents.gravity import Gravity, gravity_of
 from pveforensics.incidents.linking.links import reach_all
+from pveforensics.incidents.seriousness import Seriousness, seriousness_of
 from pveforensics.model import Course, Criticality, Ending, Finding, Incident
 from pveforensics.model.outages import Depth
 from pveforensics.timebase import DAY, MINUTE, Meaning
@@ -297,7 +297,7 @@ def is_mirror(one: Finding, other: Finding) -> bool:
     return is_same_line and not is_same_failure(one, other)
 
 
-def _precedence_as_head(problem: Finding) -> tuple[Gravity, float, bool, int]:
+def _precedence_as_head(problem: Finding) -> tuple[Seriousness, float, bool, int]:
     """Return the sort key of equally deep problems. Of jobs that fail together, one may log only an exit code."""
     is_explained_job = bool(problem.jobs and problem.headline.because)
-    return gravity_of(problem), problem.confidence, is_explained_job, -start_us(problem)
+    return seriousness_of(problem), problem.confidence, is_explained_job, -start_us(problem)

@@ -20,7 +20,7 @@ from pveforensics.incidents.action_results import (
 from pveforensics.incidents.alerts import find_notification
 from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.footing import full_storage_of
+from pveforensics.incidents.causes.prerequisites import full_storage_of
 from pveforensics.incidents.comebacks import Comeback, find_comebacks
 from pveforensics.incidents.disruptions import Disruption, find_disruptions
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_only_observed, runs_twice

@@ -10,7 +10,7 @@ from pveforensics.findings.requirements.task_errors import TaskError
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.footing import full_storage_of
+from pveforensics.incidents.causes.prerequisites import full_storage_of
 from pveforensics.model import Event, Evidence, Finding, Interval
 from pveforensics.model.actions import SCHEDULER, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind

@@ -213,7 +213,7 @@ def _rows_of_guests(outages: _Outages, intent: str) -> Iterator[UnavailableCells
     groups = _alike("guest", outages)
     if len(groups) > _MOST_GUEST_ROWS:
         groups = _by_manner(outages)
-    by_guest = group_by_key((outage.subject, _gravity(outage)) for outage in outages)
+    by_guest = group_by_key((outage.subject, _seriousness(outage)) for outage in outages)
     worst = {guest: max(periods) for guest, periods in by_guest.items()}
     groups.sort(key=lambda group: (not group[0].planned, max(worst[outage.subject] for outage in group)), reverse=True)
     most_named = _MOST_NAMED if len(worst) > MOST_UNGROUPED else MOST_UNGROUPED
@@ -229,7 +229,7 @@ def _by_manner(outages: _Outages) -> list[list[schema.OutageRow]]:
     return list(group_by_key((_manner(outage), outage) for outage in outages).values())
 
 
-def _gravity(outage: schema.OutageRow) -> tuple[bool, bool, float]:
+def _seriousness(outage: schema.OutageRow) -> tuple[bool, bool, float]:
     """Return how bad an outage was. Planned ones are equal, so that they stay in order of time."""
     return not outage.planned, outage.ongoing, 0 if outage.planned else outage.duration_s or 0
 

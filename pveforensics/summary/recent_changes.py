@@ -10,7 +10,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.assess import list_relevant_changes
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
-from pveforensics.incidents.causes.footing import terms_in
+from pveforensics.incidents.causes.prerequisites import terms_in
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Change, Finding, KeyFact, Phrase, join_names

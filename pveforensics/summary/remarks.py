@@ -12,13 +12,13 @@ from pveforensics.incidents.failures import (
     is_failed_start,
     role_of_requirement,
 )
-from pveforensics.incidents.gravity import gravity_of
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S, find_threats_to_data, outage_rows
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure
 from pveforensics.incidents.linking.grouping import daemon_family
 from pveforensics.incidents.linking.links import HA_CLASSES
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.model import CONFIRMED, Course, Criticality, Finding, ImpactRow, join_names
 from pveforensics.model.wording import (
     list_guests,
@@ -326,7 +326,7 @@ def _worst_ha_failures(view: IncidentView) -> list[Finding]:
     followed = (finding for finding in view.problems if finding.id in effects and finding not in view.group)
     serious = (finding for finding in followed if finding.criticality.rank >= Criticality.HIGH.rank)
     failures = (finding for finding in serious if finding.class_ == "ha_failure" and not _restates(finding, view.head))
-    worst = max(failures, key=gravity_of, default=None)
+    worst = max(failures, key=seriousness_of, default=None)
     return [finding for finding in view.problems if is_same_failure(worst, finding)] if worst else []
 
 
@@ -341,7 +341,7 @@ def _remaining_group(incident: AssessedIncident) -> list[Finding]:
     reason = incident.cause.reason
     stated = (reason.finding if reason else None, incident.later_fault if incident.is_led_by_later_fault else None)
     others = [failure for failure in incident.aftermath if failure not in stated]
-    worst = max(others, key=gravity_of, default=None)
+    worst = max(others, key=seriousness_of, default=None)
     if worst is None or worst.criticality.rank < Criticality.MEDIUM.rank:
         return []
     return [failure for failure in others if is_same_failure(worst, failure)]

@@ -9,13 +9,13 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, is_failure
-from pveforensics.incidents.gravity import gravity_of
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime import is_presumably_down
 from pveforensics.incidents.impact.guests_at_end import find_lasting_disk_loss, find_state_of_guest
 from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same_job
 from pveforensics.incidents.repeats import find_recurrence
+from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.incidents.status import find_missing_nodes, rests_on_partial_export
 from pveforensics.model import (
     AtEnd,
@@ -289,7 +289,7 @@ def _is_settled_by_listing(index: CaseIndex, finding: Finding) -> bool:
 def _group_failures(failures: Sequence[Finding], leading: Sequence[Finding]) -> list[list[Finding]]:
     """Return the failures with equal ones together, those of the leading incident first."""
     leading_ids = {finding.id for finding in leading}
-    findings = sorted(failures, key=lambda failure: (failure.id in leading_ids, gravity_of(failure)), reverse=True)
+    findings = sorted(failures, key=lambda failure: (failure.id in leading_ids, seriousness_of(failure)), reverse=True)
     groups: dict[Hashable, list[Finding]] = defaultdict(list)
     # Only failures of one job are compared, because every guest can have a failure of its own.
     firsts_by_jobs: dict[tuple[str, ...], list[Finding]] = defaultdict(list)

@@ -16,7 +16,7 @@ from query_outputs import query_output
 from pveforensics.case.document import document_json, make_document
 from pveforensics.compare.baselines import read_configuration
 from pveforensics.errors import UsageError
-from pveforensics.incidents.causes.footing import Footing
+from pveforensics.incidents.causes.prerequisites import Prerequisites
 from pveforensics.model import Options
 from pveforensics.model.changes import ChangeRole
 from pveforensics.pipeline import analyze
@@ -163,7 +163,7 @@ def test_a_switch_that_broke_a_start_when_it_was_turned_on_is_turned_off(node, e
 
 def test_a_switch_that_was_turned_off_is_not_undone_by_turning_it_off_again(node, examine, monkeypatch):
     # No check blames a switch for being off, but the undo must not rely on that.
-    monkeypatch.setattr(Footing, "is_explained_by", lambda _footing, change: change.key == "kvm")
+    monkeypatch.setattr(Prerequisites, "is_explained_by", lambda _prerequisites, change: change.key == "kvm")
     fail_start_after_setting_kvm(node, "0")
     case = examine()
     assert [(change.new, change.role) for change in case.history.changes] == [("0", ChangeRole.CAUSE)]

@@ -14,7 +14,7 @@ from pveforensics.history.actions.cluster import MAINTENANCE_MODE
 from pveforensics.history.actions.resources import vmids_in
 from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.history.jobs.tasks import storage_of_backup_job
-from pveforensics.incidents.causes.footing import footing_of_fault
+from pveforensics.incidents.causes.prerequisites import prerequisites_of_fault
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import ClosedBy, Finding, GuestState, NodeState, RepairStage, Status
 from pveforensics.model.actions import Action, Verb
@@ -251,7 +251,7 @@ def _removed_disks(context: StateContext) -> Iterator[_Override]:
         guest = context.configuration.guests.get(fix.guest) if fix else None
         if not fix or not guest or fix.verb is not Verb.REMOVE or not guest.options.keys().isdisjoint(fix.options):
             continue
-        volume = footing_of_fault(incident.view.head, context.case.history).missing_volume.removeprefix("volume:")
+        volume = prerequisites_of_fault(incident.view.head, context.case.history).missing_volume.removeprefix("volume:")
         storage, _, name = volume.partition(":")
         for owner in vmids_in([name]):
             facts = {**context.guest_facts(guest.sid), "volume": volume, "storage": storage, "owner": owner}

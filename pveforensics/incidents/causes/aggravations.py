@@ -5,7 +5,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.footing import excluding_rules
+from pveforensics.incidents.causes.prerequisites import excluding_rules
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import FailureHarm, Finding, ImpactRow
 from pveforensics.model.actions import Action, Verb

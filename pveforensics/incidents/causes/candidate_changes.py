@@ -7,12 +7,12 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
-from pveforensics.incidents.causes.footing import (
+from pveforensics.incidents.causes.prerequisites import (
     PARTS,
-    Footing,
+    Prerequisites,
     excluding_rules,
-    footing_of_fault,
-    footing_of_need,
+    prerequisites_of_fault,
+    prerequisites_of_need,
     thing_of,
 )
 from pveforensics.index.sorted_times import TimeSequence
@@ -79,11 +79,11 @@ class ChangeIndex:
         first_us = min((fault.start.us for fault in faults if fault.start), default=self._end_us)
         found = []
         for need, finding in needs:
-            found += self._touching(footing_of_need(need, finding), finding, first_us)
+            found += self._touching(prerequisites_of_need(need, finding), finding, first_us)
         for fault in (*_undiagnosed(faults, [need for need, _ in needs]), *filter(excluding_rules, findings)):
-            footing = footing_of_fault(fault, self._history)
-            if fault.start or footing.need:
-                found += self._touching(footing, fault, fault.start.us if fault.start else first_us)
+            prerequisites = prerequisites_of_fault(fault, self._history)
+            if fault.start or prerequisites.need:
+                found += self._touching(prerequisites, fault, fault.start.us if fault.start else first_us)
         found += self._removed_autostarts(faults, outages)
         found.sort(key=lambda candidate: (candidate.role is ChangeRole.CANDIDATE, -candidate.at.us))
         return [equal[0] for equal in group_by_key((candidate.change, candidate) for candidate in found).values()]
@@ -113,23 +113,23 @@ class ChangeIndex:
     def _needs_of(self, finding: Finding) -> Sequence[RequirementRow]:
         return finding.earlier.requirements if finding.earlier else self._needs.get(finding.id, ())
 
-    def _touching(self, footing: Footing, fault: Finding, failed_us: int) -> list[CandidateChange]:
+    def _touching(self, prerequisites: Prerequisites, fault: Finding, failed_us: int) -> list[CandidateChange]:
         """Return the newest change that explains a failure, or else all that may have caused it."""
         # An unmet need describes the time of collection, so an edit that has been replaced is not behind it.
         collected_us = fault.earlier.at.us if fault.earlier else FOREVER_US
-        until_us = collected_us if footing.need else failed_us
+        until_us = collected_us if prerequisites.need else failed_us
         candidates = []
-        for at, change in self._made_before((*footing.things, *footing.parts, _ANY_NETWORK_EDIT), until_us):
+        for at, change in self._made_before((*prerequisites.things, *prerequisites.parts, _ANY_NETWORK_EDIT), until_us):
             if at.us > collected_us:
                 continue  # What differs from the earlier bundle is the repair.
             is_replaced = change.reverted_at is not None and change.reverted_at.us <= until_us
-            if is_replaced or (change.is_pending and footing.has_wear) or not footing.is_touched_by(change):
+            if is_replaced or (change.is_pending and prerequisites.has_wear) or not prerequisites.is_touched_by(change):
                 continue
-            is_cause = footing.is_explained_by(change) or self._is_work_behind(fault, at, change)
+            is_cause = prerequisites.is_explained_by(change) or self._is_work_behind(fault, at, change)
             role = ChangeRole.CAUSE if is_cause else ChangeRole.CANDIDATE
-            candidate = CandidateChange(at, change, fault, role, footing.need)
-            if self._was_untried(candidate, footing, failed_us):
-                candidates.append(candidate._replace(boot=self._boot_of_effect(candidate, footing, failed_us)))
+            candidate = CandidateChange(at, change, fault, role, prerequisites.need)
+            if self._was_untried(candidate, prerequisites, failed_us):
+                candidates.append(candidate._replace(boot=self._boot_of_effect(candidate, prerequisites, failed_us)))
         return _narrow_to_cause(list(self._without_unproven(candidates)))
 
     def _is_work_behind(self, fault: Finding, at: Instant, change: Change) -> bool:
@@ -160,22 +160,22 @@ class ChangeIndex:
             found.update(changes[max(0, last - _LOOKED_BACK) : last])
         return sorted(found, key=lambda pair: (pair[0].us, pair[1].node, pair[1].what))
 
-    def _was_untried(self, candidate: CandidateChange, footing: Footing, failed_us: int) -> bool:
+    def _was_untried(self, candidate: CandidateChange, prerequisites: Prerequisites, failed_us: int) -> bool:
         """Return whether a change had not yet proved harmless when a failure began."""
         at, change, fault = candidate.at, candidate.change, candidate.failure
-        is_proven_by_value = candidate.role is ChangeRole.CAUSE and not footing.has_wear
+        is_proven_by_value = candidate.role is ChangeRole.CAUSE and not prerequisites.has_wear
         if change.is_pending:
             return is_proven_by_value
-        if guests := _guests_that_cannot_start(footing, fault):
+        if guests := _guests_that_cannot_start(prerequisites, fault):
             is_before = is_proven_by_value or _earliest_us((at, change)) <= failed_us + SECOND
-            untried = (self._is_after_last_start(candidate, guest, footing, failed_us) for guest in guests)
+            untried = (self._is_after_last_start(candidate, guest, prerequisites, failed_us) for guest in guests)
             return is_before and any(untried)
         if is_proven_by_value:
-            return not self._has_lasted_a_boot(at, footing.nodes)
-        if footing.is_software(change):
+            return not self._has_lasted_a_boot(at, prerequisites.nodes)
+        if prerequisites.is_software(change):
             is_new_fault = self._first_seen_us.get((fault.rule, fault.subject), failed_us) + SECOND > at.us
-            return is_new_fault and self._took_effect(candidate, footing, failed_us - _LATENT_US, failed_us)
-        return self._took_effect(candidate, footing, self._last_worked_us(candidate, failed_us), failed_us)
+            return is_new_fault and self._took_effect(candidate, prerequisites, failed_us - _LATENT_US, failed_us)
+        return self._took_effect(candidate, prerequisites, self._last_worked_us(candidate, failed_us), failed_us)
 
     def _last_worked_us(self, candidate: CandidateChange, failed_us: int) -> int:
         """Return the time until which the failed thing can be taken to have worked with its settings."""
@@ -213,18 +213,22 @@ class ChangeIndex:
         position = bisect_right(boots_us, before_us + SECOND)
         return boots_us[position - 1] if position else 0
 
-    def _is_after_last_start(self, candidate: CandidateChange, guest: str, footing: Footing, failed_us: int) -> bool:
+    def _is_after_last_start(
+        self, candidate: CandidateChange, guest: str, prerequisites: Prerequisites, failed_us: int
+    ) -> bool:
         """Return whether a change took effect after a guest last started. The logs may not reach back that far."""
         starts_us = self._history.guest_starts_us.get(guest, ())
         position = bisect_left(starts_us, failed_us)
         if position:
-            first_effect_us = min(self._times_of_effect_us(candidate, footing), default=0)
+            first_effect_us = min(self._times_of_effect_us(candidate, prerequisites), default=0)
             is_applied_later = candidate.role is ChangeRole.CAUSE and candidate.change.subject.startswith(_NETWORK_FILE)
             last_start_us = starts_us[position - 1]
-            is_applied_since = is_applied_later and self._took_effect(candidate, footing, last_start_us, failed_us)
+            is_applied_since = is_applied_later and self._took_effect(
+                candidate, prerequisites, last_start_us, failed_us
+            )
             return first_effect_us > last_start_us or is_applied_since
         is_about_guest = candidate.role is ChangeRole.CAUSE or bool(candidate.change.guest)
-        return is_about_guest or self._took_effect(candidate, footing, failed_us - _LATENT_US, failed_us)
+        return is_about_guest or self._took_effect(candidate, prerequisites, failed_us - _LATENT_US, failed_us)
 
     def _has_lasted_a_boot(self, changed: Instant, nodes: Iterable[str]) -> bool:
         """Return whether a node booted with a change and ran for days before its last boot, so that it must have worked."""
@@ -234,29 +238,33 @@ class ChangeIndex:
                 return True
         return False
 
-    def _took_effect(self, candidate: CandidateChange, footing: Footing, worked_us: int, failed_us: int) -> bool:
+    def _took_effect(
+        self, candidate: CandidateChange, prerequisites: Prerequisites, worked_us: int, failed_us: int
+    ) -> bool:
         """Return whether a change can have taken effect between the time when a thing worked and its failure."""
         if not candidate.change.is_time_exact and candidate.at.us > failed_us:
             return _earliest_us((candidate.at, candidate.change)) <= failed_us and candidate.role is ChangeRole.CAUSE
-        return any(worked_us <= us < failed_us + SECOND for us in self._times_of_effect_us(candidate, footing))
+        return any(worked_us <= us < failed_us + SECOND for us in self._times_of_effect_us(candidate, prerequisites))
 
-    def _times_of_effect_us(self, candidate: CandidateChange, footing: Footing) -> list[int]:
+    def _times_of_effect_us(self, candidate: CandidateChange, prerequisites: Prerequisites) -> list[int]:
         """Return the time of a change and that of the boot or reload which first read it."""
         subject, made_us = candidate.change.subject, candidate.at.us
-        nodes = [candidate.change.node] if candidate.change.node else sorted(footing.nodes)
+        nodes = [candidate.change.node] if candidate.change.node else sorted(prerequisites.nodes)
         later_us = [us for node in nodes for us in _next_us(self._boots_us.get(node, []), made_us)]
         if subject.startswith(_ONLY_AT_BOOT):
             return later_us
-        if not _can_wait_for_boot(candidate, footing):
+        if not _can_wait_for_boot(candidate, prerequisites):
             later_us = [us for us in later_us if us - made_us <= _SETTLING_US]
         if subject.startswith(_NETWORK_FILE):
             reloads_us = _next_us(self._reloads_us.get(candidate.change.node, []), made_us - 2 * SECOND)
             later_us = sorted([*later_us, *reloads_us])[:1]
         return [made_us, *later_us] if subject.startswith(_ALSO_AT_BOOT) else [made_us]
 
-    def _boot_of_effect(self, candidate: CandidateChange, footing: Footing, failed_us: int) -> Instant | None:
+    def _boot_of_effect(
+        self, candidate: CandidateChange, prerequisites: Prerequisites, failed_us: int
+    ) -> Instant | None:
         """Return the boot right after which an older change showed its effect."""
-        for node in sorted(footing.nodes):
+        for node in sorted(prerequisites.nodes):
             for boot_us in _next_us(self._boots_us.get(node, []), candidate.at.us):
                 if not candidate.change.is_pending and 0 <= failed_us - boot_us <= _SETTLING_US:
                     return Instant(boot_us)
@@ -284,7 +292,7 @@ def _significant(changes: Iterable[Change]) -> list[_Dated]:
     return sorted(dated, key=_earliest_us)
 
 
-def _can_wait_for_boot(candidate: CandidateChange, footing: Footing) -> bool:
+def _can_wait_for_boot(candidate: CandidateChange, prerequisites: Prerequisites) -> bool:
     """Return whether a much later boot can still make a change relevant.
 
     Most files in /etc/pve apply at once. A file's time alone is no reason to blame it for a full or silent resource.
@@ -293,7 +301,7 @@ def _can_wait_for_boot(candidate: CandidateChange, footing: Footing) -> bool:
     if candidate.change.key or not subject.startswith("file:"):
         return True
     applies_at_once = subject.startswith("file:/etc/pve/") and not subject.endswith("corosync.conf")
-    return not applies_at_once and not (footing.need and footing.has_wear)
+    return not applies_at_once and not (prerequisites.need and prerequisites.has_wear)
 
 
 def _narrow_to_cause(candidates: list[CandidateChange]) -> list[CandidateChange]:
@@ -349,10 +357,10 @@ def _can_follow_change(fault: Finding) -> bool:
     return not is_requested and fault.class_ not in ("planned_shutdown", "guest_stopped", "misconfiguration")
 
 
-def _guests_that_cannot_start(footing: Footing, fault: Finding) -> Sequence[str]:
+def _guests_that_cannot_start(prerequisites: Prerequisites, fault: Finding) -> Sequence[str]:
     """Return the guests if the failure is about their start, which is when they read their configuration."""
-    if need := footing.need:
-        blocks_start = need.user.startswith(("vm:", "ct:")) and need.purpose != "reach" and not footing.has_wear
+    if need := prerequisites.need:
+        blocks_start = need.user.startswith(("vm:", "ct:")) and need.purpose != "reach" and not prerequisites.has_wear
         return [need.user] if blocks_start else []
     is_start = any(match.first.fields.get("type") in ("qmstart", "vzstart") for match in fault.facts)
     return fault.guests if is_start else []

@@ -13,7 +13,7 @@ from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.causes.certainty import claimed_causes
-from pveforensics.incidents.causes.footing import full_storage_of
+from pveforensics.incidents.causes.prerequisites import full_storage_of
 from pveforensics.incidents.failed_objects import find_objects, first_of_last_burst, is_stated_by
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, nodes_of
 from pveforensics.incidents.record import AssessedIncident

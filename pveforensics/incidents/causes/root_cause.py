@@ -14,11 +14,11 @@ from pveforensics.incidents.causes.certainty import (
     doubt_about,
 )
 from pveforensics.incidents.causes.fences import mechanism_clause, missing_votes_clause
-from pveforensics.incidents.causes.footing import full_storage_of
+from pveforensics.incidents.causes.prerequisites import full_storage_of
 from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failure, is_problem, is_risk, nodes_of
-from pveforensics.incidents.gravity import gravity_of, is_more_harmful
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure
 from pveforensics.incidents.linking.links import CLASSES, HA_CLASSES, names_as_cause, reach_all
+from pveforensics.incidents.seriousness import is_more_harmful, seriousness_of
 from pveforensics.model import (
     CONFIRMED,
     LIKELY,
@@ -230,7 +230,7 @@ def find_graver_effects(view: IncidentView, ongoing: Sequence[Finding]) -> list[
     lasting = (failure for failure in ongoing if failure.course is not Course.EVENT and view.is_headed_by_depth)
     graver = [failure for failure in lasting if _can_harm_guests(failure) and is_more_harmful(failure, view.head)]
     graver += (problem for problem in view.problems if _is_failed_recovery(problem, view))
-    worst = max(graver, key=gravity_of, default=None)
+    worst = max(graver, key=seriousness_of, default=None)
     return [problem for problem in view.problems if is_same_failure(worst, problem)] if worst else []
 
 

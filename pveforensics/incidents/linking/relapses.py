@@ -7,9 +7,9 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.subjects import aspects_of
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.failures import is_failure, is_reboot
-from pveforensics.incidents.gravity import gravity_of
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.incidents.reported_outages import ReportedOutages
+from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.model import LIKELY, Finding, Link
 from pveforensics.model.outages import Depth
 from pveforensics.outages.fold import RELAPSE_WINDOW_US
@@ -93,7 +93,7 @@ def _main_failures(group: Sequence[Finding], reported: ReportedOutages) -> list[
     by_depth = group_by_key((reported.depth_of(failure), failure) for failure in filter(is_failure, group))
     if depths := [depth for depth in by_depth if depth is not None]:
         return by_depth[min(depths)]
-    worst = max(by_depth[None], key=gravity_of, default=None)
+    worst = max(by_depth[None], key=seriousness_of, default=None)
     return [failure for failure in by_depth[None] if worst and failure.rule == worst.rule]
 
 

@@ -7,7 +7,6 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.causes.root_cause import find_ancestors
 from pveforensics.incidents.failures import is_failure
-from pveforensics.incidents.gravity import gravity_of
 from pveforensics.incidents.incident_view import (
     IncidentView,
     is_mirror,
@@ -17,6 +16,7 @@ from pveforensics.incidents.incident_view import (
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.incidents.start_times import first_seen_in
 from pveforensics.model import (
     Criticality,
@@ -53,7 +53,7 @@ def find_earlier_fault(incident: AssessedIncident) -> Finding | None:
 
 def find_steps_between(view: IncidentView, covered: Collection[Finding]) -> list[_Group]:
     """Return the weightiest failures between the first fault and the main failure, in order of time."""
-    steps = sorted(filter(is_failure, find_ancestors(view)), key=gravity_of, reverse=True)
+    steps = sorted(filter(is_failure, find_ancestors(view)), key=seriousness_of, reverse=True)
     return _choose_distinct(view, steps, covered, _MOST_STEPS_BETWEEN)
 
 
@@ -68,7 +68,7 @@ def find_consequences(logs: LogContext, incident: AssessedIncident, covered: Col
         matters = _is_worth_telling(incident, finding, effects) or finding.id in logs.ongoing or finding is later
         if matters and not _adds_nothing(view, finding, by_jobs[finding.jobs], with_old_data):
             candidates.append(finding)
-    candidates.sort(key=lambda each: (each is later, each.id in logs.ongoing, gravity_of(each)), reverse=True)
+    candidates.sort(key=lambda each: (each is later, each.id in logs.ongoing, seriousness_of(each)), reverse=True)
     chosen = _choose_distinct(view, candidates, covered, _MOST_CONSEQUENCES)
     return [group for group in chosen if not _began_earlier(logs, view, group)]
 

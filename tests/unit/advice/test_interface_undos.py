@@ -4,7 +4,7 @@ import pytest
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.states.undo import prefer_undos
-from pveforensics.incidents.causes.footing import footing_of_need
+from pveforensics.incidents.causes.prerequisites import prerequisites_of_need
 from pveforensics.model import Change, Criticality, Finding, RequirementRow
 
 FAILURE = Finding("no-route-out", "network_failure", Criticality.HIGH, 0.9, "", "", nodes=("alpha",))
@@ -19,7 +19,7 @@ def test_a_new_address_explains_only_a_hosts_entry_with_the_former_one(former, i
         None, "alpha", "", "config", old=former, new="192.0.2.12/24", subject="interface:vmbr0", key="address"
     )
 
-    assert footing_of_need(entry, FAILURE).is_explained_by(edit) == is_cause
+    assert prerequisites_of_need(entry, FAILURE).is_explained_by(edit) == is_cause
 
 
 @pytest.mark.parametrize(("edited", "others"), [("vmbr0", []), ("vmbr1", ["default-route"])])

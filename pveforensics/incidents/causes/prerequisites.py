@@ -50,7 +50,7 @@ class ConfiguredPart(Struct, frozen=True, forbid_unknown_fields=True):
 PARTS = convert(read_table(__file__, "configured_parts.toml"), dict[str, ConfiguredPart])
 
 
-class Footing(Struct, frozen=True):
+class Prerequisites(Struct, frozen=True):
     """What a failure rests on: `things` such as `storage:nas`, their `parts`, and the `terms` that name what is wrong."""
 
     things: frozenset[str]
@@ -153,7 +153,7 @@ def _only_sets_up_storage(change: Change) -> bool:
 
 
 def thing_of(change: Change) -> str:
-    """Return the changed thing in the form that `Footing.things` has."""
+    """Return the changed thing in the form that `Prerequisites.things` has."""
     unit_file = _UNIT_FILE.fullmatch(change.subject)
     if unit_file:
         return f"service:{unit_file['unit']}"
@@ -175,8 +175,8 @@ def terms_in(value: str) -> frozenset[str]:
     return frozenset(terms | {word.partition(":")[0] for word in terms if word.count(":") == 1}) - {"", "0", "1"}
 
 
-def footing_of_need(need: RequirementRow, finding: Finding) -> Footing:
-    """Return the footing of an unmet requirement, which is its chain. Only the broken end has parts."""
+def prerequisites_of_need(need: RequirementRow, finding: Finding) -> Prerequisites:
+    """Return the prerequisites of an unmet requirement, which are its chain. Only the broken end has parts."""
     subjects = (need.user, *need.chain, need.needs)
     # Choosing a storage or bridge does not explain why it later filled up or lost its link.
     named = (need.needs,) if need.defect in _WEAR else (*need.chain[1:], need.needs)
@@ -188,15 +188,15 @@ def footing_of_need(need: RequirementRow, finding: Finding) -> Footing:
     nodes = {subject.rpartition("@")[2] for subject in subjects if "@" in subject} | set(finding.nodes)
     # A service on the way down works as far as its own files and packages go.
     things = frozenset(name_thing(subject) for subject in subjects if not subject.startswith("service:"))
-    footing = Footing(things | _with_files([need.needs]), parts_of(below), frozenset(nodes), terms, need)
+    prerequisites = Prerequisites(things | _with_files([need.needs]), parts_of(below), frozenset(nodes), terms, need)
     is_volume_missing = need.defect == DefectKind.MISSING and need.needs.startswith("volume:")
-    return replace(footing, missing_volume=name_thing(need.needs)) if is_volume_missing else footing
+    return replace(prerequisites, missing_volume=name_thing(need.needs)) if is_volume_missing else prerequisites
 
 
-def footing_of_fault(fault: Finding, history: History) -> Footing:
-    """Return the footing of a logged failure: what it is about, and all that the model knows this to need."""
+def prerequisites_of_fault(fault: Finding, history: History) -> Prerequisites:
+    """Return the prerequisites of a logged failure: what it is about, and all that the model knows this to need."""
     if need := _missing_port(fault, history):
-        return footing_of_need(need, fault)
+        return prerequisites_of_need(need, fault)
     own = _subjects_of(fault)
     below = [str(resource) for subject in own for resource in _needs_of(subject, history)]
     # The files of a storage say nothing about a guest that failed alone.
@@ -207,20 +207,22 @@ def footing_of_fault(fault: Finding, history: History) -> Footing:
     if PARTS["firewall"] in parts:
         things |= {f"firewall:{node}" for node in fault.nodes}
     terms = _names_in(fault, history, with_addresses=PARTS["cluster"] in parts)
-    return _with_refusal(Footing(things, parts, frozenset(fault.nodes), terms), fault)
+    return _with_refusal(Prerequisites(things, parts, frozenset(fault.nodes), terms), fault)
 
 
-def _with_refusal(footing: Footing, fault: Finding) -> Footing:
-    """Return a footing with what a first failed start reported as missing. The repair may have removed the reference."""
+def _with_refusal(prerequisites: Prerequisites, fault: Finding) -> Prerequisites:
+    """Add what a first failed start reported as missing. The repair may have removed the reference."""
     reason = fault.facts[0].first.fields.get("reason", "") if fault.rule == "guest-start-failed" and fault.facts else ""
     known = look_up_error(reason)
     if known is None or known.meaning.id not in _ERRORS_THAT_QUOTE_AN_OPTION:
-        return footing
-    footing = replace(footing, missing_bridge=known.fields.get("bridge", ""))
+        return prerequisites
+    prerequisites = replace(prerequisites, missing_bridge=known.fields.get("bridge", ""))
     if volume := known.fields.get("volume"):
-        footing = replace(footing, things=footing.things | {f"volume:{volume}"}, missing_volume=f"volume:{volume}")
+        prerequisites = replace(
+            prerequisites, things=prerequisites.things | {f"volume:{volume}"}, missing_volume=f"volume:{volume}"
+        )
     # The tools of a storage have other names for a volume than the configuration does.
-    return replace(footing, refusal=reason) if not volume or ":" in volume else footing
+    return replace(prerequisites, refusal=reason) if not volume or ":" in volume else prerequisites
 
 
 def full_storage_of(failure: Finding) -> str:

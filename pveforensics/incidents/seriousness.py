@@ -28,7 +28,7 @@ _CLASSES_BY_HARM = (
 _HARM = {class_: position for position, class_ in enumerate(_CLASSES_BY_HARM)}
 
 
-class Gravity(NamedTuple):
+class Seriousness(NamedTuple):
     """The sort key of a finding. A later field only breaks the ties of the earlier ones, and the highest key wins."""
 
     is_failure: bool
@@ -41,9 +41,9 @@ class Gravity(NamedTuple):
     is_open: bool
 
 
-def gravity_of(finding: Finding) -> Gravity:
+def seriousness_of(finding: Finding) -> Seriousness:
     """Return the sort key of a finding."""
-    return Gravity(
+    return Seriousness(
         is_failure=is_failure(finding),
         severity=finding.criticality.rank,
         precedence=finding.headline.weight,
@@ -55,5 +55,5 @@ def gravity_of(finding: Finding) -> Gravity:
 
 def is_more_harmful(one: Finding, other: Finding) -> bool:
     """Return whether a finding is more severe than another, or as severe and precedes it by its rule or its class."""
-    own, others = gravity_of(one), gravity_of(other)
+    own, others = seriousness_of(one), seriousness_of(other)
     return (own.severity, own.precedence, own.harm) > (others.severity, others.precedence, others.harm)
