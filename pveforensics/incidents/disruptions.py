@@ -36,6 +36,8 @@ class Disruption(Struct, frozen=True, eq=False):
     """Whether it is a state that can have lasted until `end` without any further error."""
     is_side_effect: bool = False
     """Whether it is a job or pve-guests that failed because something else was out."""
+    is_double_run: bool = False
+    """Whether a guest ran on two nodes, so that it ends with a stop."""
 
     @property
     def is_downtime(self) -> bool:

@@ -123,9 +123,9 @@ def find_response(
     has_read_logs = any(node.logs for node in index.case.nodes) or bool(index.case.history.actions)
     if first_sign is None or status is Status.NO_FAILURE or not has_read_logs:
         return None
-    outages = _without_lost_data(outages, failures)
-    disruptions = _mark_passing_errors(find_disruptions(failures, first_sign, outages, impact))
+    disruptions = find_disruptions(failures, first_sign, _without_lost_data(outages, failures), impact)
     disruptions = _one_for_each_downtime(disruptions, index.outages_in(view.incident.id))
+    disruptions = _mark_double_runs(_mark_passing_errors(disruptions), failures)
     test = BearingTest(failures, index.case.history)
     judge = ActionJudge(index, test, first_sign, is_ongoing=status is Status.ONGOING)
     results = {disruption: _without_causes(judge.judge(disruption), view) for disruption in disruptions}
@@ -175,6 +175,11 @@ def _one_for_each_downtime(disruptions: Sequence[Disruption], downtimes: Sequenc
                 rest = replace(rest, start_us=again_us, last_failure_us=again_us, down_from_us=again_us)
         split.append(rest)
     return split
+
+
+def _mark_double_runs(disruptions: Sequence[Disruption], failures: Sequence[Finding]) -> list[Disruption]:
+    doubled = {guest for failure in filter(runs_twice, failures) for guest in failure.guests}
+    return [replace(one, is_double_run=one.guest in doubled and one.aspect is Aspect.OTHER) for one in disruptions]
 
 
 def _takeovers(

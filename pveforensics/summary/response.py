@@ -199,10 +199,14 @@ def _describe_recovery(group: _Group, end: Instant) -> str:
     if count > 1:
         return f"{'Both' if count == 2 else 'All'} were {_state_of(disruption)} by {time}."
     if _has_no_known_state(disruption) and not (disruption.guest and is_own):
-        return f"The failure had ended by {time}."
+        return f"{_name_ended(disruption)} had ended by {time}."
     subject = "It" if is_own and not action.part else _name_disrupted(disruption, starts_sentence=True)
     preposition = "at" if disruption.is_watched or end == action.end else "by"
     return f"{subject} was {_state_of(disruption)} {preposition} {time}."
+
+
+def _name_ended(disruption: Disruption) -> str:
+    return "The run on two nodes" if disruption.is_double_run else "The failure"
 
 
 def _has_no_known_state(disruption: Disruption) -> bool:

@@ -153,3 +153,12 @@ def test_a_mistyped_command_is_no_failure_unless_an_excerpt_asks_about_it(has_bo
         log.say(-1, "kernel: Linux version 6.17.13-2-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.17.13-2")
     log.task(200, "qmstart", 999, status="Configuration file 'nodes/alpha/qemu-server/999.conf' does not exist")
     assert (case(log.files() | tree(vm())).summary.status == "no_failure") is has_boot
+
+
+def test_the_error_of_its_worker_is_the_result_of_a_start_in_a_bulk_action():
+    log = complete_log(400)
+    upid = f"UPID:alpha:00000370:00002AF3:{START.plus(200).us // 10**6:08X}:qmstart:100:root@pam:"
+    log.say(200, f"pvenode[879]: <root@pam> starting task {upid}")
+    log.say(201, "pvenode[880]: volume 'local:iso/setup.iso' does not exist")
+    failed = [finding.guests for finding in case(log.files()).findings if finding.rule == "guest-start-failed"]
+    assert failed == [("vm:100",)]

@@ -313,19 +313,27 @@ def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Even
         for event in view.events_of(node, "task.start")
         if "upid" in event.fields and event.fields["upid"] not in ended
     }
-    for event in view.events_of(node, *_REFUSALS) if running else ():
+    for event in view.events_of(node, *_REFUSALS, _MISSING_VOLUME) if running else ():
         pid = pid_of_line(event.text)
         begun = running.get(int(pid)) if pid else None
-        # Another process may reuse the PID later, so the error must follow within a day.
-        if begun and (begun.at is None or event.at is None or 0 <= event.at.us - begun.at.us <= DAY):
+        if begun and _has_ended_task(event, begun):
             del running[int(begun.fields["pid"], 16)]
             yield begun, event
+
+
+def _has_ended_task(error: Event, begun: Event) -> bool:
+    """Return whether an error with the PID of a task is its result. A backup job goes on without a missing volume."""
+    if error.kind == _MISSING_VOLUME and PURPOSES.get(begun.fields["type"]) != "start":
+        return False
+    # Another process may reuse the PID later, so the error must follow within a day.
+    return begun.at is None or error.at is None or 0 <= error.at.us - begun.at.us <= DAY
 
 
 _GUEST = LazyPattern(
     r"/lxc/(\d{3,9})\b|\b(?:vm|subvol|base)--?(\d{3,9})--?disk|\b(?:VM|CT|qm|pct|[Cc]ontainer(?: ID is)?|-id|guest|vmid) (\d{3,9})\b"
 )
 
+_MISSING_VOLUME = "guest.volume_missing"
 _REFUSALS = (
     "guest.start_refused",
     "guest.start_failed",
