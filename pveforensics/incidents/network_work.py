@@ -87,12 +87,13 @@ def find_network_restart(index: CaseIndex) -> NetworkRestart | None:
     recent = [(at, start) for at, start in dated if 0 <= until.us - at.us <= HOUR]
     for at, start in sorted(recent, key=itemgetter(0), reverse=True):
         is_boot = index.returns_of(start.node).any_between(at.us - STARTUP_US, at.us)
-        if not is_boot and (guests := _guests_running_through(index, start.node, at, until)):
+        if not is_boot and (guests := guests_running_through(index, start.node, at, until)):
             return NetworkRestart(at, start.node, guests, start.evidence[:1])
     return None
 
 
-def _guests_running_through(index: CaseIndex, node: str, start: Instant, end: Instant) -> list[str]:
+def guests_running_through(index: CaseIndex, node: str, start: Instant, end: Instant) -> list[str]:
+    """Return the guests that ran on a node at the start of a period, and did not stop in it."""
     local = (record for record in index.guests.values() if record.node_at(start) == node)
     running = (record.guest for record in local if record.was_running_at(start))
     return [guest for guest in running if not index.series(f"guest:{guest}", "down").starts.touching(start.us, end.us)]

@@ -134,6 +134,7 @@ def find_response(
     bound_us = _bound_of_recovery_us(failures, disruptions) if status is Status.RECOVERED else 0
     actions = _one_result_each([judged for judged in every if _is_worth_listing(judged, status, bound_us)])
     actions = [judged for judged in actions if not _has_begun_downtime(judged, disruptions)]
+    actions = list(filterfalse(_is_stop_by_system, actions))
     actions = _one_result_each(
         [*_with_unlocks(actions, failures), *_takeovers(index, failures, disruptions, first_sign)]
     )
@@ -257,8 +258,6 @@ def _bound_of_recovery_us(failures: Sequence[Finding], disruptions: Sequence[Dis
 def _is_worth_listing(judged: JudgedAction, status: Status, bound_us: int) -> bool:
     """Return False for what may be no action at all, or may have come after a failure whose end is not known."""
     action = judged.action
-    if action.is_of_system and action.verb in STOPS and action.has_succeeded is not False:
-        return judged.result is ActionResult.ENDED  # Otherwise, it is only part of a reboot or a migration.
     if judged.result.is_credited:
         return True
     if action.is_harmless or (action.guest and action.trace is ActionTrace.FILE_TIME and not action.actor):
@@ -268,6 +267,13 @@ def _is_worth_listing(judged: JudgedAction, status: Status, bound_us: int) -> bo
     if action.at.us < bound_us and judged.is_by_person and not action.guest:
         return True
     return status is Status.UNKNOWN and judged.bearing >= Bearing.NEEDED
+
+
+def _is_stop_by_system(judged: JudgedAction) -> bool:
+    """Return whether a stop is only part of a reboot or a migration."""
+    action = judged.action
+    has_stopped = action.is_of_system and action.verb in STOPS and action.has_succeeded is not False
+    return has_stopped and judged.result is not ActionResult.ENDED
 
 
 def _has_begun_downtime(judged: JudgedAction, disruptions: Sequence[Disruption]) -> bool:

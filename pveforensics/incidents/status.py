@@ -6,8 +6,12 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_orderly_shutdown
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.network_work import guests_running_through
 from pveforensics.model import Ending, GuestState, ImpactRow, NodeState, Outcome, Status
-from pveforensics.timebase import FOREVER_US
+from pveforensics.model.actions import NETWORKING, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.scope import CheckedArea
+from pveforensics.timebase import FOREVER_US, MINUTE
 
 
 def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> Status:
@@ -19,14 +23,30 @@ def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[Im
     is_mishap = is_irregular and index.is_from_logs(view.head)
     if not is_mishap and not any(map(is_failure, view.findings)):
         return Status.NO_FAILURE
+    return Status.RECOVERED if _is_shown_over(index, view, impact) else Status.UNKNOWN
+
+
+def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> bool:
     is_guest_missing = any(row.effect == "down" and row.end is None for row in impact)
     # Without a sign of what became of a guest's newest data, a running guest is no reason for an all-clear.
     is_data_in_doubt = any(
         finding.impact.effect == "data_lost" and finding.ending is Ending.SILENCE for finding in view.findings
     )
     if is_guest_missing or is_data_in_doubt or not all(has_recovered(index, each) for each in view.group):
-        return Status.UNKNOWN
-    return Status.RECOVERED
+        return False
+    return not _may_have_detached_guests(index, view)
+
+
+def _may_have_detached_guests(index: CaseIndex, view: IncidentView) -> bool:
+    """Return whether a storage failed with a restart of the network, and nothing shows the ports of the guests."""
+    start = view.head.start
+    is_unlisted = CheckedArea.BRIDGES in index.case.history.scope.unchecked
+    if start is None or not is_unlisted or view.head.class_ != "storage_failure":
+        return False
+    network = Resource(ResourceKind.SERVICE, NETWORKING, next(iter(view.head.nodes), ""))
+    recent = index.actions.on_resource(network, start.us - MINUTE, start.us)
+    restarts = (action for action in recent if action.verb is Verb.RESTART)
+    return any(guests_running_through(index, restart.node, restart.at, index.end or start) for restart in restarts)
 
 
 def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Status]) -> Status:

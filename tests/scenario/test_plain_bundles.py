@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 from case_facts import leading_incident
+from cluster_simulation import Simulation
 from less_evidence import find_added_claims, is_in_plain_bundle, write_reduced
 from pve import case, job, tree, vm
 from repair_logs import START, RepairLog
@@ -162,3 +163,30 @@ def test_the_error_of_its_worker_is_the_result_of_a_start_in_a_bulk_action():
     log.say(201, "pvenode[880]: volume 'local:iso/setup.iso' does not exist")
     failed = [finding.guests for finding in case(log.files()).findings if finding.rule == "guest-start-failed"]
     assert failed == [("vm:100",)]
+
+
+@pytest.mark.parametrize("has_stopped", [False, True])
+def test_the_logs_alone_show_that_a_guest_still_runs_twice(has_stopped):
+    simulation = Simulation("oak", "elm", "ash")
+    simulation.start_all()
+    simulation.quiet(100, 1200, every=20)
+    simulation.lose((("oak", "elm"), ("ash",)), 600, quorate=("oak", "elm"))
+    for node, second in (("ash", 200), ("oak", 800)):
+        upid = f"UPID:{node}:00001000:00002000:69B4C378:qmstart:150:root@pam:"
+        simulation.say(node, second, "qm", f"<root@pam> end task {upid} OK")
+    if has_stopped:
+        simulation.say("ash", 700, "qmeventd", "Starting cleanup for 150")
+    report = case({path: content.decode() for path, content in simulation.tree().items()})
+    ongoing = {finding.rule for finding in report.findings if finding.id in report.at_end.ongoing}
+    assert ("running-on-two-nodes" in ongoing) is not has_stopped
+
+
+@pytest.mark.parametrize(("has_restart", "status"), [(False, "recovered"), (True, "unknown")])
+def test_the_return_of_a_share_is_no_all_clear_after_a_restart_of_the_network(has_restart, status):
+    log = complete_log(1000)
+    log.task(20, "qmstart", 100)
+    if has_restart:
+        log.restart(390, "networking")
+    for second in range(400, 500, 10):
+        log.say(second, "pvestatd[900]: storage 'nas' is not online")
+    assert case({**log.files(), "alpha/etc/pve/storage.cfg": SHARES, **usage_at(990)}).summary.status == status

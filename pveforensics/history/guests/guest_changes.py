@@ -16,6 +16,7 @@ from pveforensics.history.guests.backup_processes import backup_at, backups_with
 from pveforensics.history.nodes.states import state_at, unproven_fence, was_up_when_lost, went_down
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.rings import rings_by_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
@@ -302,10 +303,12 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
         each for each in taken if not (each.start and unproven_fence(view, each.node, each.fields["other"], each.start))
     )
     ended = (interval for changes in by_guest for interval in _ran_twice(view, changes))
-    others = (*ended, *_running_twice(view))
+    unlisted = (interval for changes in by_guest for interval in _still_running_twice(view, changes))
+    others = (*ended, *_running_twice(view), *unlisted)
     return (*fenced, *(interval for interval in others if interval.subject not in known))
 
 
+_EDGES_OF_PROCESS = (GuestChangeKind.STARTED, GuestChangeKind.STOPPED, GuestChangeKind.MOVED, *PROCESS_ENDED)
 _WITHOUT_NEW_PROCESS = STOPS | CONSOLE_TASKS
 
 
@@ -323,6 +326,37 @@ def _running_twice(view: TimelineIndex) -> Iterator[Interval]:
         if is_logged and not is_migrating and not has_ended:
             start = GuestChange(second.started, second.guest, GuestChangeKind.STARTED, second.node)
             yield _doubled_interval(start, first.node, None, "", (*first.evidence, *second.evidence))
+
+
+def _still_running_twice(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[Interval]:
+    """Yield a user's start while another node was cut off, if its complete log shows no end of the first instance.
+
+    No migration can reach a node outside the partition. With the process lists of both nodes, those decide.
+    """
+    last_by_node = {change.node: change for change in changes if change.what in _EDGES_OF_PROCESS}
+    second = max(last_by_node.values(), key=_time_of, default=None)
+    if second is None or (second.what, second.to) != (GuestChangeKind.STARTED, "user"):
+        return
+    ring = rings_by_time(view, second.node).last_until(second.at.us)
+    for node in sorted(set(view.nodes).difference(ring.members, [second.node])) if ring else ():
+        are_listed = all(view.snapshots_of(host, "guest_processes") for host in (node, second.node))
+        first = None if are_listed else _last_process(view, replace(second, node=node), last_by_node.get(node))
+        if first and all(_has_run_to_the_end(view, start, second.at) for start in (first, second)):
+            yield _doubled_interval(second, node, None, "", (*first.evidence, *second.evidence))
+
+
+def _last_process(view: TimelineIndex, until: GuestChange, last: GuestChange | None) -> GuestChange | None:
+    """Return the start of a guest's process on a node, given the `last` logged start or end there."""
+    if last is not None and last.what is GuestChangeKind.STARTED:
+        return last
+    return _bulk_start(view, until, {until.node: last.at.us if last else 0})
+
+
+def _has_run_to_the_end(view: TimelineIndex, start: GuestChange, beyond: Instant) -> bool:
+    """Return whether the boot of a start has not ended, and its complete log continues well beyond a time."""
+    boot = view.boot_at(start.node, start.at)
+    is_current = boot is not None and not boot.has_ended and boot.next_start is None
+    return is_current and view.covered(start.node, start.at, beyond.plus(SLACK_S))
 
 
 def _ran_twice(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Interval]:
@@ -381,6 +415,9 @@ def _bulk_start(view: TimelineIndex, end: GuestChange, last_ends_us: Mapping[str
     if last is None or last[0].us <= last_ends_us.get(end.node, 0):
         return None
     at, task = last
+    failures = view.events_with(end.node, "vmid", vmid, "task.guest_of_all")
+    if any(at <= failed <= end.at and failure.fields["action"] == "Starting" for failed, failure in failures):
+        return None
     return GuestChange(at, end.guest, GuestChangeKind.STARTED, end.node, evidence=task.evidence[:1])
 
 

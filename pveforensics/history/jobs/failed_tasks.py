@@ -380,7 +380,8 @@ def _is_picked_by_user(view: TimelineIndex, node: str, at: Instant) -> bool:
 def _is_in_gathered_log(view: TimelineIndex, node: str, at: Instant) -> bool:
     """Return whether the log is complete since the boot and comes with /etc/pve, however short that boot is."""
     boot = view.boot_at(node, at)
-    is_whole_boot = boot is not None and boot.start is not None and view.covered(node, boot.start, at)
+    # The journal begins a moment after its boot.
+    is_whole_boot = boot is not None and boot.start is not None and view.covered(node, min(boot.start.plus(60), at), at)
     return is_whole_boot and setup_of(view).has_all_guests
 
 
