@@ -74,6 +74,12 @@ FILES = {
     "etc/pve/.clusterlog": cluster_log(50),
     "modules/PVE/IPCC.pm": f"sub PVE::IPCC::ipcc_send_rec {{ '{cluster_log(60)}' }} 1;",
     "sys/module/zfs/version": "2",
+    "sys/block/dm-8/dm/name": "pve-vm--200--disk--0\n",
+    "sys/block/dm-8/slaves/dm-4": "",
+    "sys/block/loop0/loop/backing_file": "/mnt/hdd/images/201/vm-201-disk-0.raw\n",
+    "sys/bus/rbd/devices/0/pool": "vmpool\n",
+    "sys/bus/rbd/devices/0/name": "vm-202-disk-0\n",
+    **{f"sys/block/{device}/size": "1" for device in ("rbd0", "sda", "zd16")},
     "history": "".join(
         f"2026-03-15.09:00:00 zfs {command} [user 0 (root) on a]\n"
         for command in (
@@ -90,6 +96,8 @@ STUBS = {"perl": f'exec {shutil.which("perl")} -I modules "$@"', "zpool": "[ $1 
 def files(tmp_path_factory):
     node = build(tmp_path_factory.mktemp("traces"), files=FILES, stubs=QUIET | STUBS)
     os.utime(node.root / RUN.format(10), (1773562200, 1773562200))
+    (node.root / "dev/zvol/tank").mkdir(parents=True)
+    (node.root / "dev/zvol/tank/vm-100-disk-0").symlink_to("../../zd16")
     before = tree(node.root)
     with tarfile.open(node.bundle("alpha.tgz", "--command-limit", "30")) as archive:
         assert tree(node.root) == before
@@ -111,6 +119,17 @@ def test_content_keys_notes_private_names_and_client_addresses_stay_on_the_node(
 def test_changed_files_are_listed_in_etc_and_where_a_unit_or_repair_refers_to_them(files):
     expected = {f"{path} 1773565800" for path in ("/etc/subuid", "/usr/local/bin/mount-nas", "/root/100.conf.~1~")}
     assert expected <= set(rows_of(files, "changed-files", "path", "modified"))
+
+
+def test_numbered_block_devices_are_listed_with_what_they_stand_for(files):
+    (dump,) = read_document("commands/block-devices.txt", files["commands/block-devices.txt"], None).snapshots
+    columns = ("mapped", "below", "path", "dataset", "pool", "image")
+    assert {row["dev"]: " ".join(filter(None, map(row.get, columns))) for row in dump.rows} == {
+        "dm-8": "pve-vm--200--disk--0 dm-4",
+        "loop0": "/mnt/hdd/images/201/vm-201-disk-0.raw",
+        "rbd0": "vmpool vm-202-disk-0",
+        "zd16": "tank/vm-100-disk-0",
+    }
 
 
 def test_only_requests_that_change_something_are_listed(files):
