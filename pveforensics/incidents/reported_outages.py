@@ -98,10 +98,19 @@ class ReportedOutages:
             depth = depth_of(group.main.capability)
             is_explained = any(self._accounts_for(finding, group.main) for finding in self.findings_of(group))
             for outage in filter(_is_certain, group.outages):
-                is_main = depth_of(outage.capability) is depth
+                is_main = depth_of(outage.capability) is depth or self._is_overlooked_origin(outage, group)
                 is_overlooked_guest = outage.effect in _OWN_TO_GUEST and outage not in self._mentioned
                 if not is_explained if is_main else is_overlooked_guest:
                     yield outage
+
+    def _is_overlooked_origin(self, outage: Outage, group: OutageGroup) -> bool:
+        """Return whether a group began with a full storage that no finding reports."""
+        return outage is group.outages[0] and outage.capability.aspect is Aspect.SPACE and outage not in self._mentioned
+
+    def has_hung_something(self, failure: Finding) -> bool:
+        """Return whether something hung in the outages that go with a failure."""
+        groups = filter(None, map(self._groups_by_outage.get, self.of_finding(failure)))
+        return any(outage.effect is Effect.HUNG for group in set(groups) for outage in group.outages)
 
     def _accounts_for(self, finding: Finding, main: Outage) -> bool:
         """Return whether a finding states something as deep as an outage, or has a full storage as its reason."""

@@ -18,6 +18,7 @@ _LEAD_US = 30 * SECOND
 _SAME_END_US = MINUTE
 _SAME_RETRY_US = 5 * MINUTE
 """Each replication job shows its recovery only with its next attempt."""
+_CEPH_NOTICES_US = 3 * MINUTE
 
 
 class OutageGroup(Struct, frozen=True, eq=False):
@@ -32,7 +33,8 @@ def group_outages(outages: Outages, history: History) -> list[OutageGroup]:
     ranked = (own for capability, own in outages.observed.items() if depth_of(capability) is not None)
     every = sorted((outage for own in ranked for outage in own), key=lambda outage: outage.start_us)
     members = {outage: [outage] for outage in every}
-    for one, other in (*_dependent_pairs(every, history), *_simultaneous_pairs(every), *_isolated_pairs(every)):
+    coinciding = (*_simultaneous_pairs(every), *_isolated_pairs(every), *_cut_off_pairs(every), *_ceph_pairs(every))
+    for one, other in (*_dependent_pairs(every, history), *coinciding):
         smaller, larger = sorted((members[one], members[other]), key=len)
         if smaller is not larger:
             larger += smaller
@@ -86,7 +88,8 @@ def _needs(failure: Observation, cause: Outage, history: History) -> bool:
             return failure.effect is Effect.CANNOT_START or effect.aspect in (Aspect.PRESENT, Aspect.PMXCFS)
         case Depth.PMXCFS:
             is_unmounted = effect.aspect is Aspect.STORAGE and failure.is_inferred
-            return failure.effect is Effect.CANNOT_START or depth_of(effect) is Depth.SERVICE or is_unmounted
+            needs_lock = failure.effect is Effect.CANNOT_START or effect.aspect is Aspect.BACKUP
+            return needs_lock or depth_of(effect) is Depth.SERVICE or is_unmounted
         case Depth.STORAGE:
             return _uses_storage(failure, cause.capability, history)
     return cause.capability.aspect is Aspect.QDEVICE and effect.aspect is Aspect.QUORUM
@@ -98,6 +101,9 @@ def _uses_storage(failure: Observation, storage: Capability, history: History) -
         return effect.name == f"{effect.resource.name}:{storage.name}"
     if effect.aspect in (Aspect.RUNNING, Aspect.UNPAUSED, Aspect.WRITABLE):
         return storage.name in (history.storages_at(effect.name, failure.at) or ())
+    if depth_of(effect) is Depth.PMXCFS:
+        # Its database is in /var/lib, like this storage.
+        return storage.name == "local" and storage.aspect in (Aspect.SPACE, Aspect.IO)
     # pvestatd and the workers of the API wait for a storage that does not answer. A full one answers at once.
     return effect.aspect in (Aspect.WORK, Aspect.WEB) and storage.aspect in (Aspect.STORAGE, Aspect.IO)
 
@@ -132,3 +138,20 @@ def _isolated_pairs(outages: Sequence[Outage]) -> Iterator[tuple[Outage, Outage]
             is_same_end = loss.is_open if storage.is_open else abs(loss.until_us - storage.last_sign_us) <= _SAME_END_US
             if loss.node == storage.node and is_same_end:
                 yield loss, storage
+
+
+def _cut_off_pairs(outages: Sequence[Outage]) -> Iterator[tuple[Outage, Outage]]:
+    """Yield the guests that one line shows to have lost their network, such as those on one bridge."""
+    cut_off = (outage for outage in outages if outage.capability.aspect is Aspect.REACHABLE)
+    by_line = group_by_key((line, outage) for outage in cut_off for line in outage.failures[0].evidence[:1])
+    for alike in by_line.values():
+        yield from pairwise(alike)
+
+
+def _ceph_pairs(outages: Sequence[Outage]) -> Iterator[tuple[Outage, Outage]]:
+    """Yield each blocked Ceph storage with the nodes that had just been lost. It needs their OSDs and monitors."""
+    absences = (outage for outage in outages if outage.capability.aspect is Aspect.PRESENT)
+    recent = SpanIndex(absences, lambda lost: (lost.start_us, min(lost.until_us, lost.start_us + _CEPH_NOTICES_US)))
+    for storage in outages:
+        if storage.capability.aspect is Aspect.IO and storage.failures[0].condition == "blocked":
+            yield from ((lost, storage) for lost in recent.around(storage.failures[0].at))

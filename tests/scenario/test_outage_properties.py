@@ -3,6 +3,7 @@
 import datetime
 import os
 import random
+from pathlib import Path
 
 import pytest
 from case_facts import leading_impact, leading_incident
@@ -33,6 +34,17 @@ REPAIRED_DRILLS = [
 ]
 """These have their journals as text, from which lines can be removed."""
 FAILURES = [name for name, episode in EPISODES.items() if episode.status == "recovered"]
+FIXTURES = Path(__file__).parents[1] / "fixtures"
+RECORDINGS = sorted({*FIXTURES.glob("kernel/*z"), *FIXTURES.glob("overnight/*z")} - {FIXTURES / "kernel/healthy.tgz"})
+KNOWN_LOSSES = {
+    # Only the rules tell the causes of two stalls apart, which are a minute from each other.
+    "ceph-full-after-outage.tar.xz": ["the start"],
+    # Without a causal link, the failure of /etc/pve leads, and not the full disk before it.
+    "root-full-of-backups.tar.xz": ["the start"],
+    # These incidents of clusters still depend on their rules.
+    "guests-run-twice.tar.xz": ["the start"],
+    "nas-frozen-wrong-node-rebooted.tar.xz": ["the guests"],
+}
 
 
 def repairs_of(case):
@@ -47,11 +59,11 @@ def fixes_of(case):
 
 
 @pytest.mark.parametrize(
-    "archive", [*map(episode_archive, FAILURES), archive_of("power-cut")], ids=lambda path: path.name
+    "archive", [*map(episode_archive, FAILURES), archive_of("power-cut"), *RECORDINGS], ids=lambda path: path.name
 )
 def test_without_rules_an_incident_loses_only_its_cause_and_advice(archive):
     bare = analyze_recording(archive, pack_without_faults())
-    assert list(lost_without_rules(shared_case(archive), bare)) == []
+    assert list(lost_without_rules(shared_case(archive), bare)) == KNOWN_LOSSES.get(archive.name, [])
 
 
 @pytest.mark.parametrize("seed", SEEDS)

@@ -85,7 +85,9 @@ class OpenFailures:
         if depth is not Depth.SERVICE:
             return True
         if failure.class_ == "storage_failure":
-            return bool(failure.guests or self._effects_of.get(failure.id))
+            return bool(failure.guests or self._effects_of.get(failure.id)) or self._reported.has_hung_something(
+                failure
+            )
         return all(outage.capability.aspect is not Aspect.QDEVICE for outage in self._reported.of_finding(failure))
 
     def _open_span(self, failure: Finding) -> Span:
