@@ -4,7 +4,8 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.incidents.failures import is_failed_start
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_current_failed_start, is_failed_start
 from pveforensics.incidents.impact.impact_level import interrupts_backups, outage_rows
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Course, Criticality, Finding, ImpactLevel, Status
@@ -76,6 +77,16 @@ def is_newly_failing(incident: AssessedIncident) -> bool:
     is_dated = incident.at is not None and incident.at.meaning is not Meaning.OUTPUT
     can_go_unnoticed = head.course is Course.FAULT and head.class_ != "service_failure" and not incident.is_outage
     return bool(incident.ongoing) and (is_dated or not can_go_unnoticed)
+
+
+def has_left_guest_down(index: CaseIndex, incident: AssessedIncident) -> bool:
+    """Return whether a guest that had run failed to start, and has no later start in a log that reaches the end."""
+    for failure in filter(is_failed_start, incident.view.problems):
+        for record in map(index.record_of, failure.guests):
+            is_unstarted = record.open_downtime is not None and is_current_failed_start(failure, record.unstarted)
+            if is_unstarted and index.has_current_log(record.last_node):
+                return True
+    return False
 
 
 def was_only_retried(incident: AssessedIncident) -> bool:

@@ -6,7 +6,7 @@ from itertools import groupby
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.time_order import start_us, time_order
+from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.close_bounds import is_noticed_at_once, mark_close_bounds
 from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span
@@ -99,7 +99,8 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
             is_ongoing = outage.worked_again is None and any(finding.id in index.ongoing for finding in reporters)
             row = _row_of_outage(index, outage, subject, is_ongoing=is_ongoing)
             row = replace(row, incident=incident, planned=reported.is_expected(outage) and not of_group)
-            is_of_repair = any(finding.id in index.during_repair for finding in _first_reports(outage, reporters))
+            reports = reporters or [finding for finding in of_group if end_us(finding) >= outage.start_us]
+            is_of_repair = any(finding.id in index.during_repair for finding in _first_reports(outage, reports))
             yield replace(row, during_repair=is_of_repair)
             if down := outage.time_down:
                 row = _row_of_outage(index, down, subject, is_ongoing=down.is_open)

@@ -10,6 +10,7 @@ from pveforensics.incidents.harm import (
     IncidentHarm,
     LossKind,
     counted_at_us,
+    has_left_guest_down,
     is_newly_failing,
     measure_harm,
     was_only_retried,
@@ -27,7 +28,7 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
     now_us = max(index.end.us if index.end else 0, *(counted_at_us(incident, 0) for incident in incidents))
     harms = {incident: measure_harm(incident, now_us) for incident in incidents}
     ages_us = {incident: now_us - counted_at_us(incident, now_us) for incident in incidents}
-    tiers = {incident: _tier_of(incident, harms[incident], ages_us[incident]) for incident in incidents}
+    tiers = {incident: _tier_of(index, incident, harms[incident], ages_us[incident]) for incident in incidents}
 
     def first_to_last(incident: AssessedIncident) -> tuple[object, ...]:
         if tiers[incident] is Tier.NOTHING_NEW:
@@ -55,10 +56,11 @@ def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | No
     return min(incidents, key=attrgetter("rank"), default=None)
 
 
-def _tier_of(incident: AssessedIncident, harm: IncidentHarm, age_us: int) -> Tier:
+def _tier_of(index: CaseIndex, incident: AssessedIncident, harm: IncidentHarm, age_us: int) -> Tier:
     if not incident.has_failed or incident.long_standing or was_only_retried(incident) or is_outdated(incident, age_us):
         return Tier.NOTHING_NEW
-    if incident.ongoing and incident.rating.level is ImpactLevel.CRITICAL:
+    is_critical = bool(incident.ongoing) and incident.rating.level is ImpactLevel.CRITICAL
+    if is_critical or has_left_guest_down(index, incident):
         return Tier.URGENT
     return Tier.RECENT_HARM if harm.kind is not LossKind.NOTHING and age_us <= WEEK else Tier.OTHER_FAILURE
 

@@ -291,6 +291,12 @@ def _full_backup_storage(task: NodeTask) -> str:
     return task.target if any(_ARCHIVE_WRITER.search(line.text) for line in task.evidence) else ""
 
 
+def _unavailable_storage(reason: str) -> str:
+    """Return the storage that an error reports as unavailable. Such a backup fails before it logs its target."""
+    known = look_up_error(reason)
+    return known.fields.get("storage", "") if known and what_error_means(reason) == "unavailable" else ""
+
+
 def _quotable_error(task: NodeTask, reason: str) -> str:
     """Return the reason of a failure, or else the line that says at least which hook of a container failed."""
     return reason or task.details.get("hook_error", "")
@@ -322,6 +328,7 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
         "quote": _quotable_error(task, reason),
         "volume": _volume_in(reason),
         "full_storage": _full_backup_storage(task),
+        "unavailable_storage": _unavailable_storage(reason),
         **_missing_disk(reason),
         "upid": f"UPID:{task.upid}:{task.user}:" if task.upid and task.user else "",
     }

@@ -24,7 +24,7 @@ merge: {within: 1m, by: [full_storage]}
 find:
   - {as: task, state: task.failed, where: {how: backup, failed_part: {not: [prune, hook]}}, on: same}
 guests: "{task.fields.guest}"
-storages: "{task.fields.target}"
+storages: ["{task.fields.target}", "{task.fields.unavailable_storage}"]
 diagnose:
   - text: "Review the complete task log"
     on: "{node}"

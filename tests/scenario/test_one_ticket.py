@@ -1,0 +1,214 @@
+"""One incident lasts from the first sign to the last recovery, and the known problems stay outside of it."""
+
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+from case_facts import leading_impact, leading_incident, leading_rows, main_failure, missing_from, time_of_day
+from invariants import find_contradictions
+from pve import case_on_disk
+from shared_cases import shared_case
+
+from pveforensics.case.document import make_document
+from pveforensics.incidents.assess import assess_case, findings_of_outages
+from pveforensics.incidents.selection import find_incident_at
+from pveforensics.report.incidents import at_option
+from pveforensics.timebase import parse_moment
+
+FIXTURES = Path(__file__).parents[1] / "fixtures"
+RECORDINGS = sorted(path for pattern in ("*/*.tar.xz", "*/*.tgz") for path in FIXTURES.glob(pattern))
+TICKETS = ("killed-backup-and-reboot", "fenced-three-times", "repair-causes-fence")
+BEGIN = datetime(2026, 3, 2, tzinfo=UTC)
+HOUR, DAY = 3600, 86400
+STORAGES = "".join(
+    f"nfs: {name}\n\texport /{name}\n\tpath /mnt/pve/{name}\n\tserver 192.0.2.{host}\n\tcontent {content}\n\n"
+    for name, host, content in (("nas", 20, "images"), ("vault", 21, "backup"))
+)
+
+
+def recorded(name):
+    return shared_case(FIXTURES / "tickets" / f"{name}.tar.xz")
+
+
+@pytest.fixture
+def analyze(tmp_path):
+    """Return a function that analyzes rows of seconds and text, among ordinary lines up to the second `end`."""
+
+    def analyze(rows, end, vmids=(100,)):
+        routine = ((second, "CRON[21]: (root) CMD (true)") for second in range(0, end + 1, 300))
+        in_order = sorted((*routine, *rows), key=lambda row: row[0])
+        log = "".join(f"{(BEGIN + timedelta(seconds=second)).isoformat()} alpha {text}\n" for second, text in in_order)
+        files = {f"alpha/etc/pve/nodes/alpha/qemu-server/{vmid}.conf": "onboot: 1\n" for vmid in vmids}
+        files["alpha/etc/pve/nodes/alpha/qemu-server/100.conf"] += "scsi0: nas:100/vm-100-disk-0.qcow2\n"
+        case = case_on_disk(tmp_path, {"alpha/var/log/syslog": log, "alpha/etc/pve/storage.cfg": STORAGES, **files})
+        assert find_contradictions(case) == []
+        return case
+
+    return analyze
+
+
+def offline(storage, start, seconds):
+    return [(at, f"pvestatd[1100]: storage '{storage}' is not online") for at in range(start, start + seconds + 1, 10)]
+
+
+def stalled(start, seconds):
+    """Return the lines of an NFS server that holds up the I/O of its guests."""
+    server = "kernel: nfs: server 192.0.2.20"
+    return [
+        (start, f"{server} not responding, still trying"),
+        *offline("nas", start, seconds - 10),
+        (start + seconds, f"{server} OK"),
+    ]
+
+
+def task(second, kind, vmid, result="OK"):
+    started_s = int(BEGIN.timestamp()) + second
+    upid = f"UPID:alpha:{second + vmid:08X}:{second * 100 + 9000:08X}:{started_s:08X}:{kind}:{vmid}:ops@pve:"
+    return [
+        (second, f"pvedaemon[900]: <ops@pve> starting task {upid}"),
+        (second + 2, f"pvedaemon[900]: <ops@pve> end task {upid} {result}"),
+    ]
+
+
+def known(case):
+    return [incident for incident in case.summary.incidents if incident.long_standing]
+
+
+@pytest.mark.parametrize("archive", RECORDINGS, ids=lambda path: f"{path.parent.name}/{path.name}")
+def test_the_printed_time_selects_its_incident(archive):
+    case = shared_case(archive)
+    incidents = assess_case(case).incidents
+    stored = make_document(case).summary.incidents
+    values = {entry.incident: value for entry in stored if (value := at_option(entry, stored))}
+    assert {key: find_incident_at(incidents, parse_moment(value)).id for key, value in values.items()} == {
+        key: key for key in values
+    }
+
+
+@pytest.mark.parametrize("name", TICKETS)
+def test_each_chronic_problem_is_one_line_beside_a_recovered_outage(name):
+    case = recorded(name)
+    news = [incident for incident in case.summary.incidents if incident.category in ("outage", "warning")]
+    assert [incident for incident in news if not incident.long_standing] == [leading_incident(case)]
+    assert (case.summary.status, case.summary.news_status) == ("ongoing", "recovered")
+    kinds = {incident.incident: incident.kind for incident in known(case)}
+    listed = [kinds[problem.incident] for problem in case.summary.other_problems]
+    assert listed == ["no-common-snapshot", "guest-start-failed", "storage-offline", "metrics-not-sent"]
+    assert findings_of_outages(case).isdisjoint(incident.head for incident in known(case))
+    assert find_contradictions(case) == []
+
+
+def test_a_reboot_is_part_of_the_repair_only_during_the_outage():
+    case = recorded("killed-backup-and-reboot")
+    rows = leading_rows(case)
+    assert {row.subject for row in rows if row.during_repair} == {"node:torre", "quorum:nuc", "ct:161", "vm:151"}
+    assert [row.subject for row in rows if row.planned] == []
+    assert main_failure(case).guests == ("ct:162",)
+    maintenance = [row for row in case.outages if row.start.iso().startswith("2026-12-30T22:39")]
+    assert {(row.subject, row.planned) for row in maintenance} == {
+        (subject, True) for subject in ("node:nuc", "quorum:torre", "vm:150", "ct:160")
+    }
+
+
+def test_three_fences_are_one_incident_with_the_repair_that_did_not_hold():
+    case = recorded("fenced-three-times")
+    (incident,) = (incident for incident in assess_case(case).incidents if incident.rank == 1)
+    assert [time_of_day(period.start) for period in incident.relapses] == ["23:23:34", "23:31:11", "23:37:22"]
+    assert [[repair.resource.name for repair in period.repairs] for period in incident.relapses] == [
+        [],
+        ["pve-ha-lrm"],
+        [],
+    ]
+    assert [row.during_repair for row in leading_rows(case) if row.subject == "ct:430"] == [False, True] * 3
+    assert missing_from(case.summary.headline, "three times", "00:23", "00:37") == []
+
+
+def test_a_repair_that_causes_a_fence_is_told_after_the_first_failure():
+    case = recorded("repair-causes-fence")
+    assert main_failure(case).class_ == "fencing"
+    assert [row.subject for row in leading_rows(case) if not row.during_repair] == ["web:prox02"]
+    assert "23:39:55" in case.summary.narrative[0].text
+
+
+def test_guests_that_lose_their_ports_during_the_repair_have_one_outage():
+    case = shared_case(FIXTURES / "overnight/nic-renamed.tar.xz")
+    row = leading_impact(case)["vm:100"]
+    assert (main_failure(case).rule, time_of_day(row.start), row.ongoing) == ("bridge-without-port", "20:58:10", True)
+
+
+def test_a_flapping_storage_and_its_guest_have_their_true_periods(analyze):
+    flaps = (row for number in range(18) for row in stalled(HOUR + 1200 * number, 300))
+    case = analyze([*task(60, "qmstart", 100), *flaps], 8 * HOUR)
+    for subject in ("storage:nas@alpha", "vm:100"):
+        assert [round(row.duration_s / 60) for row in leading_rows(case) if row.subject == subject] == [5] * 18
+    assert "18 times" in case.summary.headline
+
+
+@pytest.mark.parametrize(("pause_s", "periods"), [(11 * HOUR, 2), (13 * HOUR, 1)])
+def test_a_relapse_comes_within_twelve_hours_of_the_recovery(analyze, pause_s, periods):
+    case = analyze([*offline("nas", HOUR, 2 * HOUR), *offline("nas", 3 * HOUR + pause_s, HOUR)], 18 * HOUR)
+    assert len(leading_rows(case)) == periods
+    assert bool(leading_incident(case).earlier) is (periods == 1)
+
+
+def sleeping_server(last_night_s=HOUR):
+    return [*offline("vault", HOUR, HOUR), *offline("vault", DAY + HOUR, last_night_s)]
+
+
+@pytest.mark.parametrize(("last_night_s", "is_known"), [(HOUR, True), (11 * HOUR, False)])
+def test_a_sleeping_server_is_no_news_unless_it_stays_away_far_longer(analyze, last_night_s, is_known):
+    case = analyze(sleeping_server(last_night_s), DAY + 13 * HOUR)
+    assert (leading_incident(case).long_standing, case.summary.news_status == "no_failure") == (is_known, is_known)
+
+
+def test_a_sleeping_server_that_misses_its_backup_leads_with_that_night(analyze):
+    backup = task(DAY + HOUR + 600, "vzdump", 100, "could not activate storage 'vault': storage 'vault' is not online")
+    case = analyze([*sleeping_server(), *backup], DAY + 8 * HOUR)
+    assert not leading_incident(case).long_standing
+    assert [row.start.iso()[:16] for row in leading_rows(case) if "vault" in row.subject] == ["2026-03-03T01:00"]
+
+
+NO_VOLUME = "volume 'nas:100/vm-100-disk-0.qcow2' does not exist"
+
+
+@pytest.mark.parametrize(
+    ("has_run", "days", "is_tried_again", "leads"),
+    [(True, 3, False, True), (True, 9, False, False), (False, 3, False, False), (False, 3, True, True)],
+    ids=["since Friday", "for over a week", "never seen running", "somebody is working on it"],
+)
+def test_a_guest_that_stays_down_leads_for_a_week_if_it_had_worked(analyze, has_run, days, is_tried_again, leads):
+    end = days * DAY
+    rows = [*task(HOUR + 20, "qmstart", 100, NO_VOLUME), *offline("vault", end - 3 * HOUR, 600)]
+    rows += (*task(60, "qmstart", 100), *task(HOUR, "qmstop", 100)) if has_run else ()
+    rows += task(end - 5 * HOUR, "qmstart", 100, NO_VOLUME) if is_tried_again else ()
+    case = analyze(rows, end)
+    assert (main_failure(case).guests == ("vm:100",), not known(case)) == (leads, leads)
+
+
+@pytest.mark.parametrize("hours", [23, 25, 70])
+def test_a_stop_that_was_just_undone_leads_however_long_it_lasted(analyze, hours):
+    started = (1 + hours) * HOUR
+    case = analyze(
+        [*task(60, "qmstart", 100), *task(HOUR, "qmstop", 100), *task(started, "qmstart", 100)], started + HOUR
+    )
+    assert [(row.subject, round(row.duration_s / HOUR)) for row in leading_rows(case)] == [("vm:100", hours)]
+
+
+def test_what_fails_among_400_guests_joins_an_outage_only_through_a_dependency(analyze):
+    vmids = range(100, 500)
+    rows = [row for vmid in vmids for row in task(vmid, "qmstart", vmid)]
+    rows += stalled(HOUR, 2 * HOUR)
+    rows += task(HOUR + 600, "qmreboot", 100, "VM quit/powerdown failed - got timeout")
+    rows += task(2 * HOUR, "qmsnapshot", 317, "snapshot feature is not available")
+    rows += (
+        *task(2 * HOUR + 900, "qmstop", 422),
+        *task(2 * HOUR + 910, "qmstart", 422, "bridge 'vmbr7' does not exist"),
+    )
+    rows += task(2 * HOUR + 1500, "qmstart", 422)
+    case = analyze(rows, 4 * HOUR, vmids)
+    own = [finding for finding in case.findings if finding.id in case.summary.findings]
+    assert {(finding.class_, finding.guests) for finding in own} == {
+        ("storage_failure", ("vm:100",)),
+        ("task_failure", ("vm:100",)),
+    }
+    assert {row.subject for row in case.outages if row.incident not in (None, case.summary.incident)} == {"vm:422"}
