@@ -17,7 +17,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-fast check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills
+.PHONY: dev demo serve test test-fast check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -125,6 +125,10 @@ fuzz: $(PROGRAM)
 OLD ?= c7fc4ec0
 compare-release: $(DEV)
 	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)'
+
+# Test each recorded outage under other conditions, alone and in pairs. OPTIONS can name directories of other episodes.
+rewrites: system $(DEV)
+	@PYTHONPATH=$(CURDIR) $(BIN)/python tests/fixtures/rewritten_outages.py $(OPTIONS)
 
 # Record the missing episodes of BATCH in the lab that the file LAB describes, and score them. This uses the checkout.
 BATCH    ?= known

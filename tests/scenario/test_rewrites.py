@@ -1,0 +1,33 @@
+"""An outage stays the same under other conditions. This is a seeded sample of what `make rewrites` runs."""
+
+import functools
+import random
+import shutil
+
+import pytest
+from rewrites import REWRITES
+from rewritten_outages import PAIRS, analyze_episode, facts_of, find_changes, find_recordings
+from text_episodes import read_episode
+
+SEED = 0
+RECORDINGS = ("fenced-after-corosync-stop", "nas-dies", "wrong-guest-destroyed")
+_CHANCE = random.Random(SEED)
+SAMPLE = sorted((_CHANCE.choice(RECORDINGS), names) for names in (*zip(REWRITES), *_CHANCE.sample(PAIRS, 2)))
+
+pytestmark = pytest.mark.skipif(not shutil.which("journalctl"), reason="journalctl converts the recordings to text")
+
+
+@functools.cache
+def unchanged(recording):
+    episode = read_episode(*find_recordings()[recording])
+    return episode, facts_of(analyze_episode(episode), episode.fault)
+
+
+@pytest.mark.parametrize(("recording", "names"), SAMPLE, ids=[f"{one}/{'+'.join(names)}" for one, names in SAMPLE])
+def test_a_rewrite_changes_only_what_it_may(recording, names):
+    assert find_changes(*unchanged(recording), names, SEED) == {}
+
+
+def test_a_changed_fact_is_found():
+    episode, facts = unchanged("nas-dies")
+    assert find_changes(episode, facts | {"guests": ["vm:1"]}, ("restart",), SEED).keys() == {"guests"}
