@@ -1,4 +1,4 @@
-"""Relates findings to the outages that they report. Findings about one group of outages form one incident."""
+"""Relates findings to the outages that they report. `linking` then joins the findings into incidents."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import pairwise, product
