@@ -31,7 +31,7 @@ _MOUNT_US = MINUTE
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield `filesystem:<device>@<n>` damaged. The reminders of errors that stopped a file system belong to that."""
     reminded: set[int] = set()
-    for fault in _find_faults(view, node, set()):
+    for fault in _find_faults(view, node, set()) if view.events_of(node, _REMINDER) else ():
         if fault.fields["how"] in UNWRITABLE:
             reminded.update(
                 event.seq for mount in _mounts_after(view, fault) for event in _reminders(view, node, mount)

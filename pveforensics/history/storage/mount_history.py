@@ -1,5 +1,6 @@
 """Follows a file system through its mounts. Each boot or activation can give its device another name."""
 
+from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
@@ -9,7 +10,7 @@ from pveforensics.index.by_node import boot_end_after, remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _VOLUME_DEVICES = ("dm-", "loop", "rbd", "drbd", "zd")
 _LONGEST_START_US = 2 * MINUTE
@@ -54,19 +55,22 @@ class MountHistory:
         self._node = node
         starts = (task for task in tasks_of_node(view, node) if task.type in ("vzstart", "vzreboot"))
         self._starts = TimeSequence(sorted(starts, key=_start_us), lambda task: task.start)
-        changes = list(self._read_changes())
-        self._changes = TimeSequence(changes, lambda change: change.at)
+        changes = sorted(self._read_changes(), key=_time_us)
         self._by_device = group_by_key((change.device, change) for change in changes)
-        self._by_uuid = group_by_key((change.identity.uuid, change.identity) for change in changes)
+        self._by_name = group_by_key((name, change) for change in changes for name in change.identity if name)
 
     def identify(self, device: str, at: Instant) -> FileSystemId:
         """Return what was mounted from a device at a time. If the log begins after that mount, its unmount shows it."""
-        own = self._in_same_boot(device, at)
-        before = [change for change in own if change.at <= at]
-        mounts = [change for change in before[-1:] if change.step != "unmount"]
-        ends = [change for change in own[len(before) :][:1] if change.step in ("unmount", "remount")]
-        identity = next((change.identity for change in (*mounts, *ends)), FileSystemId())
-        alike = self._by_uuid[identity.uuid] if identity.uuid else ()
+        own = self._by_device[device]
+        count = bisect_right(own, at.us, key=_time_us)
+        near = [change for change in own[max(0, count - 1) : count + 1] if self._is_same_boot(change, at)]
+        mounts = [change for change in near if change.at.us <= at.us and change.step != "unmount"]
+        ends = [change for change in near if change.at.us > at.us and change.step in ("unmount", "remount")]
+        return self._completed(next((change.identity for change in (*mounts, *ends)), FileSystemId()))
+
+    def _completed(self, identity: FileSystemId) -> FileSystemId:
+        """Add what the other mounts with the same UUID show."""
+        alike = [change.identity for change in self._by_name[identity.uuid]]
         return identity._replace(
             container=identity.container or only_name({other.container for other in alike} - {""}),
             path=identity.path or only_name({other.path for other in alike} - {""}),
@@ -74,14 +78,16 @@ class MountHistory:
 
     def next_change(self, device: str, at: Instant) -> MountChange | None:
         """Return the first sign that what a device had mounted at a time was unmounted before the end of that boot."""
-        later = (change for change in self._in_same_boot(device, at) if change.at > at)
-        return next((change for change in later if change.step != "remount"), None)
+        found = next((change for change in _after(self._by_device[device], at) if change.step != "remount"), None)
+        return found if found and self._is_same_boot(found, at) else None
 
     def later_mounts(self, device: str, at: Instant) -> Iterator[MountChange]:
         """Yield the later mounts of the file system that a device had at a time, under whichever name."""
         identity = self.identify(device, at)
         boot_end = boot_end_after(self._view, self._node, at)
-        for change in self._changes.between(at.us + 1, FOREVER_US):
+        related = (self._by_device[device], *(self._by_name[name] for name in identity))
+        later = {id(change): change for changes in related for change in _after(changes, at)}
+        for change in sorted(later.values(), key=_time_us):
             is_same_boot = boot_end is None or change.at <= boot_end
             # A remount revives no aborted journal, but it is how each boot makes the root file system writable.
             is_root = change.step == "remount" and not is_same_boot
@@ -96,12 +102,12 @@ class MountHistory:
         """Return the name that the device of a file system has at the end of the logs, or nothing if that is unknown."""
         for mount in list(self.later_mounts(device, at))[-1:]:
             device, at = mount.device, mount.at
-        is_reused = any(change.at > at and change.step == "mount" for change in self._by_device[device])
+        is_reused = any(change.step == "mount" for change in _after(self._by_device[device], at))
         return "" if is_reused or boot_end_after(self._view, self._node, at) else device
 
-    def _in_same_boot(self, device: str, at: Instant) -> Sequence[MountChange]:
+    def _is_same_boot(self, change: MountChange, at: Instant) -> bool:
         boots = self._view.starts_of_boots(self._node)
-        return [change for change in self._by_device[device] if boots.after(change.at.us) == boots.after(at.us)]
+        return boots.after(change.at.us) == boots.after(at.us)
 
     def _read_changes(self) -> Iterator[MountChange]:
         attempted: dict[str, str] = {}
@@ -136,6 +142,14 @@ class MountHistory:
             return ""
         of_systemd = self._view.events_between(self._node, *span, "storage.mount_changed")
         return only_name({event.fields["path"] for _, event in of_systemd if event.fields["done"] == "Mounted"})
+
+
+def _time_us(change: MountChange) -> int:
+    return change.at.us
+
+
+def _after(changes: Sequence[MountChange], at: Instant) -> Sequence[MountChange]:
+    return changes[bisect_right(changes, at.us, key=_time_us) :]
 
 
 def _start_us(task: NodeTask) -> int:

@@ -14,7 +14,7 @@ A file with at most 1,000 routine lines has all of them restored. Of other files
   bundle.
 - The last completed backup of each guest before a node went down, lost quorum or logged an event for that guest, plus
   one backup per week.
-- The latest starts of backups that did not succeed, and all mounts if a file system reported an error.
+- The latest starts of backups that did not succeed, and the mounts around an error of a file system.
 - The latest configuration changes of each guest, about 500 in the bundle, and the last time sources of each file.
 - Logins and sudo commands, except those of an origin that has more than 200 in the file, such as another node.
 - Starts and stops of services that have at most 200 of them in the file. This excludes monitoring agents and sessions

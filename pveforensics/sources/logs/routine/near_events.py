@@ -54,7 +54,7 @@ STACK = frozenset({"corosync", "pmxcfs", "pve-ha-lrm", "pve-ha-crm", "watchdog-m
 NETWORK = ("nic_", "net.", "bond_", "network_")
 """`STACK` are the programs of the cluster stack. `NETWORK` are the prefixes of the kernel's network events."""
 
-_GUEST_PORT, _MAIL = "bridge_port_state", "mail.sent"
+_GUEST_PORT, _MAIL, _MOUNT = "bridge_port_state", "mail.sent", "filesystem.mounted"
 
 DENSE, DENSE_LONG = 5, 20
 """The number of lines in one minute, and in ten minutes, that make a storm, such as corosync's Retransmit List."""
@@ -112,7 +112,7 @@ class NewsOfLog:
         signatures = log.columns.signature
         kinds = np.array([signature.kind for signature in index.signatures])
         is_storm = storms_of(index)
-        is_action = ~is_storm & ~np.isin(kinds, [*APART, _GUEST_PORT, _MAIL])
+        is_action = ~is_storm & ~np.isin(kinds, [*APART, _GUEST_PORT, _MAIL, _MOUNT])
         actions = np.flatnonzero(is_action[signatures] & _are_within(log, self._action_periods))
         consoles = {position for position, _ in log.search(_CONSOLE, actions)}
         others = _are_within(log, self._lock_periods)

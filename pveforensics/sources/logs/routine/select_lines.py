@@ -9,6 +9,7 @@ import numpy as np
 from msgspec.structs import replace
 
 from pveforensics.common.free_memory import return_free_memory
+from pveforensics.common.grouping import group_by_key
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.sources.logs.routine import FEW
@@ -19,6 +20,7 @@ from pveforensics.sources.logs.routine.guest_updates import GuestUpdates, find_u
 from pveforensics.sources.logs.routine.habits import HABIT, count_by_hour, find_news
 from pveforensics.sources.logs.routine.last_backups import GoodBackups
 from pveforensics.sources.logs.routine.line_times import FileTimes, StampReader, TimeSpan
+from pveforensics.sources.logs.routine.mounts import find_error_times, select_mounts
 from pveforensics.sources.logs.routine.near_events import NewsOfLog, find_storms
 from pveforensics.sources.logs.routine.sessions import find_session_lines, select_session_lines
 from pveforensics.sources.logs.scan.records import record_of_match
@@ -36,8 +38,6 @@ _LAST_TEARDOWNS = 20
 _PORT_LINES = 500
 _FEWEST_REPEATS = 10
 _LAST_UNFINISHED_BACKUPS = 100
-_FILE_SYSTEM_ERRORS = frozenset({"filesystem_readonly", "storage.fs_error", "storage.fs_unrepaired"})
-_MOUNT_KINDS = frozenset({"filesystem.mounted", "storage.mount_changed"})
 _LOGIN_KINDS = frozenset({"session.opened", "ssh_password_login"})
 _INFREQUENT_KINDS = frozenset({"service.started", "service.stopped", "storage.zed_event", "timer.run"})
 _UNIT = re.compile(rb"(?:: (?:Starting|Started|Finished|Stopping|Stopped) | class=)([^@.]+)")
@@ -82,7 +82,8 @@ def select_routine_lines(
     return_free_memory()  # Receiving the results of the workers has left large gaps.
     places, thinned_logs = _select_across_logs(logs, index, ends, news)
     logins = _pids_of_logins(scans)
-    has_file_system_errors = any(record.kind in _FILE_SYSTEM_ERRORS for scan in scans for record in scan.records)
+    by_node = group_by_key((node_of_path.get(scan.path), scan) for scan in scans)
+    disk_errors = {node: find_error_times(own, moments) for node, own in by_node.items()}
     return_free_memory()
     selected = {}
     for number, log in logs.items():
@@ -93,8 +94,7 @@ def select_routine_lines(
         chosen.update(_ports_after_teardowns(scans[number], log, index))
         chosen.update(_pages_around_errors(scans[number], log, index))
         chosen.update(_bulk_starts(scans[number], log))
-        if has_file_system_errors:
-            chosen.update(log.places_of(index, lambda signature: signature.kind in _MOUNT_KINDS).tolist())
+        chosen |= select_mounts(log, index, disk_errors[node_of_path.get(scans[number].path)])
         counted = count_by_hour(log, index, np.array(sorted(chosen), np.int64), news[number].are_near(log))
         selected[number] = _copy_lines(log, _without_repeated_mismatches(log, index, counted))
         log.unload()
