@@ -45,6 +45,7 @@ class RepairGate:
         self._end = at_end.at
         self._outages = outages
         self._recovered = recovered
+        self._shown_working: dict[str, bool] = {}
         self._ongoing = frozenset(at_end.ongoing)
         self._unconfirmed = frozenset(at_end.unconfirmed)
         self._online = {node.name for node in at_end.nodes if node.state is NodeState.ONLINE}
@@ -70,7 +71,9 @@ class RepairGate:
 
     def is_shown_working(self, finding: Finding) -> bool:
         """Return whether there is proof of a recovery. Only that ends a precaution, and errors that stop are none."""
-        return is_shown_working(finding, self._outages, self._at_end)
+        if finding.id not in self._shown_working:
+            self._shown_working[finding.id] = is_shown_working(finding, self._outages, self._at_end)
+        return self._shown_working[finding.id]
 
     def has_passed(self, finding: Finding) -> bool:
         """Return whether a finding is an event whose nodes are back, even if a guest has not been started again."""

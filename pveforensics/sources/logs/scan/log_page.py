@@ -158,11 +158,13 @@ class LogPage:
     def microseconds(self, places: Indexes) -> Indexes:
         """Return the times of these lines in microseconds within their month."""
         at = self.starts[places] + self.column
-        # The minute is followed by `:SS` and possibly `.ffffff`. The weights turn their digits into numbers.
-        seconds = digits_of(self.eight_bytes(at + MINUTE)) @ np.array([0, 10, 1, 0, 0, 0, 0, 0])
-        decimals = self.eight_bytes(at + MINUTE + 3)
-        micros = np.where((decimals & np.uint64(255)) == ord("."), digits_of(decimals) @ _DECIMALS, 0)
-        moments: Indexes = (_seconds_of_month(self.minutes[places]) + seconds) * SECOND + micros
+        # The minute is followed by `:SS` and possibly `.ffffff`. The weights turn the decimals into a number.
+        following = self.eight_bytes(at + MINUTE).view(np.int64)
+        seconds = 10 * (following >> 8 & 15) + (following >> 16 & 15)
+        moments: Indexes = (_seconds_of_month(self.minutes[places]) + seconds) * SECOND
+        has_decimals = (following >> 24 & 255) == ord(".")
+        if has_decimals.any():
+            moments += has_decimals * (digits_of(self.eight_bytes(at + MINUTE + 3)) @ _DECIMALS)
         return moments
 
 

@@ -6,9 +6,10 @@ import numpy as np
 
 from pveforensics.rulepack.signatures import LONGEST_ENDING, SignatureIndex
 from pveforensics.sources.logs.routine.gathered import RoutineCollector, counted_signatures, storms_of
-from pveforensics.sources.logs.scan.habits import TO_BE_READ, HabitualLines
+from pveforensics.sources.logs.scan.habits import NO_MESSAGE, TO_BE_READ, HabitualLines
 from pveforensics.sources.logs.scan.log_page import HOUR, Indexes, LogPage, Mask
 from pveforensics.sources.logs.scan.matcher import ALARMING, LEVELED, LITERAL_BITS, LITERAL_MASK, REPEATED, SEPARATORS
+from pveforensics.sources.logs.scan.near_misses import NearMisses
 from pveforensics.sources.logs.scan.text_scan import TextScan
 from pveforensics.sources.logs.scan.time_hints import TASK_HINTS, THIN_US
 
@@ -73,6 +74,7 @@ class RoutineChoice:
         self._scan = scan
         self._signatures = routine_signatures(scan.index)
         self._habits = HabitualLines(scan)
+        self._near_misses = NearMisses(scan)
 
     def keep(self, page: LogPage, hits: PageHits, shifts: Indexes, stretch: tuple[int, int]) -> dict[int, set[int]]:
         """Set aside the frequent lines of a page without parsing them, and return the lines that must still be parsed.
@@ -95,6 +97,8 @@ class RoutineChoice:
                 & ~np.isin(lines, hits.repeated[:, None] - np.arange(FAR_BEFORE + 1))
             )
             signatures = self._find_routine(page, lines, literals, may_be_stored)
+            routine = np.flatnonzero(signatures >= 0)
+            signatures[routine[self._near_misses.find(page, lines[routine], signatures[routine])]] = NO_MESSAGE
             writers = self._find_writers(page, lines, signatures, collector)
             is_first_hit = np.diff(lines, prepend=-1) != 0
             has_time_hint = np.isin(lines, lines[literals >= len(self._scan.index.texts)])

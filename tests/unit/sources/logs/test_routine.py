@@ -351,3 +351,23 @@ def test_a_repeated_message_that_only_resembles_a_routine_one_hides_no_other():
 
     assert scan.routine.count > len(similar) / 2
     assert [record.fields["unit"] for record in selected.records] == ["pveproxy"]
+
+
+def test_frequent_lines_that_only_have_the_literal_are_not_stored():
+    index = SignatureIndex([Signature("job", "cron.command", "s", r"^\(root\) CMD \(.*qm ", everyday="")])
+    commands = {700: "qm start 100 >/dev/null"}
+    lines = (
+        line(second, f"CRON[{second}]", f"(root) CMD ({commands.get(second, 'do start 100 >/dev/null')})")
+        for second in range(3000)
+    )
+    scan = scanned("alpha/syslog", *lines, index=index)
+    assert scan.routine.count == 1
+    assert seconds(recall_of(scan, index=index, few=1)[0].records) == [700]
+
+
+def test_of_many_mounts_only_the_outer_ones_and_those_around_an_error_are_kept():
+    mounted = Signature("mount", "filesystem.mounted", "s", r"\): mounted filesystem", everyday="")
+    index = SignatureIndex([mounted, Signature("error", "storage.fs_error", "s", r"error \(device (?P<dev>\S+)\)")])
+    mounts = (line(second, "kernel", "EXT4-fs (dm-7): mounted filesystem") for second in range(0, 6000, 10))
+    scan = scanned("alpha/syslog", *mounts, line(3005, "kernel", "EXT4-fs error (device dm-7)"), index=index)
+    assert seconds(recall_of(scan, index=index)[0].records) == [0, 10, 2990, 3000, 3005, 3010, 3020, 3030, 5980, 5990]
