@@ -1,6 +1,5 @@
 """Parsers for the values in rule files. Every error names the file, the line, the key and what was expected."""
 
-import difflib
 import enum
 import re
 from collections.abc import Callable, Mapping
@@ -89,6 +88,8 @@ def find_written_keys(table: Table, data: YamlMapping, origin: YamlPlace) -> dic
 
 def suggest_word(word: str, known: Mapping[str, Any] | frozenset[str] | tuple[str, ...]) -> str:
     """Return the end of an error message: the most similar known word, or else all of them."""
+    import difflib  # noqa: PLC0415 - Only a mistake needs it.
+
     close = difflib.get_close_matches(word, list(known), 1, 0.6)
     return f"; did you mean '{close[0]}'?" if close else f"; valid values: {', '.join(sorted(known))}"
 

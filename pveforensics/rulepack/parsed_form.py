@@ -1,11 +1,13 @@
 """Avoids parsing the rule files, by loading the result from the wheel or from the user's cache.
 
-The most numerous structs of a pack set `omit_defaults`, which makes the stored form about a quarter smaller.
+The file in the wheel is a pickle, which keeps equal values shared. It is as trusted as the code next to it, whereas
+the cache holds only plain data. The most numerous structs of a pack set `omit_defaults`, which makes that smaller.
 """
 
 import contextlib
 import functools
 import os
+import pickle
 import sys
 from collections.abc import Callable, Iterable
 from pathlib import Path
@@ -16,6 +18,7 @@ from msgspec.structs import replace
 
 from pveforensics import resources
 from pveforensics.rulepack import cache
+from pveforensics.rulepack.shared_values import SharedValues
 
 Parsed = TypeVar("Parsed")
 PathChange = Callable[[str], str]
@@ -35,7 +38,7 @@ class ParsedForm(NamedTuple, Generic[Parsed]):
         """Return the result for the rule files that have this hash. Raises RulePackError with file and line."""
         if len(folders) == 1:
             prebuilt = resources.prebuilt_folder() / self._prebuilt_name(sha256)
-            with contextlib.suppress(OSError, msgspec.DecodeError):  # The file is missing or damaged.
+            with contextlib.suppress(Exception):  # The file is missing, or is damaged and can then raise anything.
                 return cast("Parsed", _load_prebuilt(self, prebuilt, str(folders[0])))
         key = "\n".join((sys.version, _hash_loader(), sha256, *map(str, folders)))
         with contextlib.suppress(msgspec.DecodeError):  # A missing or damaged cache entry is rebuilt.
@@ -50,7 +53,8 @@ class ParsedForm(NamedTuple, Generic[Parsed]):
         sha256 = resources.hash_rule_files([folder])
         parsed = self.parse((folder,), sha256)
         portable = self.change_paths(parsed, lambda path: path.removeprefix(str(folder)).replace(os.sep, "/"))
-        return {self._prebuilt_name(sha256): msgspec.msgpack.encode(portable)}
+        plain = msgspec.msgpack.decode(msgspec.msgpack.encode(portable), type=self.type)  # It equals a cached result.
+        return {self._prebuilt_name(sha256): pickle.dumps(SharedValues().share(plain), protocol=5)}
 
     def _prebuilt_name(self, sha256: str) -> str:
         return resources.prebuilt_name(self.name, _hash_loader(), sha256)
@@ -76,7 +80,7 @@ def _hash_loader() -> str:
 
 @functools.lru_cache(maxsize=4)  # A program that analyzes many bundles loads the same pack for each.
 def _load_prebuilt(form: ParsedForm[Parsed], file: Path, folder: str) -> Parsed:
-    portable = msgspec.msgpack.decode(file.read_bytes(), type=form.type)
+    portable = pickle.loads(file.read_bytes())  # noqa: S301 - The file is part of the package.
     return form.change_paths(portable, functools.cache(lambda path: folder + path.replace("/", os.sep)))
 
 

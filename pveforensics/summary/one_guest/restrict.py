@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from difflib import get_close_matches
 
 from msgspec.structs import replace
 
@@ -249,6 +248,8 @@ def _suggest(wanted: str, names: Mapping[str, str]) -> str:
     if match := _ID.fullmatch(wanted):
         wanted = match[2]
     keys = {guest: number_of(guest) if match else name.lower() for guest, name in names.items()}
+    from difflib import get_close_matches  # noqa: PLC0415 - Only a mistake needs it.
+
     nearest = get_close_matches(wanted, set(keys.values()) - {""}, _MOST_SUGGESTIONS)
     labels = {guest: f"{guest} ({name})" if name else guest for guest, name in names.items()}
     if near := [labels[guest] for key in nearest for guest in names if keys[guest] == key]:

@@ -32,6 +32,11 @@ def _compile(hyperscan: Any, literals: tuple[bytes, ...], alarms: tuple[bytes, .
     return database
 
 
+def forget_databases() -> None:
+    """Let go of the compiled literals that are kept for further analyses."""
+    _compile.cache_clear()
+
+
 class HyperscanMatcher:
     """Compiles all literals into one Hyperscan database, which takes about a tenth of a second."""
 
