@@ -75,7 +75,7 @@ def analyze(
     from pveforensics.pipeline import finish_case
     from pveforensics.rulepack import load_pack
     from pveforensics.rulepack.parsed_form import forget_loaded_forms
-    from pveforensics.sources.logs.scan.hyperscan_matcher import forget_databases
+    from pveforensics.sources.logs.scan.short_search import forget_searches
     from pveforensics.sources.workers import cores
 
     output, markdown = reports.sort_by_name(output, markdown)
@@ -117,7 +117,7 @@ def analyze(
     pack_size = f"{len(pack.signatures)} signatures, {len(pack.rules)} rules"
     del pack  # The reports reuse its memory.
     forget_loaded_forms()
-    forget_databases()
+    forget_searches()
     from pveforensics.report.content import ReportContent  # Until here, the workers would have inherited it.
 
     keeps_events = bool(timeline or verbose)

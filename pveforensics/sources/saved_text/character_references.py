@@ -1,7 +1,5 @@
 """Resolves the character references of HTML and XML, such as `&#228;`, in text that may be damaged."""
 
-import html
-
 from pveforensics.common.lazy_pattern import LazyPattern
 
 _LONG_NUMBER = LazyPattern(r"&#(?=[0-9]{9})0*([0-9]{1,8})[0-9]*")
@@ -17,4 +15,8 @@ def shorten_references(text: str) -> str:
 
 def resolve_references(text: str) -> str:
     """Return the text with each reference replaced by its character, or by U+FFFD if there is no such character."""
-    return html.unescape(shorten_references(text)) if "&" in text else text
+    if "&" not in text:
+        return text
+    import html  # noqa: PLC0415 - Its table of entities is large, and few inputs need it.
+
+    return html.unescape(shorten_references(text))

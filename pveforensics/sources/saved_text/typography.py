@@ -1,12 +1,12 @@
 """Removes color codes, invisible marks, special spaces, curly quotes, long dashes, and HTML and URL escapes."""
 
-import html
 import re
 from collections.abc import Mapping
 from urllib.parse import unquote
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import PLAIN_SPACING
+from pveforensics.sources.saved_text.character_references import resolve_references
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each
 
 _COLOR = LazyPattern(
@@ -42,7 +42,7 @@ def find_change(lines: list[str]) -> LineChange | None:
     def clean(line: str) -> str:
         plain = _COLOR.sub("", line) if has_colors else line
         if has_html_escapes and "&" in plain:
-            plain = html.unescape(plain).replace("\u00a0", " ").replace("\n", " ")
+            plain = resolve_references(plain).replace("\u00a0", " ").replace("\n", " ")
         return (unquote(plain) if is_url_encoded else plain).translate(table)
 
     return change_each(clean)

@@ -36,7 +36,6 @@ _LAST_TIME_SOURCES = 20
 _LAST_DELETIONS = 20
 _LAST_TEARDOWNS = 20
 _PORT_LINES = 500
-_FEWEST_REPEATS = 10
 _LAST_UNFINISHED_BACKUPS = 100
 _LOGIN_KINDS = frozenset({"session.opened", "ssh_password_login"})
 _INFREQUENT_KINDS = frozenset({"service.started", "service.stopped", "storage.zed_event", "timer.run"})
@@ -96,7 +95,7 @@ def select_routine_lines(
         chosen.update(_bulk_starts(scans[number], log))
         chosen |= select_mounts(log, index, disk_errors[node_of_path.get(scans[number].path)])
         counted = count_by_hour(log, index, np.array(sorted(chosen), np.int64), news[number].are_near(log))
-        selected[number] = _copy_lines(log, _without_repeated_mismatches(log, index, counted))
+        selected[number] = _copy_lines(log, counted)
         log.unload()
     # Records are much larger than their lines, so they are made only once no log is unpacked any more.
     completed = list(scans)
@@ -259,28 +258,6 @@ def _rare_lines(log: RoutineLog, index: SignatureIndex) -> Iterator[int]:
     found = [(position, unit[1].translate(None, b"0123456789abcdef")) for position, unit in log.search(_UNIT, places)]
     often = Counter(unit for _, unit in found)
     return (position for position, unit in found if often[unit] <= HABIT)
-
-
-def _without_repeated_mismatches(log: RoutineLog, index: SignatureIndex, places: Numbers) -> Numbers:
-    """Return the positions without the frequent messages that have the literal of a signature but do not match it.
-
-    cron repeats such a message thousands of times, and each copy would be kept and parsed only to be dropped.
-    """
-    reader = LineReader()
-    counts: Counter[tuple[int, bytes]] = Counter()
-    mismatches = set()
-    is_kept = np.ones(len(places), np.bool_)
-    for row, (number, line) in enumerate(zip(log.columns.signature[places].tolist(), log.lines(places), strict=True)):
-        message = line.partition(b": ")[2]
-        if (number, message) in mismatches:
-            is_kept[row] = False
-            continue
-        counts[number, message] += 1
-        if counts[number, message] == _FEWEST_REPEATS and (read := reader.read(line.decode("utf-8", "replace"))):
-            parsed = read[1].message
-            if parsed.encode() == message and not index.signatures[number].search(parsed):
-                mismatches.add((number, message))
-    return places[is_kept]
 
 
 def _copy_lines(log: RoutineLog, places: Numbers) -> _SelectedLines:

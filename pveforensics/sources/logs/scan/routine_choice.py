@@ -97,9 +97,9 @@ class RoutineChoice:
                 & ~np.isin(lines, hits.repeated[:, None] - np.arange(FAR_BEFORE + 1))
             )
             signatures = self._find_routine(page, lines, literals, may_be_stored)
+            writers = self._find_writers(page, lines, signatures, collector)
             routine = np.flatnonzero(signatures >= 0)
             signatures[routine[self._near_misses.find(page, lines[routine], signatures[routine])]] = NO_MESSAGE
-            writers = self._find_writers(page, lines, signatures, collector)
             is_first_hit = np.diff(lines, prepend=-1) != 0
             has_time_hint = np.isin(lines, lines[literals >= len(self._scan.index.texts)])
             # The remaining lines may still be habits, which are stored unparsed too.

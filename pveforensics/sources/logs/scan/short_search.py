@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from pveforensics.rulepack.short_forms import add_short_forms
 from pveforensics.rulepack.signatures import Signature, SignatureIndex, shared_index
 from pveforensics.sources.logs.scan import make_deferred_matcher
+from pveforensics.sources.logs.scan.hyperscan_matcher import forget_databases
 from pveforensics.sources.logs.scan.matcher import Matcher
 
 
@@ -14,6 +15,12 @@ def search_for_short_files(
 ) -> tuple[SignatureIndex, Matcher]:
     """Return the signatures with their short forms, and a matcher for them. Equal arguments share both."""
     return _make_search(shared_index(tuple(signatures)), tuple(alarm_words))
+
+
+def forget_searches() -> None:
+    """Let go of the matchers that are kept for further analyses."""
+    _make_search.cache_clear()
+    forget_databases()
 
 
 @functools.lru_cache(maxsize=8)

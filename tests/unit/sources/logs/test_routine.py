@@ -349,7 +349,6 @@ def test_a_repeated_message_that_only_resembles_a_routine_one_hides_no_other():
 
     (selected,) = select_routine_lines([scan], INDEX, {"syslog": Clock()}, {})
 
-    assert scan.routine.count > len(similar) / 2
     assert [record.fields["unit"] for record in selected.records] == ["pveproxy"]
 
 
