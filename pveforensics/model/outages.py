@@ -207,7 +207,7 @@ class Observation(Struct, frozen=True, gc=False):
     is_message: bool = False
     """Whether a finding merely lasts until the capability works again. That does not show that it was out."""
     condition: str = ""
-    """What was wrong with a storage, such as `full` or `damaged`."""
+    """What was wrong with a storage or a backup, such as `full` or `missed`."""
 
     @property
     def resource(self) -> Resource:

@@ -9,7 +9,7 @@ sentences:
       - "The thin pool {pool} had {size} for {disks} with a total size of {provisioned}."
       - "{failure.at}, {failure}[[{reason}]]."
       - "{failure}[[{reason}]]."
-    link: [thin pool, filled up]
+    link: [thin pool, was full]
   - text:
       - "A disk of {largest} uses {largest_share} of that space."
       - "{writer} wrote nearly all of the data in the hour before the pool filled up."
@@ -60,4 +60,4 @@ examples:
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
         Mar 14 02:13:07 alpha kernel: device-mapper: thin: 253:4: switching pool to out-of-data-space (queue IO) mode
         Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {says: [filled up, queued writes], never: [reject, volume group]}
+    expect: {says: [was full, queued writes], never: [reject, volume group]}

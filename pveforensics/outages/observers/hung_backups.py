@@ -18,8 +18,8 @@ def observe_hung_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> 
             continue
         backup = Capability(Aspect.BACKUP, f"{hung.guest}:{hung.storage}")
         hang = Observation(backup, hung.start, Effect.HUNG, hung.evidence, node=outage.node, is_inferred=True)
-        hang = replace(hang, until_us=hung.until.us - 1, is_open=hung.is_ongoing)
+        hang = replace(hang, until_us=hung.until.us - 1, is_open=hung.is_ongoing, condition="hung")
         yield hang
         # The backup may have begun long before the outage to which it belongs.
         yield replace(hang, at=outage.start or hung.start, evidence=outage.evidence[:1])
-        yield replace(hang, capability=Capability(Aspect.UNLOCKED, hung.guest), effect=Effect.FAILING)
+        yield replace(hang, capability=Capability(Aspect.UNLOCKED, hung.guest), effect=Effect.FAILING, condition="")

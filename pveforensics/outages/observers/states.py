@@ -142,6 +142,8 @@ def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterato
 def _condition_of(state: Interval) -> str:
     if state.is_about("ceph"):
         return "blocked"
+    if state.is_about("backup") and state.state == "missed":
+        return "missed"
     how = state.fields.get("how", "") if state.subject_kind in ("storage", "filesystem") else ""
     return "read_only" if how == "readonly" else how
 

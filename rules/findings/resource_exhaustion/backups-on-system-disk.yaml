@@ -5,7 +5,7 @@ summary: "The root file system of {node} filled up[[ (logged at {stray.start})]]
 course: fault
 headline:
   subject: "The system disk of {node}"
-  says: "filled up"
+  says: "was full"
   since: "has been full"
   now: "is full"
   recovered: "had free space again"

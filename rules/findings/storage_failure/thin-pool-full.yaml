@@ -5,7 +5,7 @@ summary: "Thin pool {store.fields.storage}[[ on {node}]] ran out of data space[[
 course: fault
 headline:
   subject: "LVM thin pool {store.fields.storage}[[ on {node}]]"
-  says: "filled up"
+  says: "was full"
   since: "has been full"
   now: "is full"
   recovered: "accepted writes again"
