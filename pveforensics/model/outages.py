@@ -4,7 +4,7 @@ import re
 from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
 from enum import IntEnum, StrEnum
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Protocol, Self
 
 from msgspec import Struct
@@ -96,6 +96,7 @@ class Capability(Struct, frozen=True, gc=False):
     node: str = ""
 
     @classmethod
+    @lru_cache(maxsize=2**12)  # Each stage asks each finding what it broke.
     def parse(cls, text: str) -> Self:
         """Return the capability that is written in this way."""
         # Both the name of a unit and the placeholder for a node can contain an @.

@@ -30,7 +30,7 @@ METADATA = "the metadata"
 _USER_OF_TASK = re.compile(r"UPID:[\w.-]+:(?:[0-9A-Fa-f]{8,9}:){3}[^:\s]+:[^:\s]*:(?P<user>[^:\s]+@[^:\s]+):")
 _USER_OF_REQUEST = re.compile(r"\]: <(?P<user>[^>\s]+@[^>\s]+)> ")
 _USER_OF_SUDO = re.compile(r"\bsudo(?:\[\d+\])?: +(?P<user>[a-z_][\w.-]*) : .*\bCOMMAND=")
-_SERVICE = LazyPattern(r'\b(?P<name>pve-ha-lrm|pve-ha-crm|pvescheduler|pve-guests)(?:\[\d+\]:|: |")')
+_SERVICE = LazyPattern(r'(?P<name>pve(?<!\wpve)(?:-ha-lrm|-ha-crm|scheduler|-guests))(?:\[\d+\]:|: |")')
 _ACTORS_OF_SERVICES = {"pve-ha-lrm": HA, "pve-ha-crm": HA, "pvescheduler": SCHEDULER, "pve-guests": None}
 """These services run their tasks as root@pam, although no user asked. pve-guests only follows its node's shutdown."""
 _STARTERS = {"pve-ha-lrm": "ha", "pve-ha-crm": "ha", "pve-guests": "node"}

@@ -17,7 +17,7 @@ _ERRORS = frozenset({"filesystem_readonly", "storage.fs_error", "storage.fs_unre
 _FEW_MOUNTS = 500
 _LINES_BEFORE, _LINES_AFTER = 2, 3
 """XFS logs a mount in two lines, and an unmount precedes the next one."""
-_FILE_SYSTEM = re.compile(rb"\((?P<device>[^)]+)\): (?:\D+(?:\d Filesystem)? (?P<uuid>[0-9a-f-]{36}))?")
+_FILE_SYSTEM = re.compile(rb"\((?P<device>[^)]+)\): (?:(?:\S++ ){1,3}?(?P<uuid>[0-9a-f-]{36}))?")
 
 ErrorTimes = Mapping[bytes, Sequence[int]]
 """The times at which each device reported an error."""

@@ -1,8 +1,8 @@
 """Selects the logins and sudo commands of large logs, in which other nodes and monitoring agents cause thousands."""
 
 import re
-from collections import Counter, defaultdict
-from collections.abc import Collection, Iterator
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.rulepack.signatures import SignatureIndex
@@ -36,7 +36,7 @@ def select_session_lines(log: RoutineLog, positions: Numbers, parsed_logins: Col
     """
     origin_of_pid = dict.fromkeys(parsed_logins, _PERSON)
     lines_by_origin: dict[bytes, list[int]] = defaultdict(list)
-    counts: Counter[bytes] = Counter()
+    counts: dict[bytes, int] = defaultdict(int)
     unpaired = []
     for position, found in log.search(_PID_AND_ORIGIN, positions):
         pid, client, console, sudo_user = found.groups()
@@ -60,7 +60,7 @@ def select_session_lines(log: RoutineLog, positions: Numbers, parsed_logins: Col
     yield from unpaired[:HABIT]
 
 
-def _automated_origins(counts: Counter[bytes]) -> set[bytes]:
+def _automated_origins(counts: Mapping[bytes, int]) -> set[bytes]:
     """Return the frequent origins, and all of a user who keeps logging in from new addresses, as a build server does."""
     rare = (origin for origin, count in counts.items() if count <= HABIT)
     automated = {origin for origin, count in counts.items() if count > HABIT}
