@@ -121,10 +121,15 @@ class IncidentView:
         earlier.sort(key=lambda failure: (self._depths[failure.id], start_us(failure)))
         return [failure for failure in earlier if is_same_failure(earlier[0], failure)]
 
+    @property
+    def shutdowns_during_repair(self) -> list[Finding]:
+        """The orderly stops of a node or its corosync that people tried as a repair."""
+        attempts = (finding for finding in self.findings if finding.id in self.during_repair)
+        return [attempt for attempt in attempts if attempt.class_ == "planned_shutdown"]
+
     def _without_effects_of_reboots(self) -> list[Finding]:
         """Return the problems without what the reboots of the repair were bound to cause, which is never the subject."""
-        attempts = (finding for finding in self.findings if finding.id in self.during_repair)
-        reboots = [attempt for attempt in attempts if attempt.class_ == "planned_shutdown"]
+        reboots = self.shutdowns_during_repair
         effects = (
             (effect, reboot) for reboot in reboots for effect in self.look_up(self.effects_of.get(reboot.id, ()))
         )

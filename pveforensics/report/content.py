@@ -253,7 +253,7 @@ class ReportContent:
 
     @property
     def repairs_of_news(self) -> RepairSelection:
-        """Return the repairs for the short formats, which do not list those of known problems."""
+        """Return the repairs for the first screen and the short formats, without the goals of known problems."""
         old = self.known_findings
         others = self.first_repairs.by_goal
         recent = [repair for repair in others if not (repair.findings and old.issuperset(repair.findings))]

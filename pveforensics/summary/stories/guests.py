@@ -66,6 +66,8 @@ class GuestPart:
     def __init__(self, incident: AssessedIncident, covered: Collection[str], settings: StartSettings) -> None:
         self._incident = incident
         self._settings = settings
+        shutdowns = {shutdown.id for shutdown in incident.view.shutdowns_during_repair}
+        self._rebooted = {outage.guest for outage in incident.guests if shutdowns.intersection(outage.ended_by)}
         self._outages = {outage.guest: outage for outage in incident.guests}
         known = [row for row in incident.impact if row.has_known_effect]
         self._restarted = sorted(filter(self._is_restarted, known), key=_end_us)
@@ -82,7 +84,9 @@ class GuestPart:
         delayed = [row for row in self._restarted if row.guest in self.failed_starts]
         prompt = [row for row in self._restarted if row.guest not in self.failed_starts]
         statements = [self._tell_second_start(row) for row in delayed]
-        for rows in group_by_key((row.end_bound == "earliest", row) for row in prompt).values():
+        # What a reboot during the repair stopped was down for another reason, and far more briefly.
+        by_kind = group_by_key(((row.end_bound == "earliest", row.guest in self._rebooted), row) for row in prompt)
+        for rows in by_kind.values():
             statements += map(self._tell_wave, _split_into_waves(rows))
         statements += self._tell_forced_restarts()
         return sorted(statements, key=lambda statement: statement.at.us if statement.at else 0)

@@ -1,8 +1,9 @@
 """Tells what went wrong after the first failure: it came back, or its repair broke more."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.failures import is_reboot
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import NarrativeRole, NarrativeTopic, join_names
@@ -22,6 +23,17 @@ def tell_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> I
         topic = NarrativeTopic.EXPLANATION if incident.ongoing else NarrativeTopic.FAILURE
         text = as_sentence(f"{opening_time(at)}, {clause}")
         yield Statement(NarrativeRole.TRIGGER, text, lines_of(group), at=at, topic=topic)
+
+
+def tell_shutdowns(incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
+    """Yield the shutdowns of the repair that took guests down. Without them, the failure would seem to have done that."""
+    causes = {key for outage in incident.guests for key in outage.ended_by}.difference(covered)
+    shutdowns = [shutdown for shutdown in incident.view.shutdowns_during_repair if shutdown.id in causes]
+    for shutdown in shutdowns[:_MOST_LISTED]:
+        if at := shutdown.start:
+            deed = "rebooted" if is_reboot(shutdown) else "shut down"
+            text = f"{opening_time(at)}, {shutdown.nodes[0]} was {deed} during the repair, which stopped its guests."
+            yield Statement(NarrativeRole.EFFECT, text, lines_of([shutdown]), deed, at).as_detail()
 
 
 def tell_relapses(incident: AssessedIncident) -> Iterator[Statement]:

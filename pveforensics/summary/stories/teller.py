@@ -24,7 +24,7 @@ from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return
 from pveforensics.summary.stories.guests import GuestPart, StartSettings
-from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses
+from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses, tell_shutdowns
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
 from pveforensics.summary.triggers import deed_as_reason
 
@@ -147,8 +147,8 @@ class _Narration:
         self._labeled += aggravations[NarrativeRole.CONTRIBUTING]
         # A trigger comes first even if its effect is dated by an earlier sign of life.
         events = [*tell_failure_under_repair(index, incident), *background.tell_trigger(incident)]
-        relapses = list(tell_relapses(incident))
-        events += merge_by_time([*chain, effects, *consequences, relapses, self._tell_recovery(), restarts])
+        setbacks = [*tell_relapses(incident), *tell_shutdowns(incident, self._covered)]
+        events += merge_by_time([*chain, effects, *consequences, setbacks, self._tell_recovery(), restarts])
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
         afterward = (*background.tell_overwritten_data(incident), *background.tell_related(index, incident))

@@ -165,7 +165,7 @@ FAULTS = {
     ),
     "bridge removed under a running guest": (
         NO_BRIDGE | containers("ip=dhcp"),
-        "CT 200 (web) became unreachable",
+        "CT 200 (web) is still unreachable",
         ["ifreload -a", "pct reboot 200"],
     ),
     "invalid cipher list": (
