@@ -31,6 +31,13 @@ class ComebackKind(Enum):
     UPLINK = auto()
     QDEVICE = auto()
     SERVER = auto()
+    WRITES = auto()
+    """A pool or a file system accepted I/O again."""
+
+    @property
+    def is_of_storage(self) -> bool:
+        """Whether its name is that of a storage, and not of a node."""
+        return self in (ComebackKind.SERVER, ComebackKind.WRITES)
 
     @property
     def is_boot(self) -> bool:
@@ -38,8 +45,11 @@ class ComebackKind(Enum):
         return self in (ComebackKind.NODE, ComebackKind.SERVICES)
 
 
+_KINDS_OF_STORAGES = {Aspect.STORAGE: ComebackKind.SERVER, Aspect.IO: ComebackKind.WRITES}
+
+
 class Comeback(Struct, frozen=True):
-    """A return with the disruption that it ended. `name` is that of a storage for a server, and otherwise of a node."""
+    """A return with the disruption that it ended."""
 
     kind: ComebackKind
     name: str
@@ -51,9 +61,9 @@ class Comeback(Struct, frozen=True):
 def find_comebacks(index: CaseIndex, disruptions: Iterable[Disruption], repairs_us: Iterable[int]) -> list[Comeback]:
     """Return the comebacks in order of time. A share that follows one of them, or a repair, has none of its own."""
     found = list(filter(None, (_find_comeback(index, disruption) for disruption in disruptions)))
-    others = [back for back in found if back.kind is not ComebackKind.SERVER]
+    others = [back for back in found if not back.kind.is_of_storage]
     earlier_us = {*repairs_us, *(back.at.us for back in others if not back.kind.is_boot)}
-    servers = (back for back in found if back.kind is ComebackKind.SERVER)
+    servers = (back for back in found if back.kind.is_of_storage)
     own = (back for back in servers if not any(-_NOTICED_US <= back.at.us - us <= _REMOUNT_US for us in earlier_us))
     return sorted((*others, *own), key=lambda back: back.at.us)
 
@@ -67,9 +77,9 @@ def _find_comeback(index: CaseIndex, disruption: Disruption) -> Comeback | None:
         found = _of_node(index, disruption, end)
     elif disruption.resource.kind is ResourceKind.SERVICE:
         found = _of_service(index, disruption, end)
-    elif disruption.aspect is Aspect.STORAGE:
-        storage = Capability(Aspect.STORAGE, disruption.resource.name, disruption.resource.node)
-        found = _of_outage(index, ComebackKind.SERVER, storage, disruption)
+    elif kind := _KINDS_OF_STORAGES.get(disruption.aspect):
+        storage = Capability(disruption.aspect, disruption.resource.name, disruption.resource.node)
+        found = _of_outage(index, kind, storage, disruption)
     return next((back for back in found if back.evidence), None)
 
 
@@ -113,6 +123,6 @@ def _of_outage(
     if outage is None or outage.worked_again is None or outage.restored_at is None:
         return
     was_away = any(failure.effect in (Effect.UNREACHABLE, Effect.HUNG) for failure in outage.failures)
-    if was_away and abs(disruption.end_us - outage.restored_at.us) <= _NOTICED_US:
+    if (was_away or kind is ComebackKind.WRITES) and abs(disruption.end_us - outage.restored_at.us) <= _NOTICED_US:
         lines = outage.worked_again.evidence[:1]
         yield Comeback(kind, capability.name or capability.node, outage.restored_at, lines, disruption)

@@ -16,6 +16,7 @@ _CLAUSES = {
     ComebackKind.LINK: "the corosync connection of {names} came back",
     ComebackKind.UPLINK: "the network connection of {names} came back",
     ComebackKind.QDEVICE: "{names} reached the QDevice again",
+    ComebackKind.WRITES: "storage{s} {names} became usable again",
     ComebackKind.SERVER: "storage{s} {names} came back online",
 }
 

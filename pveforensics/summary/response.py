@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.action_results import ROUNDING_US, JudgedAction
 from pveforensics.incidents.bearing import Bearing
-from pveforensics.incidents.comebacks import Comeback, ComebackKind
+from pveforensics.incidents.comebacks import Comeback
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.response import IncidentResponse, UnloggedRepair, has_changed_something
 from pveforensics.incidents.unlogged_changes import Difference, UnloggedChange
@@ -363,7 +363,7 @@ def _describe_without_action(disruption: Disruption, comebacks: Sequence[Comebac
     if disruption.is_of_job:
         yield "No repair is logged before the next successful run."
     elif returned := [back for back in comebacks if back.disruption is disruption]:
-        thing = "storage" if returned[0].kind is ComebackKind.SERVER else "connection"
+        thing = "storage" if returned[0].kind.is_of_storage else "connection"
         yield f"No logged action explains the return of the {thing}."
     else:
         when = f" at {disruption.end.utc_words()}" if disruption.end and disruption.is_watched else ""

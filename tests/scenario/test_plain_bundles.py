@@ -10,8 +10,10 @@ from pve import case, job, tree, vm
 from repair_logs import START, RepairLog
 from shared_cases import shared_case
 
+from pveforensics.case.document import make_document
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
+from pveforensics.report.content import ReportContent
 from pveforensics.rulepack import load_pack
 
 FIXTURES = Path(__file__).parents[1] / "fixtures"
@@ -190,3 +192,15 @@ def test_the_return_of_a_share_is_no_all_clear_after_a_restart_of_the_network(ha
     for second in range(400, 500, 10):
         log.say(second, "pvestatd[900]: storage 'nas' is not online")
     assert case({**log.files(), "alpha/etc/pve/storage.cfg": SHARES, **usage_at(990)}).summary.status == status
+
+
+def test_the_fix_of_a_damaged_pool_is_not_shown_under_the_repair_of_a_share():
+    log = complete_log(1000)
+    log.say(900, "lvm[249]: Check of pool pve/data failed (status:64). Manual repair required!")
+    for second in range(-3000, 1001, 10):
+        log.say(second, "pvestatd[900]: storage 'nas' is not online")
+    report = case({**log.files(), "alpha/etc/pve/storage.cfg": SHARES})
+    rules = {finding.id: finding.rule for finding in report.findings}
+    repairs = ReportContent(make_document(report)).repairs
+    assert [rules[repair.findings[0]] for repair in repairs] == ["thin-pool-damaged", "storage-offline"]
+    assert ["lvconvert" in str(repair.steps) for repair in repairs] == [True, False]
