@@ -14,6 +14,7 @@ from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _NOTICED_US = 30 * SECOND
 """Corosync has formed a new membership, and pvestatd has polled again, within this time."""
+_SAME_RING_US = 5 * SECOND
 _STARTUP_US = 90 * SECOND
 """systemd gives each unit of a boot this long to start."""
 _REMOUNT_US = 2 * MINUTE
@@ -95,6 +96,14 @@ def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator
         if loss.end and abs(end.us - loss.end.us) <= _NOTICED_US and node in loss.link[:2]:
             lines = index.lines_at(loss.end, reversed(loss.evidence))
             yield Comeback(ComebackKind.LINK, node, loss.end, lines[:1], disruption)
+    # A link that has been down since a boot has no logged loss.
+    joins = index.joins_of(node).around(end, _SAME_RING_US)
+    yield from (Comeback(ComebackKind.LINK, node, at, (line,), disruption) for at, line in joins)
+    yield from _of_qdevice(index, disruption, end)
+
+
+def _of_qdevice(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[Comeback]:
+    node = disruption.resource.name
     # Nothing logs the return of a QDevice, but its errors stop with the gain of quorum.
     lost_vote = index.outages.latest(Capability(Aspect.QDEVICE, node=node), end.us)
     if lost_vote and not lost_vote.is_open and abs(end.us - lost_vote.last_sign_us) <= _NOTICED_US:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import StateContext
-from pveforensics.incidents.failures import is_failed_start, is_lasting_stop
+from pveforensics.incidents.failures import is_current_failed_start, is_failed_start, is_lasting_stop
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
@@ -113,6 +113,8 @@ def _explain_downtime(context: StateContext, guest: str, heads: Mapping[str, Fin
     causes = index.look_up(outage.caused_by for outage in index.outages_of(guest)[-1:] if outage.caused_by)
     naming: Sequence[Finding] = index.failures_naming(guest)
     causes += (failure for failure in naming if failure.id in index.ongoing)
+    unstarted = index.record_of(guest).unstarted
+    causes = causes or [failure for failure in naming if is_current_failed_start(failure, unstarted)][-1:]
     return causes or ([heads[guest]] if guest in heads else list(naming[-1:]))
 
 

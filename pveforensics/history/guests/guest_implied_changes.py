@@ -208,7 +208,18 @@ def _has_stayed_off(view: TimelineIndex, end: GuestChange, proof: GuestChange | 
         if request.type in STARTING_TASKS and is_under_way:
             return False  # The unit belongs to a failed start, or was left over from an earlier run.
     has_rebooted = view.starts_of_boots(end.node).any_between(end.at.us, proof.at.us)
-    return not has_rebooted or is_stopping(view, end.node, end.at)
+    return not has_rebooted or is_stopping(view, end.node, end.at) or _was_left_by_backup(view, end, proof)
+
+
+def _was_left_by_backup(view: TimelineIndex, end: GuestChange, proof: GuestChange) -> bool:
+    """Return whether a container stopped in a backup that then failed, and its unit did not start before the `proof`."""
+    kind, _, vmid = end.guest.partition(":")
+    recent = requests_between(view, end.guest, end.at.us - _START_TAKES_US, end.at.us) if kind == "ct" else ()
+    backups = (task for task in recent if task.type == "vzdump" and task.end and task.end >= end.at)
+    if all(backup.has_succeeded for backup in backups):
+        return False
+    starts = view.events_with(end.node, "unit", f"pve-container@{vmid}", "service.started")
+    return not any(end.at < at < proof.at.plus(-_SAME_TASK_S) for at, _ in starts)
 
 
 def recorded_changes(

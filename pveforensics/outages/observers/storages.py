@@ -144,6 +144,7 @@ def _after_boot(
     relapses = (outage.start for outage in outages if outage.start and outage.start >= boot)
     relapse = min(relapses, default=Instant(FOREVER_US))
     signs = list(islice(_samples(view, storage, boot), 1)) or list(_first_backup(view, storage, boot))
+    signs = signs or list(first_silent_poll(view, storage, boot.plus(1), relapse.us))
     if all(sign.at < relapse for sign in signs):
         yield from signs
 
