@@ -18,6 +18,7 @@ class SharedValues:
         kind = type(value)
         if kind in (str, int, float):
             return self._known.setdefault((kind, value), value)
+        shared: Any
         if isinstance(value, Struct):
             fields = {name: self.share(field) for name, field in asdict(value).items()}
             parts, shared = list(fields.values()), replace(value, **fields)

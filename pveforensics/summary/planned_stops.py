@@ -37,7 +37,7 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
     stops = []
     for down in index.case.history.intervals:
         purpose = _PURPOSES.get(down.fields.get("request", ""))
-        if down.qualified_state != "guest.down" or purpose is None or not down.is_planned:
+        if down.qualified_state != "guest.down" or purpose is None or not down.is_planned or "id_reused" in down.fields:
             continue
         if down.start and down.end and down.start.us >= index.end.us - DAY:
             guest = guest_label(down.subject_name, index.name_of_guest(down.subject_name))

@@ -66,6 +66,13 @@ def test_only_the_restore_of_the_deleted_guest_loses_data(node, source, is_copy,
     node.task(HOUR, "qmstop").task(HOUR + 9, "qmdestroy").task(5 * HOUR, "qmrestore", log=log)
     rules = node.task(5 * HOUR + 9, "qmstart").rules()
     assert rules == ({"guest-deleted-and-restored"} if is_loss else set())
+    assert bool(node.analyze().downtimes) is is_loss
+
+
+def test_a_second_attempt_to_restore_is_no_restore_test(node):
+    node.task(HOUR, "qmstop").task(HOUR + 9, "qmdestroy").task(5 * HOUR, "qmrestore")
+    node.task(6 * HOUR, "qmdestroy").task(6 * HOUR + 9, "qmrestore").task(6 * HOUR + 20, "qmstart")
+    assert node.rules() == {"guest-deleted-and-restored"}
 
 
 @pytest.mark.parametrize(("stop", "has_stalled"), [("qmshutdown", True), ("qmsuspend", False)])

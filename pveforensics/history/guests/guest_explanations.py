@@ -72,6 +72,7 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     since = down.start
     if since is None or down.fields["state"] not in ("stopped", "ended") or down.is_unplanned:
         return down
+    down = _mark_reused_id(view, down)
     node = down.fields["node_before"]
     if backup := _stopping_backup(view, setup.guest, node, since):
         lines = distinct_lines(*down.evidence[:1], *backup, *down.evidence[1:])
@@ -104,6 +105,10 @@ def explain_stop_of_container(view: TimelineIndex, down: Interval) -> Interval:
         if is_running and task.type in _STOPS_OF_CONTAINERS and down.fields["state"] == "ended":
             return _with_fields(down, planned="yes", request=_STOPS_OF_CONTAINERS[task.type], actor=task.actor)
     return down
+
+
+def _mark_reused_id(view: TimelineIndex, down: Interval) -> Interval:
+    return _with_fields(down, id_reused="yes") if is_id_reused(view, down) else down
 
 
 def _with_fields(down: Interval, **fields: str) -> Interval:
@@ -311,7 +316,7 @@ def _why_started_again(view: TimelineIndex, down: Interval, setup: GuestSetup) -
     if since is None or until is None or not down.is_planned or until.us - since.us < MINUTE:
         return ""
     start = _only_start(view, setup.guest, since, until)
-    if start is None or is_id_reused(view, down):
+    if start is None or "id_reused" in down.fields:
         return ""
     if down.fields.get("request") == "stop" and "@" in down.fields.get("actor", "") and setup.should_run:
         return "request"

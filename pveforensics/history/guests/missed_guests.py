@@ -46,7 +46,7 @@ def find_undone_deletion(view: TimelineIndex, down: Interval) -> Interval | None
 
 def is_id_reused(view: TimelineIndex, down: Interval) -> bool:
     """Return whether a downtime only seems to end, because another guest got the ID of one that was deleted."""
-    return not all(_is_same_guest(view, removal, creation) for removal, creation in _replacements(view, down))
+    return any(not _is_same_guest(view, removal, following) for removal, following in _replacements(view, down)[:1])
 
 
 def _replacements(view: TimelineIndex, down: Interval) -> list[tuple[GuestRequest, GuestRequest]]:
@@ -65,10 +65,18 @@ def _is_same_guest(view: TimelineIndex, removal: GuestRequest, restore: GuestReq
     # A copy for a test is absent for longer than it exists.
     absence_us = restore.at.us - removal.at.us
     before = requests_between(view, removal.guest, removal.at.us - absence_us, removal.at.us)
-    after = requests_between(view, removal.guest, restore.at.us, restore.at.us + absence_us)
     was_new = any(task.type in _CREATING_TASKS and task.has_succeeded for task in before)
-    is_discarded = any(task.type in REMOVING_TASKS and task.has_succeeded for task in after)
-    return not was_new and not is_discarded
+    return not was_new and not _is_discarded(view, restore, absence_us)
+
+
+def _is_discarded(view: TimelineIndex, restore: GuestRequest, within_us: int) -> bool:
+    """Return whether a restored guest was soon deleted again, other than to try another backup at once."""
+    later = requests_between(view, restore.guest, restore.at.us, restore.at.us + within_us)
+    removal = next((task for task in later if task.type in REMOVING_TASKS and task.has_succeeded), None)
+    if removal is None:
+        return False
+    lifetime_us = removal.at.us - restore.at.us
+    return not requests_between(view, restore.guest, removal.at.us + 1, removal.at.us + lifetime_us)
 
 
 def _is_from_other_guest(view: TimelineIndex, restore: GuestRequest) -> bool:

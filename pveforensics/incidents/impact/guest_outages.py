@@ -161,6 +161,8 @@ class _OutageFinder:
         naming = index_failures(self._index, self._index.failures_naming(guest))
         previous = None
         for down in self._index.record_of(guest).downtimes:
+            if down.is_planned and "id_reused" in down.fields:
+                continue  # It is only the time between two guests.
             outage = _read_downtime(self._index, down)
             node_ends = _node_ends(self._index, outage, self._ends, previous)
             outage = self._attribute(outage, [*node_ends, *self._guest_ends(outage, naming)], naming)
