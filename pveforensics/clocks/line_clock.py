@@ -2,6 +2,7 @@
 
 import functools
 from bisect import bisect_right
+from operator import itemgetter
 
 from pveforensics.clocks import DatedEvents
 from pveforensics.clocks.align import on_common_clock, shift_instant
@@ -19,7 +20,7 @@ class LineClock:
 
     def own_time(self, line: int, stamp: WrittenStamp | None) -> Instant | None:
         """Return the time of a line on its node's clock. In a repeated hour, the resolved line above it decides."""
-        above = bisect_right(self._resolved, line, key=lambda mark: mark[0])
+        above = bisect_right(self._resolved, line, key=itemgetter(0))
         after = self._resolved[above - 1][1] if above else None
         clock = self._dated.clocks[self._log.path]
         return clock.instant(line, clock.corrected(line, stamp), after)

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from pveforensics.clocks import DatedEvents
 from pveforensics.common.masking import collect_secrets
+from pveforensics.common.span_index import SpanIndex
 from pveforensics.common.structure_masking import secrets_in
 from pveforensics.excerpts.copies import merge_logs, wording_of
 from pveforensics.excerpts.log_lines import DatedLine, ExcerptPeriod, LineLocation, LogLines
@@ -68,7 +69,8 @@ class _Citations(NamedTuple):
     def times_outside(self, periods: Sequence[ExcerptPeriod]) -> set[int]:
         """Return the times of the required lines that are in none of the periods."""
         times = (self.lines[location].at for location in self.required)
-        return {at.us for at in times if not any(period.holds(at) for period in periods)}
+        by_time = SpanIndex(periods, lambda period: (period.start, period.end))
+        return {at.us for at in times if not by_time.touching(at.us, at.us)}
 
 
 def make_excerpts(
@@ -113,11 +115,12 @@ class _ExcerptWriter:
         times = {step.at.us for step in steps if step.at is not None}
         times |= {citations.lines[location].at.us for location in citations.of_incident}
         periods = periods_around(sorted(times), extent, self._window)
-        passages = [self._read(period, citations) for period in periods]
+        cited = SpanIndex(list(citations.lines.values()), lambda line: (line.at.us, line.at.us))
+        passages = [self._read(period, citations, cited) for period in periods]
         self._mark_first_error(passages, incident)
         outside = citations.times_outside(periods)
         passages += [
-            self._read(period, citations) for period in periods_around(sorted(outside), BACKGROUND, self._window)
+            self._read(period, citations, cited) for period in periods_around(sorted(outside), BACKGROUND, self._window)
         ]
         passages.sort(key=lambda passage: passage.period)
         chosen = choose_lines([passage.lines for passage in passages], sorted(times | outside), extent)
@@ -166,11 +169,11 @@ class _ExcerptWriter:
         first = bisect_left(self._events, start_us, key=time_of)
         return self._events[first : bisect_right(self._events, end_us, key=time_of)]
 
-    def _read(self, period: ExcerptPeriod, citations: _Citations) -> _Passage:
+    def _read(self, period: ExcerptPeriod, citations: _Citations, cited: SpanIndex[DatedLine]) -> _Passage:
         """Return the merged lines of a period. Events and cited lines are known even where no text was kept."""
         readings = {lines: lines.read(period) for lines in self._system_logs.values()}
         found = [line for available, _ in readings.values() for line in available]
-        known = {location: line for location, line in citations.lines.items() if period.holds(line.at)}
+        known = {line.location: line for line in cited.touching(*period)}
         events = list(self._lines_of_events(period))
         known.update((line.location, line) for line, _ in events)
         already_found = {line.location for line in found}

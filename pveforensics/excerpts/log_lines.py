@@ -100,10 +100,12 @@ class LogLines:
     def _read_blocks(self, indexes: tuple[int, ...]) -> SpanIndex[DatedLine]:
         """Return all lines of some blocks. In a quiet log, the same blocks hold many incidents."""
         # A cached method would be a reference cycle, which keeps all events in memory.
-        if indexes not in self._readings:
-            if len(self._readings) >= _CACHED_READINGS:
-                del self._readings[next(iter(self._readings))]
-            self._readings[indexes] = self._date_lines(_numbered_lines([self.log.blocks[index] for index in indexes]))
+        for known, lines in self._readings.items():
+            if set(indexes).issubset(known):
+                return lines
+        if len(self._readings) >= _CACHED_READINGS:
+            del self._readings[next(iter(self._readings))]
+        self._readings[indexes] = self._date_lines(_numbered_lines([self.log.blocks[index] for index in indexes]))
         return self._readings[indexes]
 
     def _lines_near(self, indexes: Sequence[int], period: ExcerptPeriod) -> Iterator[tuple[int, str]]:

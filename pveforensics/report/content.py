@@ -20,7 +20,7 @@ from pveforensics.report.completeness import may_hide_something
 from pveforensics.report.data_loss import describe_data_loss
 from pveforensics.report.guest_groups import MOST_UNGROUPED, GuestGroup, group_guests
 from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATED_CAUSE, STATUSES, label_of
-from pveforensics.report.phrases import as_sentence, time_us
+from pveforensics.report.phrases import as_sentence, known_times, time_us
 from pveforensics.report.prose import times_in
 from pveforensics.report.recovery import RecoveryTime, date_recovery, find_recovery
 from pveforensics.report.repairs import (
@@ -244,6 +244,13 @@ class ReportContent:
     def known_problems(self) -> list[str]:
         """Return the lines about the known problems that the headline does not name."""
         return list_known_problems(self.doc.summary.other_problems, self.doc.findings)
+
+    @functools.cached_property
+    def incidents_by_second(self) -> Mapping[int, Sequence[schema.IncidentSummary]]:
+        """The incidents by the second since the epoch in which they began."""
+        return group_by_key(
+            (us // SECOND, incident) for incident in self.summary.incidents for us in known_times(incident.start)
+        )
 
     @functools.cached_property
     def known_findings(self) -> set[str]:

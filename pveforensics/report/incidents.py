@@ -1,6 +1,6 @@
 """The incidents on the page with their findings: the leading one, and as many others in full as the size allows."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from itertools import zip_longest
 from typing import NamedTuple
 
@@ -109,17 +109,14 @@ def _causal_links(report: ReportContent, incident: schema.Incident) -> list[Caus
     return list({(each.cause.title, each.effect.title, each.why): each for each in links}.values())
 
 
-def at_option(incident: schema.IncidentSummary, incidents: Iterable[schema.IncidentSummary]) -> str:
-    """Return the value of `--at` that makes one of some incidents lead, or nothing if no time does."""
+def at_option(incident: schema.IncidentSummary, report: ReportContent) -> str:
+    """Return the value of `--at` that makes an incident lead, or nothing if no time does."""
     time = incident.start or incident.end
     us = time_us(time)
     if time is None or us is None or incident.category in (IncidentCategory.RISK, IncidentCategory.PLANNED):
         return ""
     # Of the incidents that began at the given time, `--at` chooses the one that matters most.
-    second = time.partition(".")[0]
-    rivals = [
-        other.start for other in incidents if other.rank < incident.rank and (other.start or "").startswith(second)
-    ]
+    rivals = [other.start for other in report.incidents_by_second.get(us // SECOND, ()) if other.rank < incident.rank]
     if rivals:
         return "" if time in rivals or us % SECOND == 0 else time
     # A full minute would stand for all of that minute, in which other incidents may have begun.
@@ -195,9 +192,7 @@ def _group_of_equal_incidents(
         position = places[each.incident]
         part = IncidentPart(report, each.incident, each.roles) if position < MOST_IN_FULL else None
         if position < MOST_LISTED:
-            listed.append(
-                OtherIncident(each, status_of_incident(each), part, at_option(each, report.summary.incidents))
-            )
+            listed.append(OtherIncident(each, status_of_incident(each), part, at_option(each, report)))
     is_one_title = len({each.title for each in members}) == 1
     return IncidentKind(
         title=members[0].title if is_one_title else members[0].kind_title,

@@ -250,7 +250,7 @@ class _Screen(TextScreen):
     def other_incidents(self) -> list[str]:
         lines = [self.wrap(line, BULLET) for line in overview_lines(self.report, _MOST_OUTAGES)]
         shown, _ = other_outages(self.report, _MOST_OUTAGES)
-        if shown and (value := at_option(shown[0].incidents[0], self.report.summary.incidents)):
+        if shown and (value := at_option(shown[0].incidents[0], self.report)):
             subject = "that outage" if len(shown) == 1 else "the first of these"
             lines.append(self.wrap(f"For a report on {subject}, add --at={value}"))
         return lines

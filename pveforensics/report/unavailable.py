@@ -280,12 +280,14 @@ def _fits_group(outage: schema.OutageRow, group: _Outages) -> bool:
 def _fits(outage: schema.OutageRow, first: schema.OutageRow) -> bool:
     edges = zip((outage.start, outage.end), (first.start, first.end), strict=True)
     are_close = all(abs((time_us(own) or 0) - (time_us(other) or 0)) <= MINUTE for own, other in edges)
+    if not are_close:
+        return False
     start_us, first_end_us = time_us(outage.start), time_us(first.end)
     # Short outages can be close and still follow each other. A common row would cover the time between them.
     is_later = start_us is not None and first_end_us is not None and start_us > first_end_us
     # A node runs its jobs in turn, so one fault fails them one after another.
     is_next_job = kind_of(outage) in _JOBS and outage.subject != first.subject
-    return are_close and _manner(outage) == _manner(first) and (first.planned or is_next_job or not is_later)
+    return _manner(outage) == _manner(first) and (first.planned or is_next_job or not is_later)
 
 
 def _with_same_nodes(outages: _Outages) -> Iterator[list[schema.OutageRow]]:

@@ -97,6 +97,7 @@ class Canvas:
         self.margin = min(widest, 190.0 if self.is_wide else 92.0) + 10
         self.start, self.end = span[0], max(span[1], span[0] + SECOND)
         self._axis = TimeAxis((self.start, self.end), tuple(breaks))
+        self._parts_to_scale = self._axis.to_scale
         self._break_width = (width - self.margin) * _BREAK_SHARE
         self._pixels_per_us = (width - self.margin - self._break_width * len(breaks)) / self._axis.to_scale_us
         self.height = 0.0
@@ -104,7 +105,7 @@ class Canvas:
 
     def x(self, us: int) -> float:
         """Return the position of a time, kept within the axis."""
-        to_scale = sum(_time_passed(part, us) for part in self._axis.to_scale)
+        to_scale = sum(_time_passed(part, us) for part in self._parts_to_scale)
         breaks = sum(_time_passed(wait, us) / (wait[1] - wait[0]) for wait in self._axis.breaks)
         return self.margin + to_scale * self._pixels_per_us + breaks * self._break_width
 
@@ -144,7 +145,7 @@ class Canvas:
         """Yield the grid lines. A label is left out if it would overlap the previous one or extend beyond the chart."""
         step = self._step()
         first_free_x = self.margin - 8
-        for us in (us for part in self._axis.to_scale for us in self._ticks(part, step)):
+        for us in (us for part in self._parts_to_scale for us in self._ticks(part, step)):
             x = self.x(us)
             local, utc = (_tick_label(clock, us, step) for clock in (self.clock, self.clock.utc))
             half_width = max(text_width(local, 11), text_width(utc, 11)) / 2
