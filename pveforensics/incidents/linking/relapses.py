@@ -72,20 +72,31 @@ def _occurrences_in(
     collected_us: int | None,
 ) -> Iterator[tuple[Hashable, _DatedMainFailure]]:
     main = _main_failures(group, reported)
-    ids = {failure.id for failure in main}
-    ancestors = reach_all(ids, causes_of) - ids
-    roots = [finding for finding in group if finding.id in ancestors and not causes_of.get(finding.id)]
-    stops = [root for root in roots if root.class_ == "planned_shutdown"]
-    if any(map(is_reboot, stops)):
+    roots = _roots_of(main, group, causes_of)
+    if any(root.class_ == "planned_shutdown" and is_reboot(root) for root in roots):
         return  # Each reboot is work of its own.
-    work = frozenset((stop.rule, stop.nodes) for stop in stops)
+    certain = frozenset((root.rule, root.nodes) for root in roots or main if _is_always_logged(root))
     cause = _establish_cause(main, [root for root in roots if is_failure(root) and root.class_ != "quorum_loss"])
     for failure in main:
-        key = way_of_failing(failure, reported), work
+        key = way_of_failing(failure, reported), certain
         if failure.start is not None:
             yield key, _DatedMainFailure(start_us(failure), _over_us(failure), failure.id, cause)
         elif failure.end is None and collected_us is not None and reported.depth_of(failure) is not None:
             yield key, _DatedMainFailure(collected_us, collected_us, failure.id, cause)
+
+
+def _roots_of(
+    main: Sequence[Finding], group: Sequence[Finding], causes_of: Mapping[str, Sequence[str]]
+) -> list[Finding]:
+    ids = {failure.id for failure in main}
+    ancestors = reach_all(ids, causes_of) - ids
+    return [finding for finding in group if finding.id in ancestors and not causes_of.get(finding.id)]
+
+
+def _is_always_logged(cause: Finding) -> bool:
+    """Return whether a cause is a stop or a probe of the recorder. A period without it then had another cause."""
+    is_probed = cause.class_ == "network_failure" and cause.rule.startswith("recorded-")
+    return is_probed or cause.class_ == "planned_shutdown"
 
 
 def _main_failures(group: Sequence[Finding], reported: ReportedOutages) -> list[Finding]:
