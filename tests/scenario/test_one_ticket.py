@@ -12,6 +12,7 @@ from shared_cases import shared_case
 from pveforensics.case.document import make_document
 from pveforensics.incidents.assess import assess_case, findings_of_outages
 from pveforensics.incidents.selection import find_incident_at
+from pveforensics.report.content import ReportContent
 from pveforensics.report.incidents import at_option
 from pveforensics.timebase import parse_moment
 
@@ -78,8 +79,8 @@ def known(case):
 def test_the_printed_time_selects_its_incident(archive):
     case = shared_case(archive)
     incidents = assess_case(case).incidents
-    stored = make_document(case).summary.incidents
-    values = {entry.incident: value for entry in stored if (value := at_option(entry, stored))}
+    report = ReportContent(make_document(case))
+    values = {entry.incident: value for entry in report.summary.incidents if (value := at_option(entry, report))}
     assert {key: find_incident_at(incidents, parse_moment(value)).id for key, value in values.items()} == {
         key: key for key in values
     }
@@ -184,6 +185,18 @@ def test_a_guest_that_stays_down_leads_for_a_week_if_it_had_worked(analyze, has_
     rows += task(end - 5 * HOUR, "qmstart", 100, NO_VOLUME) if is_tried_again else ()
     case = analyze(rows, end)
     assert (main_failure(case).guests == ("vm:100",), not known(case)) == (leads, leads)
+
+
+def test_failed_starts_with_the_same_pid_are_both_found(analyze):
+    rows = []
+    for second in (HOUR, 3 * HOUR):
+        upid = f"UPID:alpha:000004D2:{second * 100:08X}:{int(BEGIN.timestamp()) + second:08X}:qmstart:100:root@pam:"
+        rows += [
+            (second, f"pve-guests[1200]: <root@pam> starting task {upid}"),
+            (second + 1, f"pve-guests[1234]: {NO_VOLUME}"),
+        ]
+    tasks = [task for task in analyze(rows, 4 * HOUR).history.intervals if task.subject == "task:qmstart:100@alpha"]
+    assert [time_of_day(task.start) for task in tasks] == ["01:00:00", "03:00:00"]
 
 
 @pytest.mark.parametrize("hours", [23, 25, 70])

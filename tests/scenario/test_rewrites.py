@@ -28,6 +28,15 @@ def test_a_rewrite_changes_only_what_it_may(recording, names):
     assert find_changes(*unchanged(recording), names, SEED) == {}
 
 
+def test_a_failed_start_is_over_if_a_long_log_shows_only_a_later_stop():
+    assert find_changes(*unchanged("networking-disabled"), ("later",), SEED) == {}
+
+
+def test_a_finished_backup_does_not_explain_the_end_of_its_container():
+    _, facts = unchanged("installer-stops-containers")
+    assert facts["guests"] == ["ct:251", "ct:252"]
+
+
 def test_a_changed_fact_is_found():
     episode, facts = unchanged("nas-dies")
     assert find_changes(episode, facts | {"guests": ["vm:1"]}, ("restart",), SEED).keys() == {"guests"}

@@ -101,7 +101,10 @@ def explain_stop_of_container(view: TimelineIndex, down: Interval) -> Interval:
     if down.start is None or down.fields["planned"] or not down.guest.startswith("ct:"):
         return down
     for task in requests_between(view, down.guest, down.start.us - ORDER_HOLDS_US["stop"], down.start.us)[-1:]:
-        is_running = task.end is None or task.end.us + SECOND >= down.start.us
+        # A long log keeps the end of a guest's last backup, but not that of its task.
+        logged = _backup_events(view, down.guest, task.node).between(task.at.us, down.start.us)
+        end = task.end or next((at for at, event in logged if event.kind == "backup.guest_end"), None)
+        is_running = end is None or end.us + SECOND >= down.start.us
         if is_running and task.type in _STOPS_OF_CONTAINERS and down.fields["state"] == "ended":
             return _with_fields(down, planned="yes", request=_STOPS_OF_CONTAINERS[task.type], actor=task.actor)
     return down

@@ -308,17 +308,16 @@ def _time_of_hex(view: TimelineIndex, node: str, digits: str | None) -> Instant 
 def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Event]]:
     """Yield the start of each task without a logged end, together with the error that its worker process logged."""
     ended = {event.fields.get("upid") for event in view.events_of(node, "task.end")}
-    running = {
-        int(event.fields["pid"], 16): event
-        for event in view.events_of(node, "task.start")
-        if "upid" in event.fields and event.fields["upid"] not in ended
-    }
-    for event in view.events_of(node, *_REFUSALS, _MISSING_VOLUME) if running else ():
-        pid = pid_of_line(event.text)
-        begun = running.get(int(pid)) if pid else None
-        if begun and _has_ended_task(event, begun):
-            del running[int(begun.fields["pid"], 16)]
-            yield begun, event
+    starts = {event.fields["upid"]: event for event in view.events_of(node, "task.start") if "upid" in event.fields}
+    # The starts at boot get nearly the same PIDs after every reboot.
+    running = group_by_key((int(start.fields["pid"], 16), start) for upid, start in starts.items() if upid not in ended)
+    for error in view.events_of(node, *_REFUSALS, _MISSING_VOLUME) if running else ():
+        pid = pid_of_line(error.text)
+        candidates = running.get(int(pid), ()) if pid else ()
+        begun = next((start for start in reversed(candidates) if _has_ended_task(error, start)), None)
+        if begun and begun.fields["upid"] not in ended:
+            ended.add(begun.fields["upid"])
+            yield begun, error
 
 
 def _has_ended_task(error: Event, begun: Event) -> bool:

@@ -175,7 +175,7 @@ class SymptomFinder:
             return []
         requests = requests_between(self._view, record.guest, 0, FOREVER_US)
         times = [task.end or task.at for task in requests if task.type in _SETTLING_TASKS and task.has_succeeded]
-        times += (down.start for down in record.downtimes if down.start and down.fields["state"] == "stopped")
+        times += (down.start for down in record.downtimes if _is_stop_on_request(down) and down.start)
         ran_us = max((at.us for at in times), default=0)
         return [task for task in self._failed_starts[record.guest] if _failed_us(task) > ran_us]
 
@@ -230,6 +230,11 @@ def _is_replicating(view: TimelineIndex, pause: RunStatus) -> bool:
     """Return whether a replication, which freezes a container without locking it, began just before a pause."""
     runs = view.events_with(pause.node, "vmid", pause.guest.partition(":")[2], "replication.run_guest")
     return any(pause.at and abs(pause.at.us - began.us) <= MINUTE for began, _ in runs)
+
+
+def _is_stop_on_request(down: Interval) -> bool:
+    """Return whether a downtime began with a stop. The process of a container also ends when its start fails."""
+    return down.fields["state"] == "stopped" or down.fields.get("request") in ("stop", "node_shutdown")
 
 
 def _is_failed_start(task: Interval) -> bool:
