@@ -6,19 +6,14 @@ import lzma
 import sys
 from collections import deque
 from collections.abc import Callable, Generator, Iterator
+from importlib import import_module
 from typing import Any, TypeVar
 
-import lz4.frame
 from isal import igzip_lib
 from msgspec import Struct
 
 from pveforensics.bundle.limits import ExpansionMeter, Limits, size_words
 from pveforensics.bundle.stream import StreamFault, StreamReader
-
-if sys.version_info >= (3, 14):
-    from compression import zstd
-else:
-    from backports import zstd
 
 IsalError: Any = igzip_lib.IsalError  # Its type stub declares an instance instead of a class.
 
@@ -30,7 +25,13 @@ FEED = 1 << 16
 ZSTD_WINDOW = 128 << 20
 """The largest window that the zstd library accepts by default."""
 
-ERRORS = (IsalError, lzma.LZMAError, zstd.ZstdError, OSError, EOFError, RuntimeError, ValueError, MemoryError)
+_ERRORS = (IsalError, lzma.LZMAError, OSError, EOFError, RuntimeError, ValueError, MemoryError)
+_ZSTD_MODULE = "compression.zstd" if sys.version_info >= (3, 14) else "backports.zstd"
+"""Few bundles need zstd or lz4, so both are imported on demand."""
+
+
+def _decoder_errors() -> tuple[type[Exception], ...]:
+    return (*_ERRORS, import_module(_ZSTD_MODULE).ZstdError)
 
 
 def _unpack(decoder: Any, data: bytes, step: int) -> Iterator[bytes]:
@@ -71,9 +72,9 @@ class Codec(Struct, frozen=True):
 GZIP = Codec("gzip", (b"\x1f\x8b\x08",), lambda _: igzip_lib.IgzipDecompressor(igzip_lib.DECOMP_GZIP))
 XZ = Codec("xz", (b"\xfd7zXZ\x00",), lambda limits: lzma.LZMADecompressor(lzma.FORMAT_XZ, memlimit=limits.xz_memory))
 ZSTD_HEADS = (b"\x28\xb5\x2f\xfd", *(bytes([low]) + b"\x2a\x4d\x18" for low in range(0x50, 0x60)))
-ZSTD = Codec("zstd", ZSTD_HEADS, lambda _: zstd.ZstdDecompressor())
+ZSTD = Codec("zstd", ZSTD_HEADS, lambda _: import_module(_ZSTD_MODULE).ZstdDecompressor())
 BZIP2 = Codec("bzip2", tuple(b"BZh%d" % level for level in range(1, 10)), lambda _: bz2.BZ2Decompressor())
-LZ4 = Codec("lz4", (b"\x04\x22\x4d\x18",), lambda _: lz4.frame.LZ4FrameDecompressor())
+LZ4 = Codec("lz4", (b"\x04\x22\x4d\x18",), lambda _: import_module("lz4.frame").LZ4FrameDecompressor())
 CODECS = (GZIP, XZ, ZSTD, BZIP2, LZ4)
 _ALL_HEADS = tuple(head for codec in CODECS for head in codec.heads)
 
@@ -145,7 +146,7 @@ def _decompress_streams(
             try:
                 for piece in _unpack(decoder, data, limits.lost):
                     yield piece, source.position - start
-            except ERRORS as error:
+            except _decoder_errors() as error:
                 yield StreamFault(_describe_damage(error, codec, source.position - start, limits))
                 return
         source.unread(decoder.unused_data or b"")  # lz4 uses None instead of empty bytes.

@@ -227,6 +227,11 @@ def shared_index(signatures: tuple[Signature, ...]) -> SignatureIndex:
     return index
 
 
+def forget_indexes() -> None:
+    """Let go of the shared indexes, which keep the signatures of their packs alive."""
+    _recent_indexes.clear()
+
+
 def unmatched_text(match: re.Match[str]) -> str:
     """Return the parts of a message before and after a match."""
     return f"{match.string[: match.start()]} {match.string[match.end() :]}"

@@ -4,7 +4,7 @@ import functools
 from collections.abc import Sequence
 
 from pveforensics.rulepack.short_forms import add_short_forms
-from pveforensics.rulepack.signatures import Signature, SignatureIndex, shared_index
+from pveforensics.rulepack.signatures import Signature, SignatureIndex, forget_indexes, shared_index
 from pveforensics.sources.logs.scan import make_deferred_matcher
 from pveforensics.sources.logs.scan.hyperscan_matcher import forget_databases
 from pveforensics.sources.logs.scan.matcher import Matcher
@@ -20,6 +20,7 @@ def search_for_short_files(
 def forget_searches() -> None:
     """Let go of the matchers that are kept for further analyses."""
     _make_search.cache_clear()
+    forget_indexes()
     forget_databases()
 
 
