@@ -87,6 +87,7 @@ class ActionJudge:
         own = self._index.actions.on_resource(disruption.resource, first_us, last_us + lag_us)
         general = self._index.actions.on_resource(None, first_us, last_us + lag_us)
         others = (action for action in general if action.at.us <= last_us or action.verb is Verb.START)
+        observed_us = min(last_us, self._index.end.us) if self._index.end else last_us
         during = []
         for action in sorted(dict.fromkeys((*others, *own)), key=lambda action: action.at.us):
             # The action that brought the failure to light is no response to it.
@@ -98,7 +99,7 @@ class ActionJudge:
             ):
                 continue
             bearing = self._test.bearing_of(action, disruption)
-            is_in_sitting = min(action.at.us - first_us, last_us - action.at.us) <= _SAME_SITTING_US
+            is_in_sitting = min(action.at.us - first_us, observed_us - action.at.us) <= _SAME_SITTING_US
             if bearing >= Bearing.NEEDED or (bearing is Bearing.POSSIBLE and is_in_sitting):
                 during.append(JudgedAction(action, ActionResult.UNKNOWN, disruption, bearing))
         return during

@@ -17,7 +17,7 @@ from pveforensics.incidents.causes.root_cause import (
     find_later_fault,
     find_risks,
 )
-from pveforensics.incidents.causes.triggers import find_origin
+from pveforensics.incidents.causes.triggers import Trigger, find_origin
 from pveforensics.incidents.failures import (
     failure_time,
     is_failure,
@@ -46,7 +46,7 @@ from pveforensics.incidents.periods import find_relapses
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
-from pveforensics.incidents.response import find_response
+from pveforensics.incidents.response import IncidentResponse, find_response, without_trigger
 from pveforensics.incidents.status import status_of_incident
 from pveforensics.model import Case, Criticality, Ending, Finding, FindingRole, ImpactRow, IncidentCategory, Status
 from pveforensics.model.changes import ChangeRole
@@ -153,7 +153,7 @@ def assess_incident(
         milestones=list(find_milestones(index, view)),
         similar_tasks=find_similar_tasks(index, view, cause.finding),
         changes=origin.changes,
-        response=response,
+        response=_after_trigger(index, view, response, origin.trigger),
         trigger=origin.trigger,
         correction=origin.correction,
         common_part=find_common_part(view, cause, origin),
@@ -163,6 +163,15 @@ def assess_incident(
         relapses=find_relapses(index, view),
         long_standing=view.incident.long_standing,
     )
+
+
+def _after_trigger(
+    index: CaseIndex, view: IncidentView, response: IncidentResponse | None, trigger: Trigger | None
+) -> IncidentResponse | None:
+    """Return the response without the trigger, unless that was itself an attempt at a repair."""
+    if response is None or trigger is None or view.incident.during_repair:
+        return response
+    return without_trigger(index, response, trigger.action)
 
 
 def _categorize(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow], status: Status) -> IncidentCategory:

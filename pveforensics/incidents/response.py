@@ -152,6 +152,15 @@ def find_response(
     )
 
 
+def without_trigger(index: CaseIndex, response: IncidentResponse, trigger: Action) -> IncidentResponse:
+    """Return a response that does not begin with its trigger. A lesser failure can have given an earlier first sign."""
+    if not response.actions or response.actions[0].action != trigger or response.milestones.first_sign is None:
+        return response
+    actions = response.actions[1:]
+    milestones = _find_milestones(index.actions, response.milestones.first_sign, response.notification, actions)
+    return replace(response, actions=actions, milestones=milestones)
+
+
 def _without_lost_data(outages: Sequence[Outage], failures: Sequence[Finding]) -> list[Outage]:
     """Leave out the writes that a start on a replica lost. No later action fails because they stay lost."""
     losses = (failure for failure in failures if failure.impact.effect == "data_lost" and failure.jobs)
