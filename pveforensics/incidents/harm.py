@@ -114,17 +114,22 @@ def kind_of_harm(incident: AssessedIncident) -> LossKind:
     rows = outage_rows(incident.impact)
     if any(row.duration_s or row.ongoing for row in rows) or (rows and not has_failed_start):
         return LossKind.GUESTS
-    is_of_storage = view.head.class_ == "storage_failure"
-    is_harmless = incident.rating.level is ImpactLevel.NONE
-    has_stopped_node = view.depth is not None and view.depth <= Depth.SERVICE and not (is_of_storage or is_harmless)
-    is_serious = incident.is_outage or incident.rating.level is ImpactLevel.CRITICAL
-    if has_stopped_node or is_serious or has_failed_start:
+    if _has_cost_node_or_management(incident):
         return LossKind.NODE_OR_MANAGEMENT
     if any(map(_has_cost_a_copy, view.problems)):
         return LossKind.BACKUP_OR_REPLICA
     is_major = incident.rating.level is ImpactLevel.MAJOR
     has_stopped_something = is_major or view.depth is not None or any(map(_impairs_storage, incident.ongoing))
     return LossKind.OTHER if has_stopped_something else LossKind.NOTHING
+
+
+def _has_cost_node_or_management(incident: AssessedIncident) -> bool:
+    view, level = incident.view, incident.rating.level
+    if incident.is_outage or level is ImpactLevel.CRITICAL or any(map(is_failed_start, view.problems)):
+        return True
+    if view.head.class_ == "storage_failure" or level is ImpactLevel.NONE:
+        return False
+    return view.depth is not None and view.depth <= Depth.SERVICE
 
 
 def _has_cost_a_copy(failure: Finding) -> bool:

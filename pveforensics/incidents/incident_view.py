@@ -53,11 +53,11 @@ class IncidentView:
         self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
         self.during_repair = frozenset(incident.during_repair)
         self.own_problems = self._without_effects_of_reboots()
-        own = {problem.id for problem in self.own_problems}
-        self._depths = depths = {key: depth for key, depth in depths.items() if key in own}
-        brief_depths = {key: depth for key, depth in brief_depths.items() if key in own}
+        self._depths = depths = self._of_own_problems(depths)
         self.depth = min(depths.values(), default=None)
-        deepest = self._deepest(depths) if depths else self._without_shallow_outages(brief_depths)
+        deepest = (
+            self._deepest(depths) if depths else self._without_shallow_outages(self._of_own_problems(brief_depths))
+        )
         gravest = max(deepest, key=_precedence_as_head)
         self.head = self._explained_run(gravest) or self._first_failed_start(gravest) or self._first_cut(gravest)
         self.group = [each for each in self.own_problems if is_same_failure(self.head, each)]
@@ -126,6 +126,10 @@ class IncidentView:
         """The orderly stops of a node or its corosync that people tried as a repair."""
         attempts = (finding for finding in self.findings if finding.id in self.during_repair)
         return [attempt for attempt in attempts if attempt.class_ == "planned_shutdown"]
+
+    def _of_own_problems(self, depths: Mapping[str, Depth]) -> dict[str, Depth]:
+        own = {problem.id for problem in self.own_problems}
+        return {key: depth for key, depth in depths.items() if key in own}
 
     def _without_effects_of_reboots(self) -> list[Finding]:
         """Return the problems without what the reboots of the repair were bound to cause, which is never the subject."""
@@ -253,6 +257,10 @@ def is_planned_work(index: CaseIndex, view: IncidentView) -> bool:
         return False
     if any(problem.class_ == "quorum_loss" for problem in view.problems) and not _is_quorum_given_up(index, view):
         return False
+    return _are_all_side_effects(index, view, stops)
+
+
+def _are_all_side_effects(index: CaseIndex, view: IncidentView, stops: Mapping[str, Finding]) -> bool:
     explained = stops.keys() | {each.id for each in view.problems}
     for problem in view.problems:
         causes = set(view.causes_of.get(problem.id, ()))

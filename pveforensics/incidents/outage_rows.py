@@ -57,13 +57,7 @@ _PLANNED_SUBJECTS = {NodeState.SHUT_DOWN: "node", NodeState.CLUSTER_STOPPED: "qu
 
 def add_outages(case: Case, incidents: Sequence[AssessedIncident], index: CaseIndex) -> Case:
     """Return a case that has its downtimes with the rows of all outages."""
-    owners = {key: incident.id for incident in case.incidents for key in incident.findings}
-    for incident in incidents:
-        # Planned work that leads a report is an incident of its own.
-        owners |= {finding.id: incident.id for finding in incident.view.findings if finding.id not in owners}
-    earlier = (stop for each in incidents for stop in each.view.findings if each.view.is_earlier_shutdown(stop))
-    for shutdown in earlier:
-        owners.pop(shutdown.id, None)  # Only the boot after it has a part in its incident.
+    owners = _find_owners(case, incidents)
     work = [incident for incident in incidents if incident.is_routine_work]
     claimed = {(row.guest, row.start): incident.id for incident in work for row in incident.planned_downtimes}
     downtimes = tuple(
@@ -74,6 +68,18 @@ def add_outages(case: Case, incidents: Sequence[AssessedIncident], index: CaseIn
         replace(row, planned=True) if row.incident in planned else row for row in list_outages(index, downtimes, owners)
     )
     return replace(case, downtimes=downtimes, outages=tuple(rows))
+
+
+def _find_owners(case: Case, incidents: Sequence[AssessedIncident]) -> dict[str, str]:
+    """Return the ID of the incident to which the rows of each finding belong."""
+    owners = {key: incident.id for incident in case.incidents for key in incident.findings}
+    for incident in incidents:
+        # Planned work that leads a report is an incident of its own.
+        owners |= {finding.id: incident.id for finding in incident.view.findings if finding.id not in owners}
+    earlier = (stop for each in incidents for stop in each.view.findings if each.view.is_earlier_shutdown(stop))
+    for shutdown in earlier:
+        owners.pop(shutdown.id, None)  # Only the boot after it has a part in its incident.
+    return owners
 
 
 def list_outages(

@@ -34,10 +34,14 @@ class FailurePeriod(NamedTuple):
 
 def find_relapses(index: CaseIndex, view: IncidentView) -> list[FailurePeriod]:
     """Return all periods of the main failure in order of time, or nothing unless it came back."""
-    head = view.head
-    if not is_failure(head):
+    periods = _find_periods(index, view) if is_failure(view.head) else []
+    if len(periods) < 2:
         return []
-    reported = index.reported
+    return periods if view.incident.long_standing else list(_with_repairs(index, view, periods))
+
+
+def _find_periods(index: CaseIndex, view: IncidentView) -> list[FailurePeriod]:
+    head, reported = view.head, index.reported
     way = way_of_failing(head, reported)
     alike = (failure for failure in view.own_problems if way_of_failing(failure, reported) == way)
     failures = sorted(alike, key=time_order)
@@ -45,12 +49,8 @@ def find_relapses(index: CaseIndex, view: IncidentView) -> list[FailurePeriod]:
     main = [] if has_own_times else reported.main_outages_of([head]) or reported.of_finding(head)
     if main and main[0].capability in reported.named_by(head):
         outages = (outage for failure in failures for outage in reported.of_finding(failure))
-        periods = _periods_of_outages(outage for outage in outages if outage.capability == main[0].capability)
-    else:
-        periods = list(_periods_of_findings([failure for failure in failures if failure.rule == head.rule]))
-    if len(periods) < 2:
-        return []
-    return periods if view.incident.long_standing else list(_with_repairs(index, view, periods))
+        return _periods_of_outages(outage for outage in outages if outage.capability == main[0].capability)
+    return list(_periods_of_findings([failure for failure in failures if failure.rule == head.rule]))
 
 
 def _with_repairs(index: CaseIndex, view: IncidentView, periods: Sequence[FailurePeriod]) -> Iterator[FailurePeriod]:

@@ -41,19 +41,22 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
     tier = tiers[newest]
     rivals = [other for other in ordered if tiers[other] is tier and ages_us[other] - ages_us[newest] <= DAY]
     leader = find_last_stop(tiers) or _choose_leader(tier, rivals, harms)
-    ordered.sort(key=lambda incident: incident is not leader)
-    # Routine work is listed only if it leads, or if the user may be asking for it with `--at`.
-    has_time = bool(index.case.options.at)
-    listed = (
-        each for each in ordered if each is leader or not each.is_routine_work or (has_time and each.is_undone_stop)
-    )
-    ranks = {incident: rank for rank, incident in enumerate(listed, 1)}
+    ranks = _number_from(leader, ordered, has_time=bool(index.case.options.at))
     return [replace(each, tier=tiers[each], rank=ranks[each]) for each in incidents if each in ranks]
 
 
 def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
     """Return the one of these incidents that matters most."""
     return min(incidents, key=attrgetter("rank"), default=None)
+
+
+def _number_from(
+    leader: AssessedIncident, ordered: Sequence[AssessedIncident], *, has_time: bool
+) -> dict[AssessedIncident, int]:
+    """Return the ranks. Routine work has one only if it leads, or if the user may be asking for it with `--at`."""
+    others = (incident for incident in ordered if incident is not leader)
+    listed = (other for other in others if not other.is_routine_work or (has_time and other.is_undone_stop))
+    return {incident: rank for rank, incident in enumerate((leader, *listed), 1)}
 
 
 def _tier_of(index: CaseIndex, incident: AssessedIncident, harm: IncidentHarm, age_us: int) -> Tier:

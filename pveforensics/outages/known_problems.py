@@ -57,7 +57,10 @@ def find_known_problems(
         return []
     dated = [failure for failure in failures if failure.start and failure.start.meaning is not Meaning.OUTPUT]
     judge = _AgeJudge(dated, depth_of, history, end_us=logs[1])
-    candidates = (failure for failure in dated if not is_never_known(failure))
+    return _judge_by_subject(judge, [failure for failure in dated if not is_never_known(failure)])
+
+
+def _judge_by_subject(judge: "_AgeJudge", candidates: Sequence[Finding]) -> list[KnownFailures]:
     by_subject = group_by_key((subject, failure) for failure in candidates for subject in _subjects_of(failure))
     problems = []
     news: set[str] = set()

@@ -50,18 +50,23 @@ def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[Headlin
     return urgent
 
 
+def _has_more_urgent_harm(incident: AssessedIncident, failures: Sequence[Finding]) -> bool:
+    """Return whether guests are down that these failures do not explain, or data is at risk while they are over."""
+    still_down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down"}
+    if not still_down:
+        return failures[0] not in incident.ongoing and bool(find_threats_to_data(incident.ongoing))
+    not_recovered = {guest for failure in failures for guest in failure.guests if failure.class_ in HA_CLASSES}
+    return still_down.isdisjoint(not_recovered)
+
+
 def remark_on_graver_effect(logs: LogContext, incident: AssessedIncident) -> HeadlinePart | None:
     """Return what does more harm than the main failure, with its reason, unless another harm is more urgent."""
     failures = incident.graver_effects
     if not failures or doubt_about(failures[0]) or doubt_about(incident.view.head):
         return None
-    still_down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down"}
+    if _has_more_urgent_harm(incident, failures):
+        return None
     worst = failures[0]
-    if worst not in incident.ongoing and not still_down and find_threats_to_data(incident.ongoing):
-        return None
-    not_recovered = {guest for failure in failures for guest in failure.guests if failure.class_ in HA_CLASSES}
-    if still_down and still_down.isdisjoint(not_recovered):
-        return None
     reason = f" because {worst.headline.because}" if worst.headline.because else ""
     is_state = worst.course is not Course.EVENT and worst in incident.ongoing
     sentence = as_sentence(describe(failures, logs, is_state=is_state) + reason)

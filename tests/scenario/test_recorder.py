@@ -95,6 +95,13 @@ def test_two_hangs_stay_apart_although_the_errors_of_pvestatd_run_together(tmp_p
     assert all(map(is_near, (first.start, first.end, second.start, second.end), (START, END, again, over)))
 
 
+@pytest.mark.parametrize(("state", "count"), [("set-down", 1), ("no-carrier", 2)])
+def test_a_second_outage_is_a_relapse_only_with_the_same_recorded_cause(tmp_path, state, count):
+    again, over = END + timedelta(minutes=4), END + timedelta(minutes=6)
+    node = FAULTS["recorded-interface-down"](alpha()).lose(again, over).during(again, over, "nic", "eno1", state)
+    assert len(analyze_recording(bundle(tmp_path, node.lines(BOOT, LAST))).incidents) == count
+
+
 def test_an_outage_shortly_before_the_end_of_the_log_ends_when_the_share_responds(tmp_path):
     start, end = LAST - timedelta(minutes=4), LAST - timedelta(seconds=45)
     node = alpha().during(start, end, "storage", "nas", "hung")

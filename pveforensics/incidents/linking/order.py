@@ -36,8 +36,8 @@ def make_incident(
     # Only a finding without a cause can be the root.
     uncaused = (name for name in by_id if name not in causes)
     consequences_of = {name: [by_id[effect] for effect in reach(name, effects) - {name}] for name in uncaused}
-    before_repair = [name for name in consequences_of if name not in during_repair]
-    root = _choose_root_cause([by_id[name] for name in before_repair or consequences_of], consequences_of)
+    candidates = _before_repair([by_id[name] for name in consequences_of], during_repair)
+    root = _choose_root_cause(candidates, consequences_of)
     order = _causal_order(group, causes, root)
     places = {finding.id: index for index, finding in enumerate(order)}
     start, end = time_of_findings(group)
@@ -65,6 +65,11 @@ def _title(root: Finding, consequences: Sequence[Finding]) -> str:
 def _is_known_to_follow(root: Finding, effect: Finding) -> bool:
     """Return whether an effect is dated and does not precede its cause, as it does if the cause was logged late."""
     return effect.start is not None and start_us(effect) >= start_us(root)
+
+
+def _before_repair(findings: Sequence[Finding], during_repair: Sequence[str]) -> Sequence[Finding]:
+    """Return the findings that the repair did not cause, or all if it caused them all."""
+    return [finding for finding in findings if finding.id not in during_repair] or findings
 
 
 def _choose_root_cause(free: Sequence[Finding], consequences_of: Mapping[str, Sequence[Finding]]) -> Finding:
