@@ -101,10 +101,9 @@ def explain_stop_of_container(view: TimelineIndex, down: Interval) -> Interval:
     if down.start is None or down.fields["planned"] or not down.guest.startswith("ct:"):
         return down
     for task in requests_between(view, down.guest, down.start.us - ORDER_HOLDS_US["stop"], down.start.us)[-1:]:
-        # A long log keeps the end of a guest's last backup, but not that of its task.
-        logged = _backup_events(view, down.guest, task.node).between(task.at.us, down.start.us)
-        end = task.end or next((at for at, event in logged if event.kind == "backup.guest_end"), None)
-        is_running = end is None or end.us + SECOND >= down.start.us
+        if _is_finished_backup(view, task, down.start.plus(-1)):
+            continue
+        is_running = task.end is None or task.end.us + SECOND >= down.start.us
         if is_running and task.type in _STOPS_OF_CONTAINERS and down.fields["state"] == "ended":
             return _with_fields(down, planned="yes", request=_STOPS_OF_CONTAINERS[task.type], actor=task.actor)
     return down
@@ -112,6 +111,16 @@ def explain_stop_of_container(view: TimelineIndex, down: Interval) -> Interval:
 
 def _mark_reused_id(view: TimelineIndex, down: Interval) -> Interval:
     return _with_fields(down, id_reused="yes") if is_id_reused(view, down) else down
+
+
+def _is_finished_backup(view: TimelineIndex, task: GuestRequest, at: Instant) -> bool:
+    """Return whether a task is a backup that had succeeded. A long log may keep only the guest's own line on that."""
+    if task.type != "vzdump":
+        return False
+    if task.end is not None:
+        return task.has_succeeded and task.end < at
+    logged = _backup_events(view, task.guest, task.node).between(task.at.us, at.us)
+    return any(event.kind == "backup.guest_end" for _, event in logged)
 
 
 def _with_fields(down: Interval, **fields: str) -> Interval:
@@ -189,8 +198,7 @@ def _may_have_task(view: TimelineIndex, guest: str, node: str, at: Instant) -> b
     for request in reversed(requests_between(view, guest, at.us - DAY, at.us - 1)):
         if request.has_started_guest:
             return False  # Earlier tasks were about another process.
-        is_finished_backup = request.type == "vzdump" and request.has_succeeded and (request.end or at) < at
-        if is_finished_backup or (request.type in STARTING_TASKS and not request.status):
+        if _is_finished_backup(view, request, at) or (request.type in STARTING_TASKS and not request.status):
             continue
         end_us = request.end.us if request.end else request.at.us + ORDER_HOLDS_US["stop"]
         if end_us + SAME_END_US >= at.us:
