@@ -13,7 +13,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.model.outages import Aspect
+from pveforensics.model.outages import LONGEST_RETRY_US, Aspect
 from pveforensics.model.response import ActionResult
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
 
@@ -158,6 +158,9 @@ class ActionJudge:
         else:
             reach_us = _LONGEST_REACTION_US if is_continual else _SAME_SITTING_US
             last_us = min(disruption.end_us, disruption.last_failure_us + reach_us)
+        if disruption.aspect is Aspect.JOB and disruption.end:
+            # A replication that still failed would have logged its next retry.
+            return min(last_us, disruption.last_failure_us + 2 * LONGEST_RETRY_US)
         return min(last_us, self._next_boot_us(disruption)) if disruption.aspect is Aspect.STORAGE else last_us
 
     def _next_boot_us(self, disruption: Disruption) -> int:

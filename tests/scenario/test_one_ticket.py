@@ -1,5 +1,6 @@
 """One incident lasts from the first sign to the last recovery, and the known problems stay outside of it."""
 
+import json
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
@@ -8,6 +9,7 @@ from case_facts import leading_impact, leading_incident, leading_rows, main_fail
 from invariants import find_contradictions
 from pve import case_on_disk
 from shared_cases import shared_case
+from text_episodes import KERNEL_START
 
 from pveforensics.case.document import make_document
 from pveforensics.incidents.assess import assess_case, findings_of_outages
@@ -35,12 +37,13 @@ def recorded(name):
 def analyze(tmp_path):
     """Return a function that analyzes rows of seconds and text, among ordinary lines up to the second `end`."""
 
-    def analyze(rows, end, vmids=(100,)):
+    def analyze(rows, end, vmids=(100,), more_files=None):
         routine = ((second, "CRON[21]: (root) CMD (true)") for second in range(0, end + 1, 300))
         in_order = sorted((*routine, *rows), key=lambda row: row[0])
         log = "".join(f"{(BEGIN + timedelta(seconds=second)).isoformat()} alpha {text}\n" for second, text in in_order)
         files = {f"alpha/etc/pve/nodes/alpha/qemu-server/{vmid}.conf": "onboot: 1\n" for vmid in vmids}
         files["alpha/etc/pve/nodes/alpha/qemu-server/100.conf"] += "scsi0: nas:100/vm-100-disk-0.qcow2\n"
+        files |= more_files or {}
         case = case_on_disk(tmp_path, {"alpha/var/log/syslog": log, "alpha/etc/pve/storage.cfg": STORAGES, **files})
         assert find_contradictions(case) == []
         return case
@@ -197,6 +200,26 @@ def test_failed_starts_with_the_same_pid_are_both_found(analyze):
         ]
     tasks = [task for task in analyze(rows, 4 * HOUR).history.intervals if task.subject == "task:qmstart:100@alpha"]
     assert [time_of_day(task.start) for task in tasks] == ["01:00:00", "03:00:00"]
+
+
+@pytest.mark.parametrize(("delay_s", "steps"), [(120, 1), (10 * HOUR, 0)])
+def test_work_long_after_the_last_retry_is_no_repair_of_a_replication(analyze, delay_s, steps):
+    error = (
+        "pvescheduler[700]: 100-0: got unexpected replication job error - command 'zfs snapshot' failed: got timeout"
+    )
+    reboot = ("systemd-logind[107]: System is rebooting.", "systemd-journald[58]: Journal stopped", KERNEL_START)
+    rows = [(HOUR, error), *((HOUR + delay_s + 20 * number, text) for number, text in enumerate(reboot, 1))]
+    synced_s = int(BEGIN.timestamp()) + DAY - 600
+    state = {
+        "100": {"local/beta": {"last_sync": synced_s, "last_try": synced_s, "fail_count": 0, "last_node": "alpha"}}
+    }
+    files = {
+        "alpha/etc/pve/replication.cfg": "local: 100-0\n\ttarget beta\n\tsource alpha\n",
+        "alpha/var/lib/pve-manager/pve-replication-state.json": json.dumps(state),
+    }
+    incidents = analyze(rows, DAY, more_files=files).summary.incidents
+    (failure,) = (incident for incident in incidents if incident.kind == "job-failed")
+    assert (failure.status, len(failure.response)) == ("recovered", steps)
 
 
 @pytest.mark.parametrize("hours", [23, 25, 70])
