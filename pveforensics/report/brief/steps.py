@@ -12,7 +12,7 @@ from pveforensics.report.brief.privacy import split_sentences
 from pveforensics.report.drawing.action_marks import style_of
 from pveforensics.report.phrases import capitalize, time_us
 from pveforensics.report.response import is_credited
-from pveforensics.timebase import SECOND
+from pveforensics.timebase import MINUTE, SECOND
 
 _MOST_STEPS = 8
 _MOST_ATTEMPTS = 5
@@ -43,10 +43,15 @@ def _deciding_steps(response: Sequence[schema.ResponseStep], recovered_us: int |
     """Return the steps up to the recovery, without automatic retries and the routine that follows from another step."""
     steps = [step for step in response if is_credited(step) or not step.automatic]
     if recovered_us is not None:
-        steps = [step for step in steps if (time_us(step.at) or 0) <= recovered_us + SECOND]
+        steps = [step for step in steps if not _is_later(step, recovered_us)]
     if all(step.routine for step in filter(is_credited, steps)):
         return steps
     return [step for step in steps if not step.routine or step is steps[-1]]
+
+
+def _is_later(step: schema.ResponseStep, recovered_us: int) -> bool:
+    """Return whether a step followed the recovery. Returns within a minute are one step, with the time of the last."""
+    return (time_us(step.at) or 0) > recovered_us + (MINUTE if step.automatic else SECOND)
 
 
 def _share_lines(steps: Sequence[schema.ResponseStep]) -> Iterator[list[schema.ResponseStep]]:

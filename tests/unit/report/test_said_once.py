@@ -127,6 +127,11 @@ def test_a_known_problem_is_not_presented_as_the_outage_of_a_quiet_night(fenced)
     assert (brief.headline, brief.status, brief.rows, brief.story) == ([summary.headline], "no_failure", [], [])
 
 
+def test_a_return_that_the_last_node_noticed_seconds_after_the_recovery_is_still_the_repair():
+    comeback = schema.ResponseStep(at="2026-03-14T02:20:05.000Z", result="ended", automatic=True)
+    assert [step.at for step in select_steps([comeback], time_us(at("02:20")))] == [comeback.at]
+
+
 def test_one_new_word_keeps_a_sentence():
     texts = ["At 2026-03-14 02:00:00 UTC, NIC eno1 lost its link.", "NIC eno2 lost its link."]
     assert RepeatFilter("oak was reset because NIC eno1 lost its link.").add_new(texts) == texts[1:]
