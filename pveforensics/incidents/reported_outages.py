@@ -18,6 +18,7 @@ from pveforensics.incidents.failures import (
     runs_twice,
 )
 from pveforensics.model import Course, Criticality, Finding, History
+from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Aspect, Capability, Depth, Effect, Outage, Outages
 from pveforensics.outages.depths import depth_of, has_stopped_something
 from pveforensics.outages.groups import OutageGroup, find_main_outage, group_outages
@@ -140,7 +141,13 @@ class ReportedOutages:
         if start is None or end is None or end.us - start.us < MINUTE or not is_failure(failure):
             return []
         near = (outage for outage in self._by_start.around(start, _TOGETHER_US) if outage.node in failure.nodes)
-        return [outage for outage in near if abs(outage.until_us - end.us) <= _TOGETHER_US]
+        together = (outage for outage in near if abs(outage.until_us - end.us) <= _TOGETHER_US)
+        return [outage for outage in together if not _is_of_other_guest(outage, failure)]
+
+
+def _is_of_other_guest(outage: Outage, failure: Finding) -> bool:
+    resource = outage.resource
+    return failure.is_about("guest") and resource.kind is ResourceKind.GUEST and resource.name != failure.subject_name
 
 
 def find_stated_outages(failure: Finding, outages: Outages) -> list[Outage]:

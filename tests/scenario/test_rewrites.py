@@ -28,8 +28,13 @@ def test_a_rewrite_changes_only_what_it_may(recording, names):
     assert find_changes(*unchanged(recording), names, SEED) == {}
 
 
-def test_a_failed_start_is_over_if_a_long_log_shows_only_a_later_stop():
-    assert find_changes(*unchanged("networking-disabled"), ("later",), SEED) == {}
+@pytest.mark.parametrize(
+    "recording",
+    ["networking-disabled", "installer-stops-containers"],
+    ids=["only a later stop shows that a guest ran", "the backups of another guest fail for just as long"],
+)
+def test_a_late_collection_changes_nothing(recording):
+    assert find_changes(*unchanged(recording), ("later",), SEED) == {}
 
 
 def test_a_finished_backup_does_not_explain_the_end_of_its_container():
