@@ -46,7 +46,7 @@ def _date_problem(logs: LogContext, incident: AssessedIncident, start: Instant) 
     starts = [period.start for period in incident.relapses] or _starts_of_events(group)
     days = len({local_time(moment, logs.clock).date() for moment in starts})
     if days > 1:
-        return f"{describe(group, logs)} on {days} days since {date}"
+        return f"{describe(group, logs)} on {days} different days, starting on {date}"
     if lasting := write_clause(group, "perfect", logs):
         return f"{lasting} {since}"
     return f"{describe(group, logs)}, without a recovery {since}"

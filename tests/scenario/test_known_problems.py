@@ -58,7 +58,7 @@ def screen_of(case):
 def test_without_news_the_headline_says_so_and_counts_the_failed_nights():
     screen = screen_of(analyze(*failed_backups(range(10))))
     assert screen.startswith("Nothing new has failed.")
-    assert "on 10 days since 4 Mar" in screen
+    assert "on 10 different days, starting on 4 Mar" in " ".join(screen.split())
     assert "No new failure as of" in screen
 
 

@@ -141,6 +141,12 @@ def test_guests_that_lose_their_ports_during_the_repair_have_one_outage():
     assert (main_failure(case).rule, time_of_day(row.start), row.ongoing) == ("bridge-without-port", "20:58:10", True)
 
 
+def test_a_guest_is_reachable_again_when_its_second_instance_starts():
+    rows = leading_rows(shared_case(FIXTURES / "overnight/guests-run-twice.tar.xz"))
+    ends = {row.subject: time_of_day(row.end) for row in rows if row.effect == "unreachable"}
+    assert (ends["ct:160"], ends["vm:150"]) == ("23:08:11", "23:09:46")
+
+
 def test_a_flapping_storage_and_its_guest_have_their_true_periods(analyze):
     flaps = (row for number in range(18) for row in stalled(HOUR + 1200 * number, 300))
     case = analyze([*task(60, "qmstart", 100), *flaps], 8 * HOUR)

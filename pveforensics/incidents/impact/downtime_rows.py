@@ -9,6 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import runs_twice
 from pveforensics.incidents.impact.downtime import row_of_outages
 from pveforensics.incidents.impact.exposed_guests import NodeOutage, find_node_outages
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
@@ -57,7 +58,18 @@ def _with_hidden_outage(index: CaseIndex, row: ImpactRow) -> Iterator[ImpactRow]
     yield from [complete_row(index, replace(period, duration_s=None)) for period in periods] or [row]
     failures = index.failures_in(row.incident, row.guest) if row.effect == "data_lost" else ()
     if others := [failure for failure in failures if failure.impact.effect in _UNAVAILABLE]:
-        yield complete_row(index, row_of_findings(index, row.incident, row.guest, others))
+        hidden = row_of_findings(index, row.incident, row.guest, others)
+        yield complete_row(index, _until_takeover(hidden, failures))
+
+
+def _until_takeover(row: ImpactRow, failures: Sequence[Finding]) -> ImpactRow:
+    """Return the row of a guest that was cut off with its node, up to the start of its second instance elsewhere."""
+    starts = (failure.start for failure in failures if runs_twice(failure) and failure.subject_name == row.guest)
+    takeover = min(filter(None, starts), default=None)
+    if row.effect != "unreachable" or row.start is None or takeover is None:
+        return row
+    is_within = row.start.us < takeover.us < (row.end.us if row.end else FOREVER_US)
+    return replace(row, end=takeover, end_bound="exact", ongoing=False) if is_within else row
 
 
 def row_of_outage(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
