@@ -39,7 +39,9 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
     ordered = sorted(incidents, key=first_to_last, reverse=True)
     newest = ordered[0]
     tier = tiers[newest]
-    rivals = [other for other in ordered if tiers[other] is tier and ages_us[other] - ages_us[newest] <= DAY]
+    # The day before the newest harm can reach beyond the last week.
+    rival_tiers = (tier, Tier.OTHER_FAILURE) if tier is Tier.RECENT_HARM else (tier,)
+    rivals = [other for other in ordered if tiers[other] in rival_tiers and ages_us[other] - ages_us[newest] <= DAY]
     leader = find_last_stop(tiers) or _choose_leader(tier, rivals, harms)
     ranks = _number_from(leader, ordered, has_time=bool(index.case.options.at))
     return [replace(each, tier=tiers[each], rank=ranks[each]) for each in incidents if each in ranks]

@@ -118,7 +118,10 @@ def _fold(
         if not current or current[-1].at != failure.at or failure.source is SeenIn.STATE:
             current.append(failure)
         latest = replace(
-            latest, until_us=max(latest.last_us, failure.last_us), is_open=latest.is_open or failure.is_open
+            latest,
+            until_us=max(latest.last_us, failure.last_us),
+            is_open=latest.is_open or failure.is_open,
+            node=failure.node or latest.node,
         )
     yield _outage_of(current, known.worked_after(latest, ANY_SIGN), known)
 
@@ -130,7 +133,8 @@ def _has_fallen_silent(latest: Observation, failure: Observation, reboots: SpanI
     first_us, last_us = latest.last_us, failure.at.us
     if latest.is_open or last_us - first_us <= longest_us:
         return False
-    own = (boot for boot in reboots.touching(first_us, last_us) if boot.node == (failure.node or capability.node))
+    node = latest.node or failure.node or capability.node
+    own = (boot for boot in reboots.touching(first_us, last_us) if boot.node == node)
     # What began to fail only as its node went down may well have worked after the boot.
     interrupting = (boot for boot in own if boot.end and boot.end.us - latest.at.us > MINUTE)
     spans = filter(None, map(_unwatched_span, interrupting))

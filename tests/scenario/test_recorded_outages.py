@@ -35,7 +35,7 @@ def findings_at(case, minute):
         ("04:35", "self-fence", {104, 105, 106}, "04:34:37"),
         ("04:39", "not-recovered-while-disarmed", {100, 103, 200, 201}, "04:40:00"),
         ("04:48", "running-on-two-nodes", set(), "04:47:3"),
-        ("04:52", "started-without-its-disk", {101, 102, 106, 200, 202}, "04:52:44"),
+        ("04:52", "started-without-its-disk", {101, 102, 106, 202}, "04:52:44"),
     ],
 )
 def test_each_outage_has_its_own_findings_guests_and_first_error(case, minute, rule, vmids, first_error):
