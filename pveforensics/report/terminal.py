@@ -42,6 +42,7 @@ class _AnswerExtent(NamedTuple):
     has_other_incidents: bool = False
     has_follow_up: bool = False
     has_background: bool = False
+    has_prevention: bool = True
     has_fallbacks: bool = True
     has_notes: bool = True
     """The open questions and key facts below the story."""
@@ -53,6 +54,7 @@ _ANSWER_EXTENTS = (
     _AnswerExtent(has_other_incidents=True, has_follow_up=True),
     _AnswerExtent(has_other_incidents=True),
     _AnswerExtent(),
+    _AnswerExtent(has_prevention=False),
 )
 _BRIEF_EXTENTS = (
     _AnswerExtent(has_fallbacks=False),
@@ -99,7 +101,7 @@ def terminal_answer(
     screen = _Screen(report, width, colour=colour, wraps_logs=True)
     extent = _first_that_fits(screen, _ANSWER_EXTENTS, followed_by)
     plan = report.first_repairs.whole
-    if extent == _AnswerExtent() and plan and not any(repair.protects_data for repair in plan):
+    if extent == _ANSWER_EXTENTS[-1] and plan and not any(repair.protects_data for repair in plan):
         # A narrow terminal gets more lines, not less content.
         wide = _Screen(report, WIDEST_PROSE, colour=False, wraps_logs=True)
         extent = _first_that_fits(wide, (extent, *_BRIEF_EXTENTS), followed_by)
@@ -270,6 +272,8 @@ class _Screen(TextScreen):
     def _urgent_groups(self, extent: _AnswerExtent) -> list[ActionGroup]:
         """Return the steps for now and all cautions. If there is nothing to repair, the follow-up is the answer."""
         groups = self.report.what_to_do
+        if not extent.has_prevention:
+            groups = [group for group in groups if group.purpose != Purpose.PREVENT or group.cautions]
         has_urgent_work = self.report.first_repairs.whole or any(
             group.steps for group in groups if group.purpose == Purpose.NOW
         )
