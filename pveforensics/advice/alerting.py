@@ -24,6 +24,6 @@ def advise_on_alerts(lead: AssessedIncident | None) -> list[AdvisedStep]:
     delay_s = noticed.seconds_since(milestones.first_sign)
     if delay_s < LONG_OUTAGE_S:
         return []
-    reason = "the first logged action came after" if milestones.first_action else "no action is logged for"
+    reason = "the first logged repair attempt came after" if milestones.first_action else "no repair is logged for"
     text = f"{_ADD_TARGET if has_no_target else _MONITOR}, because {reason} {duration_words(delay_s)}"
     return [AdvisedStep(Remedy(text, "later", goal=ALERTS), "later", (lead.view.head.id,))]

@@ -199,8 +199,8 @@ class Brief:
 
     @property
     def leads(self) -> list[str]:
-        """What preceded a failure whose cause is unknown."""
-        if self._is_old_news:
+        """What preceded a failure whose cause is unknown. Anything that points to its origin is worth more."""
+        if self._is_old_news or self._incident.cause.origin:
             return []
         own = (lead.text for lead in self._incident.leads if self._concerns_reader(lead.text, lead.evidence))
         return self._texts(own)
