@@ -102,6 +102,15 @@ def test_a_second_outage_is_a_relapse_only_with_the_same_recorded_cause(tmp_path
     assert len(analyze_recording(bundle(tmp_path, node.lines(BOOT, LAST))).incidents) == count
 
 
+def test_an_edit_that_only_its_reversal_points_to_stays_a_lead(tmp_path):
+    edit = "pveforensics-recorder[812]: recorder/1 file /etc/pve/storage.cfg is edited (section=nas option=export {})"
+    edited = START - timedelta(seconds=20)
+    edits = logged(edited, edit.format("old=/pve new=/old")) + logged(END, edit.format("old=/old new=/pve"))
+    incident = leading_incident(analyze_recording(bundle(tmp_path, hung_share(alpha()).lines(BOOT, LAST) + edits)))
+    assert [step.result for step in incident.response] == ["ended"]
+    assert [lead.at.as_datetime() for lead in incident.leads] == [edited]
+
+
 def test_an_outage_shortly_before_the_end_of_the_log_ends_when_the_share_responds(tmp_path):
     start, end = LAST - timedelta(minutes=4), LAST - timedelta(seconds=45)
     node = alpha().during(start, end, "storage", "nas", "hung")

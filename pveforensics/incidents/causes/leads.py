@@ -74,6 +74,14 @@ def has_open_cause(incident: AssessedIncident) -> bool:
     return bool(root.causes) and all(cause.confidence < LIKELY for cause in claimed_causes(root))
 
 
+def _unproven_trigger(incident: AssessedIncident) -> list[Occurrence]:
+    """Return an edit that only its reversal points to. No error confirms it, so the basis of the cause stays unknown."""
+    trigger = incident.trigger
+    if trigger is None or trigger.is_certain or incident.correction is None:
+        return []
+    return [trigger.action] if incident.cause.basis is CauseBasis.UNKNOWN else []
+
+
 class LeadFinder:
     """Searches the actions and error messages of one case."""
 
@@ -90,7 +98,7 @@ class LeadFinder:
         """Return the best leads. Actions and messages take turns, so that many of one kind cannot hide the other."""
         onset = self._find_onset(incident) if has_open_cause(incident) else None
         if onset is None:
-            return []
+            return _unproven_trigger(incident)
         actions = self._actions_before(onset, incident)
         in_turns = chain.from_iterable(zip_longest(actions, self._messages_before(onset, incident)))
         leads: list[Occurrence] = [lead for lead in in_turns if lead is not None]
