@@ -43,6 +43,8 @@ class JudgedAction(Struct, frozen=True):
     result: ActionResult
     disruption: Disruption
     bearing: Bearing = Bearing.DIRECT
+    is_harmful: bool = False
+    """Whether it caused a worse failure than the one that it was meant to repair."""
 
     @property
     def is_by_person(self) -> bool:

@@ -46,7 +46,7 @@ from pveforensics.incidents.periods import find_relapses
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
-from pveforensics.incidents.response import IncidentResponse, find_response, without_trigger
+from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
 from pveforensics.incidents.status import status_of_incident
 from pveforensics.model import Case, Criticality, Ending, Finding, FindingRole, ImpactRow, IncidentCategory, Status
 from pveforensics.model.changes import ChangeRole
@@ -169,9 +169,11 @@ def _after_trigger(
     index: CaseIndex, view: IncidentView, response: IncidentResponse | None, trigger: Trigger | None
 ) -> IncidentResponse | None:
     """Return the response without the trigger, unless that was itself an attempt at a repair."""
-    if response is None or trigger is None or view.incident.during_repair:
+    if response is None or trigger is None:
         return response
-    return without_trigger(index, response, trigger.action)
+    if view.failures_under_repair and trigger.is_certain:
+        return with_harmful_step(response, trigger.action)
+    return response if view.incident.during_repair else without_trigger(index, response, trigger.action)
 
 
 def _categorize(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow], status: Status) -> IncidentCategory:

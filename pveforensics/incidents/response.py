@@ -161,6 +161,13 @@ def without_trigger(index: CaseIndex, response: IncidentResponse, trigger: Actio
     return replace(response, actions=actions, milestones=milestones)
 
 
+def with_harmful_step(response: IncidentResponse, trigger: Action) -> IncidentResponse:
+    """Return a response in which the attempt that set off the main failure is marked."""
+    return replace(
+        response, actions=[replace(judged, is_harmful=judged.action == trigger) for judged in response.actions]
+    )
+
+
 def _without_lost_data(outages: Sequence[Outage], failures: Sequence[Finding]) -> list[Outage]:
     """Leave out the writes that a start on a replica lost. No later action fails because they stay lost."""
     losses = (failure for failure in failures if failure.impact.effect == "data_lost" and failure.jobs)

@@ -157,12 +157,13 @@ class _Screen(TextScreen):
         story = self.story(
             has_background=extent.has_background, has_notes=extent.has_notes, has_events=extent.has_story
         )
+        shows_guests = extent.has_story or any(row.effect != "unknown" for row in report.lead_impact)
         later = () if report.first_repairs.whole else map(self.wrap, describe_later_warning(report))
         return _join_blocks(
             *self.opening(has_status_label=False),
             "\n".join(story),
             "\n".join(map(self.wrap, report.notes)),
-            "\n".join(self.guest_groups(most_named=3)),
+            "\n".join(self.guest_groups(most_named=3) if shows_guests else ()),
             self.response(self._most_steps(extent)),
             "\n".join(self.other_incidents() if extent.has_other_incidents else later),
             _section("WHAT TO DO", self.urgent_actions(extent)),

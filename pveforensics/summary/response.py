@@ -146,8 +146,12 @@ def _write_step(group: _Group) -> ResponseStep:
         automatic=first.is_automatic,
         routine=_is_routine(first),
         short=_shorten_step(group),
-        attempt=name_attempt(actions) if group[0].result is ActionResult.NO_EFFECT else "",
+        attempt=name_attempt(actions) if group[0].result is ActionResult.NO_EFFECT and not _is_harmful(group) else "",
     )
+
+
+def _is_harmful(group: _Group) -> bool:
+    return any(judged.is_harmful for judged in group)
 
 
 def _is_routine(action: Action) -> bool:
@@ -178,6 +182,8 @@ def _what_followed(group: _Group) -> str:
     first = group[0]
     if first.action.has_succeeded is False:
         return "It failed." if len(group) == 1 else "All attempts failed."
+    if _is_harmful(group):
+        return "This made the outage worse."
     if first.result is ActionResult.NO_EFFECT:
         return "The failure persisted."
     if first.result is ActionResult.UNKNOWN:

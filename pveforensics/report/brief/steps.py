@@ -58,12 +58,17 @@ def _share_lines(steps: Sequence[schema.ResponseStep]) -> Iterator[list[schema.R
     """Yield the steps of each line in order of time. Only a part of the repair separates futile attempts."""
     for _, run in groupby(steps, key=is_credited):
         members = list(run)
-        attempts = [step for step in members if step.result == ActionResult.NO_EFFECT]
+        attempts = list(filter(_is_merely_futile, members))
         for step in members:
             if step not in attempts:
                 yield [step]
             elif step is attempts[0]:
                 yield attempts
+
+
+def _is_merely_futile(step: schema.ResponseStep) -> bool:
+    """Return whether a step did neither good nor harm. A harmful one has no `attempt`, nor has any in an old report."""
+    return step.result == ActionResult.NO_EFFECT and bool(step.attempt or not step.short)
 
 
 def _dispensability(step: schema.ResponseStep) -> tuple[bool, bool]:
