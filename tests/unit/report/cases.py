@@ -480,8 +480,8 @@ PAYLOADS = (
 )
 
 
-def hostile(payload: str = "".join(PAYLOADS[:9])) -> Case:
-    """The fenced case with a payload in every text that a bundle can bring."""
+def hostile(payload: str = "".join(PAYLOADS[:9]), *, leads: bool = True) -> Case:
+    """The fenced case with a payload in every text that a bundle can bring. A stopped guest makes the payload lead."""
     base = fenced()
     bad = Evidence(payload, 1, payload, payload, payload, t(600), (0, 3), (payload,), (payload,))
     finding = Finding(
@@ -506,6 +506,7 @@ def hostile(payload: str = "".join(PAYLOADS[:9])) -> Case:
         payload,
         (payload, "javascript:window.hit=1", "https://example.org/" + payload),
     )
+    guests = (GuestImpact(payload, payload),) if leads else ()
     subjects = ("node", "link", "ha", "guest", "storage", "service", "moon")
     return case(
         (
@@ -521,7 +522,7 @@ def hostile(payload: str = "".join(PAYLOADS[:9])) -> Case:
         ),
         bundles=(BundleInfo(payload, 1, payload),),
         findings=(finding, *base.findings),
-        incidents=(Incident(payload, finding.id, (finding.id,), (), t(600), t(700), (GuestImpact(payload, payload),)),),
+        incidents=(Incident(payload, finding.id, (finding.id,), (), t(600), t(700), guests),),
         intervals=tuple(
             Interval(f"{kind}:{payload}", payload, t(600), t(650), {payload: payload, "votes": payload}, (bad,))
             for kind in subjects
@@ -539,4 +540,11 @@ def hostile(payload: str = "".join(PAYLOADS[:9])) -> Case:
     )
 
 
-ALL = {"fenced": fenced, "planned": planned, "nothing": nothing, "empty": empty, "many": many, "hostile": hostile}
+ALL = {
+    "fenced": fenced,
+    "planned": planned,
+    "nothing": nothing,
+    "empty": empty,
+    "many": many,
+    "hostile": lambda: hostile(leads=False),
+}

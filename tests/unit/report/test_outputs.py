@@ -25,8 +25,7 @@ def test_the_ticket_summary_stays_below_its_limit(name):
     assert text.endswith("\n")
 
 
-# Each format has its own escapes for the control characters in a hostile headline.
-@pytest.mark.parametrize("name", [name for name in EVERY if name != "hostile"])
+@pytest.mark.parametrize("name", EVERY)
 @pytest.mark.slow
 def test_the_first_sentence_is_the_same_everywhere_and_short(name):
     whole = document.case_document(EVERY[name]())

@@ -134,9 +134,11 @@ def test_a_rarely_started_service_may_have_recovered_but_an_agent_polled_every_m
     assert kinds(*visits, *returns) == [("service.started", "00:00:30"), ("service.started", "01:06:40")]
 
 
-def test_proximity_alone_does_not_make_a_backup_relevant():
+def test_the_start_of_a_backup_is_relevant_if_it_did_not_finish_and_not_by_proximity():
     backups = [line(second, "vzdump[7]", "INFO: Starting Backup of VM 100 (qemu)") for second in (4990, 6000)]
-    assert kinds(*backups, line(5000, "corosync[1]", "link: host: 2 is down")) == [("knet_link_down", "01:23:20")]
+    finished = line(4995, "vzdump[7]", "INFO: Finished Backup of VM 100 (00:00:05)")
+    found = kinds(*backups, finished, line(5000, "corosync[1]", "link: host: 2 is down"))
+    assert [time for kind, time in found if kind == "backup.guest_start"] == ["01:40:00"]
 
 
 @pytest.mark.parametrize("message", ["  [QUORUM] within the non-primary component", "link: host: 2 is down"])
