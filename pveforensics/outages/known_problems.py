@@ -152,7 +152,7 @@ class _AgeJudge:
         is_missed = self._stops_guests(first) and self._has_worked_before(first)
         old_before_us = self._end_us - (WEEK if is_missed else DAY)
         old_errors = {error_of(failure) for failure in series if _first_error_us(failure) < old_before_us}
-        count = max((place for place, failure in enumerate(series, 1) if error_of(failure) in old_errors), default=0)
+        count = max((number for number, failure in enumerate(series, 1) if error_of(failure) in old_errors), default=0)
         if count == 0 or first.course is not Course.EVENT or _lasts_until_repaired(first):
             return count
         is_repeated = _last_sign_us(series[count - 1]) - _start_us(first) >= _ANOTHER_DAY_US
@@ -263,14 +263,14 @@ def _without_bulk_starts(actions: Iterable[Action]) -> Iterator[Action]:
 def _since_last_recovery(failures: Sequence[Finding]) -> Sequence[Finding]:
     """Return the newest failures that no recovery separates. A boot is none, however long the node was off."""
     first = 0
-    for place, (earlier, later) in enumerate(pairwise(failures), 1):
+    for position, (earlier, later) in enumerate(pairwise(failures), 1):
         recovery_us = _recovery_us(earlier)
         has_recovered = recovery_us is not None and recovery_us < _start_us(later)
         is_polled = earlier.course is Course.OUTAGE
         longest_pause_us = HOUR if is_polled else WEEK + DAY  # A job may be a weekly one.
         was_watched = earlier.ending is Ending.SILENCE if is_polled else not _lasts_until_repaired(earlier)
         if has_recovered or (was_watched and _start_us(later) - _last_sign_us(earlier) > longest_pause_us):
-            first = place
+            first = position
     return failures[first:]
 
 

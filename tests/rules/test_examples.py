@@ -76,7 +76,7 @@ def test_each_inconclusive_example_is_unreadable_or_inconclusive_in_a_sound_repo
         case = case_of_example(first, PACK)
     except InputError:
         return
-    assert find_contradictions(case) == []
+    assert find_contradictions(case, is_excerpt=True) == []
 
     # A report also qualifies its checks, so these examples need the analysis of `rules test`, which does not.
     plain = case_of_example(first, _with_plain_outcomes(PACK))
@@ -88,7 +88,7 @@ def test_the_report_of_each_example_agrees_with_itself(analyzed):
     for example, case in analyzed.cases:
         # The rows of the hundreds of other rules are rendered with their own examples.
         own_checks = tuple(check for check in case.checks if check.rule == analyzed.rule.id)
-        assert find_contradictions(case, rendered=replace(case, checks=own_checks)) == [], example.name
+        assert find_contradictions(case, is_excerpt=True, rendered=replace(case, checks=own_checks)) == [], example.name
 
 
 def test_an_example_is_decided_the_same_with_scrambled_sentences(analyzed):
@@ -116,7 +116,7 @@ def test_each_example_of_a_procedure_gives_the_expected_repair_in_a_sound_report
     for example in procedure.examples:
         case = case_of_example(example, PACK)
         assert compare_repairs(procedure.id, example, case.repairs) == "", example.name
-        assert find_contradictions(case) == [], example.name
+        assert find_contradictions(case, is_excerpt=True) == [], example.name
 
 
 @pytest.mark.parametrize("story", PACK.stories, ids=lambda story: story.id)
@@ -124,7 +124,7 @@ def test_each_example_of_a_story_gives_the_expected_narrative_in_a_sound_report(
     for example in story.examples:
         case = case_of_example(example, PACK)
         assert compare_narrative(example, case) == "", example.name
-        assert find_contradictions(case) == [], example.name
+        assert find_contradictions(case, is_excerpt=True) == [], example.name
 
 
 @pytest.mark.parametrize("benign", PACK.benign, ids=lambda benign: benign.id)

@@ -309,13 +309,13 @@ def _bounds_failure(shutdown: Finding, failure: Finding) -> bool:
 
 def merge_groups(groups: Sequence[Sequence[Finding]], pairs: Iterable[tuple[str, str]]) -> list[list[Finding]]:
     """Return the groups with those as one that a pair of IDs connects, each in order of time."""
-    places = {finding.id: place for place, group in enumerate(groups) for finding in group}
-    members = [[place] for place in range(len(groups))]
+    positions = {finding.id: position for position, group in enumerate(groups) for finding in group}
+    members = [[position] for position in range(len(groups))]
     for pair in pairs:
-        smaller, larger = sorted((members[places[key]] for key in pair), key=len)
+        smaller, larger = sorted((members[positions[key]] for key in pair), key=len)
         if smaller is not larger:
             larger += smaller
-            for place in smaller:
-                members[place] = larger
-    merged = group_by_key((members[place][0], finding) for place, group in enumerate(groups) for finding in group)
+            for position in smaller:
+                members[position] = larger
+    merged = group_by_key((members[position][0], finding) for position, group in enumerate(groups) for finding in group)
     return [sorted(group, key=time_order) for group in merged.values()]

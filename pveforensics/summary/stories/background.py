@@ -116,10 +116,10 @@ def tell_aggravations(incident: AssessedIncident) -> Iterator[Statement]:
         yield Statement(role, describe_aggravation(aggravation), aggravation.action.evidence, aggravation.action.author)
 
 
-def tell_holdup(logs: LogContext, incident: AssessedIncident, told: Collection[str]) -> Iterator[Statement]:
-    """Yield why guests stayed down after their node was up again, unless that has been `told` of each of them."""
+def tell_holdup(logs: LogContext, incident: AssessedIncident, described: Collection[str]) -> Iterator[Statement]:
+    """Yield why guests stayed down after their node was up again, unless that has been `described` of each of them."""
     holdup = incident.holdup
-    if holdup is None or all(guest in told for guest in holdup.guests):
+    if holdup is None or all(guest in described for guest in holdup.guests):
         return
     obstacle = holdup.obstacle
     if obstacle.class_ == "quorum_loss":
