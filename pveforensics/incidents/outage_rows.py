@@ -18,6 +18,7 @@ from pveforensics.model import (
     Criticality,
     DowntimeRow,
     Finding,
+    FindingKind,
     IncidentCategory,
     NodePeriod,
     NodeState,
@@ -122,7 +123,9 @@ def _first_reports(outage: Outage, reporters: Sequence[Finding]) -> list[Finding
 def _rows_of_collected_state(index: CaseIndex, owners: Mapping[str, str]) -> Iterator[OutageRow]:
     """Yield the services that only command output shows to be out. No observer has seen when that began."""
     for failure in index.look_up(index.case.at_end.ongoing):
-        if index.is_from_logs(failure) or index.reported.of_finding(failure):
+        # A setting that blocks the web interface can cite the line of its change.
+        is_web_setting = failure.kind is FindingKind.STATE and interrupts_web_interface(failure)
+        if (index.is_from_logs(failure) and not is_web_setting) or index.reported.of_finding(failure):
             continue
         for capability in _stopped_services(failure):
             row = OutageRow(_subject_of(capability), Effect.FAILING.value, ongoing=True, evidence=failure.proof)

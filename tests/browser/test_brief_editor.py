@@ -56,8 +56,10 @@ def test_the_saved_file_has_the_edits_and_nothing_that_was_removed(editor, tmp_p
     row = remove(sheet.locator("tbody tr").first)
     line = remove(sheet.locator(".line").first)
     story = sheet.locator("section", has_text="What happened").locator(".item")
-    sentence, restored = remove(story.first), remove(story.last)
-    story.last.get_by_role("button", name="Restore").press("Enter")
+    step = sheet.locator("section", has_text="How it was repaired").locator(".item").last
+    sentence, restored = remove(story.first), step.locator(".words").last.inner_text()
+    remove(step)
+    step.get_by_role("button", name="Restore").press("Enter")
     headline = sheet.locator("h1 .words")
     old_headline = headline.inner_text()
     headline.fill("A power cut.")

@@ -52,7 +52,7 @@ def test_the_option_that_the_repair_removed_is_the_cause():
 
 def test_work_on_the_console_is_not_credited_to_an_open_session():
     steps = leading_incident(case_of("interface-taken-down")).response
-    assert [step.actor for step in steps] == [None, None, "root@pam"]
+    assert [step.actor for step in steps if not step.automatic] == [None, None, "root@pam"]
 
 
 def test_the_move_that_restored_a_directory_is_one_step():
