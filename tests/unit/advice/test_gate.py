@@ -91,11 +91,10 @@ def test_the_health_of_a_finding(changes, health):
     assert RepairGate(AtEnd(LATE), fold_outages([])).health(failure(**changes)) is health
 
 
-def test_errors_that_merely_stop_end_no_precaution():
+@pytest.mark.parametrize(("ending", "is_obsolete"), [(Ending.SILENCE, False), (Ending.RECOVERY, True)])
+def test_errors_that_merely_stop_end_no_precaution(ending, is_obsolete):
     gate = RepairGate(AtEnd(LATE), fold_outages([]))
-    precaution = Remedy("Do not", "hold")
-    assert not gate.is_obsolete(precaution, failure(ending=Ending.SILENCE))
-    assert gate.is_obsolete(precaution, failure(ending=Ending.RECOVERY))
+    assert gate.is_obsolete(Remedy("Do not", "hold"), failure(ending=ending)) is is_obsolete
 
 
 @pytest.mark.parametrize(
