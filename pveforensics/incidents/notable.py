@@ -1,14 +1,16 @@
 """What can lead a report although it is no failure: a requested stop, planned work, a risk, or an error without a time."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_lasting_stop, is_orderly_shutdown, is_undone_stop
+from pveforensics.incidents.impact.downtime import RESTART_US
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.model import Criticality, Finding, FindingKind, ImpactLevel, IncidentCategory, Status
+from pveforensics.outages.fold import RELAPSE_WINDOW_US
 from pveforensics.timebase import DAY, HOUR, WEEK
 
 _MAINTENANCE_ROUND_US = 4 * HOUR
@@ -60,7 +62,7 @@ def view_notable_finding(index: CaseIndex) -> IncidentView | None:
     return _view_equals([worst, *(other for other in equals if other.id != worst.id)])
 
 
-def find_last_stop(tiers: Mapping[AssessedIncident, Tier]) -> AssessedIncident | None:
+def find_last_stop(tiers: Mapping[AssessedIncident, Tier], now_us: int) -> AssessedIncident | None:
     """Return the stop of a guest that leads although it is no failure, because nothing else explains the bundle.
 
     One that lasts must be newer than every failure. One that was undone says more than a message, but not more than harm.
@@ -71,8 +73,20 @@ def find_last_stop(tiers: Mapping[AssessedIncident, Tier]) -> AssessedIncident |
     newest_us = max((failure.start_us for failure in failures), default=0)
     stops = [stop for stop in tiers if stop.is_requested_stop and stop.start_us > newest_us]
     if not stops and Tier.RECENT_HARM not in tiers.values():
-        stops = [stop for stop in tiers if stop.is_undone_stop]
+        stops = _find_undone_stops(tiers, now_us)
     return max(stops, key=lambda stop: stop.start_us, default=None)
+
+
+def _find_undone_stops(incidents: Collection[AssessedIncident], now_us: int) -> list[AssessedIncident]:
+    """Return the stops that somebody undid. A brief one that has long been over says less than a known problem."""
+    stops = [stop for stop in incidents if stop.is_undone_stop]
+    if not any(incident.long_standing for incident in incidents):
+        return stops
+    return [stop for stop in stops if not _is_past_restart(stop.view.head, now_us)]
+
+
+def _is_past_restart(stop: Finding, now_us: int) -> bool:
+    return end_us(stop) - start_us(stop) <= RESTART_US and now_us - end_us(stop) > RELAPSE_WINDOW_US
 
 
 def is_outdated(incident: AssessedIncident, age_us: int) -> bool:

@@ -42,7 +42,7 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
     # The day before the newest harm can reach beyond the last week.
     rival_tiers = (tier, Tier.OTHER_FAILURE) if tier is Tier.RECENT_HARM else (tier,)
     rivals = [other for other in ordered if tiers[other] in rival_tiers and ages_us[other] - ages_us[newest] <= DAY]
-    leader = find_last_stop(tiers) or _choose_leader(tier, rivals, harms)
+    leader = find_last_stop(tiers, now_us) or _choose_leader(tier, rivals, harms)
     ranks = _number_from(leader, ordered, has_time=bool(index.case.options.at))
     return [replace(each, tier=tiers[each], rank=ranks[each]) for each in incidents if each in ranks]
 

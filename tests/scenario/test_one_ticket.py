@@ -239,6 +239,14 @@ def test_a_stop_that_was_just_undone_leads_however_long_it_lasted(analyze, hours
     assert [(row.subject, round(row.duration_s / HOUR)) for row in leading_rows(case)] == [("vm:100", hours)]
 
 
+@pytest.mark.parametrize(("hours_ago", "leads"), [(1, True), (18, False)])
+def test_a_restart_of_yesterday_does_not_displace_a_known_problem(analyze, hours_ago, leads):
+    end = DAY + 8 * HOUR
+    stopped = end - hours_ago * HOUR
+    restart = (*task(60, "qmstart", 100), *task(stopped, "qmstop", 100), *task(stopped + 100, "qmstart", 100))
+    assert leading_incident(analyze([*sleeping_server(), *restart], end)).long_standing is not leads
+
+
 def test_what_fails_among_400_guests_joins_an_outage_only_through_a_dependency(analyze):
     vmids = range(100, 500)
     rows = [row for vmid in vmids for row in task(vmid, "qmstart", vmid)]
