@@ -122,9 +122,9 @@ fuzz: $(PROGRAM)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
 
 # List the results of the commit OLD that the checkout, or the commit NEW, no longer gives. ONLY selects runs by name.
-OLD ?= c7fc4ec0
+OLD ?= a153a274
 compare-release: $(DEV)
-	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)'
+	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)' --batches $(BATCHES)
 
 # Test each recorded outage under other conditions, alone and in pairs. OPTIONS can name directories of other episodes.
 rewrites: system $(DEV)

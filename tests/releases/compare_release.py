@@ -22,6 +22,7 @@ RELEASES = ROOT / "build/releases"
 OBSERVER = HERE / "release_results.py"
 PACK = HERE / "pack"
 
+_ANALYZE = ("analyze", "-o", "report.html", "--json", "report.json")
 _COMPLETED = (0, 1, 4)
 
 
@@ -50,20 +51,34 @@ def write_accept_file(release):
     return file
 
 
-def list_runs(accept_file):
+def list_bundles(batches):
+    """Yield the name and the path of each recording. `batches` are directories with further episodes."""
+    own = [*HERE.glob("samples/*"), *FIXTURES.rglob("*.tgz"), *FIXTURES.rglob("*.tar.xz"), *ROOT.glob("demo/*.tgz")]
+    paths = {bundle.relative_to(ROOT): bundle for bundle in own}
+    for batch in map(Path.resolve, batches):
+        paths.update({bundle.relative_to(batch.parent): bundle for bundle in batch.rglob("*.tgz")})
+    for path, bundle in sorted(paths.items()):
+        yield re.sub(r"^tests/\w+/|(?:/cluster)?\.t.*", "", path.as_posix()), bundle
+
+
+def list_runs(bundles, accept_file):
     """Yield the name and the arguments of each run."""
-    analyze = ["analyze", "-o", "report.html", "--json", "report.json"]
     commands = {
-        "report": [*analyze, "--rules", PACK, "--fail-on", "high"],
-        "accept": [*analyze, "--accept", accept_file, "--fail-on", "low", "--no-logs"],
+        "report": [*_ANALYZE, "--rules", PACK, "--fail-on", "high"],
+        "accept": [*_ANALYZE, "--accept", accept_file, "--fail-on", "low", "--no-logs"],
         "grep": ["timeline", "--all", "--grep", r"pump=stalled|COMMAND=\S+ \w|(?i:quorum|failed)"],
         "important": ["timeline", "--important", "--since", "-2h"],
     }
-    bundles = [*HERE.glob("samples/*"), *FIXTURES.rglob("*.tgz"), *FIXTURES.rglob("*.tar.xz"), *ROOT.glob("demo/*.tgz")]
-    for bundle in sorted(bundles):
-        name = re.sub(r"^tests/\w+/|(?:/cluster)?\.t.*", "", bundle.relative_to(ROOT).as_posix())
+    for name, bundle in bundles.items():
         for run, command in commands.items():
             yield f"{name}/{run}", [*command, bundle, "--jobs", "1"]
+
+
+def list_runs_during_faults(bundles, outcomes):
+    """Yield a further run for each report of a fault that is over. It ends the logs before the repair."""
+    for name, bundle in bundles.items():
+        if until := outcomes.get(f"{name}/report", {}).get("during"):
+            yield f"{name}/report-during", [*_ANALYZE, "--until", until, "--no-logs", bundle, "--jobs", "1"]
 
 
 def _fingerprint(arguments):
@@ -87,6 +102,12 @@ def run_version(program, runs):
         return {name: json.loads(file.read_text()) for name, file in files.items()}
 
 
+def run_versions(programs, runs):
+    """Return the outcomes of each version. The versions run at the same time."""
+    with ThreadPoolExecutor() as pool:
+        return list(pool.map(lambda program: run_version(program, runs), programs))
+
+
 def find_losses(old, new):
     """Yield what the older outcome of a run has and the newer one lacks. A run that failed has checked nothing."""
     for version, outcome in (("older", old), ("newer", new)):
@@ -95,6 +116,8 @@ def find_losses(old, new):
             return
     if old["exit"] != new["exit"]:
         yield f"exit code ({old['exit']} -> {new['exit']})"
+    if old.get("severity") != new.get("severity"):
+        yield f"highest severity ({old.get('severity')} -> {new.get('severity')})"
     gone = old["results"].keys() - new["results"].keys()
     for result, count in sorted(old["results"].items()):
         is_part_of_loss = any(result[: separator.start()] in gone for separator in re.finditer(r"[ .\[]", result))
@@ -118,16 +141,23 @@ def main():
     parser.add_argument("old", help="the commit or tag of the earlier release")
     parser.add_argument("new", nargs="?", help="a commit to check instead of the working tree")
     parser.add_argument("--only", default="", metavar="REGEX", help="select runs by name, such as drills/.*/report")
+    parser.add_argument("--batches", nargs="*", type=Path, default=[], help="directories with further episodes")
     options = parser.parse_args()
     older = install(options.old)
     newer = install(options.new) if options.new else ROOT
-    runs = {name: arguments for name, arguments in list_runs(write_accept_file(older)) if re.search(options.only, name)}
+    bundles = dict(list_bundles(options.batches))
+    all_runs = list_runs(bundles, write_accept_file(older))
+    runs = {name: arguments for name, arguments in all_runs if re.search(options.only, name)}
     if not runs:
         parser.error(f"no run matches {options.only}")
     print(f"Comparing {len(runs)} runs.", flush=True)
-    with ThreadPoolExecutor() as pool:
-        old, new = pool.map(lambda program: run_version(program, runs), (older, newer))
-    losses = [f"{name}: {loss}" for name in runs for loss in find_losses(old[name], new[name])]
+    old, new = run_versions((older, newer), runs)
+    runs_during_faults = dict(list_runs_during_faults(bundles, old))
+    print(f"Comparing {len(runs_during_faults)} runs during their faults.", flush=True)
+    old_during, new_during = run_versions((older, newer), runs_during_faults)
+    old |= old_during
+    new |= new_during
+    losses = [f"{name}: {loss}" for name in sorted(old) for loss in find_losses(old[name], new[name])]
     by_commit = tomllib.loads((HERE / "corrected.toml").read_text())
     return 1 if print_losses(losses, by_commit.get(older.name[:8], ())) else 0
 

@@ -8,10 +8,13 @@ import json
 import sys
 import tempfile
 from collections import Counter
+from datetime import datetime, timedelta
 from pathlib import Path
 
 _COUNTED_TABLES = ("impact", "downtimes", "changes", "requirements")
 _KEYED_BY_ID = "evidence"
+_SEVERITIES = ("info", "low", "medium", "high", "catastrophic")
+_CUSTOM_RULES = {path.stem for path in Path(__file__).parent.glob("pack/findings/*/*.yaml")}
 
 
 def filled_keys(value, path=""):
@@ -49,6 +52,29 @@ def count_results(report):
     return results
 
 
+def highest_severity(report):
+    """Return the severity that decides `--fail-on` without a custom pack, whose findings could hide a change."""
+    findings = (finding for finding in report["findings"] if finding["rule"] not in _CUSTOM_RULES)
+    return max((finding["criticality"] for finding in findings), key=_SEVERITIES.index, default=_SEVERITIES[0])
+
+
+def time_during_fault(report):
+    """Return the middle of the leading incident, or None if the recording does not go beyond its end."""
+    for incident in report["incidents"]:
+        if incident["id"] == report["summary"]["incident"] and incident["start"] and incident["end"]:
+            start, end = datetime.fromisoformat(incident["start"]), datetime.fromisoformat(incident["end"])
+            return (start + (end - start) / 2 + timedelta(seconds=1)).isoformat(timespec="seconds")
+    return None
+
+
+def _read_report(report, arguments):
+    if "--accept" in arguments:
+        return {"results": {"accepted findings": sum(bool(finding["accepted"]) for finding in report["findings"])}}
+    if "--until" in arguments:
+        return {"results": {}, "severity": highest_severity(report)}
+    return {"results": count_results(report), "severity": highest_severity(report), "during": time_during_fault(report)}
+
+
 def observe(arguments):
     """Run one command, and return its results."""
     from command_line import run
@@ -56,14 +82,10 @@ def observe(arguments):
     with tempfile.TemporaryDirectory() as folder:
         done = run(*arguments, cwd=folder)
         report = Path(folder, "report.json")
+        outcome = {"exit": done.returncode, "error": done.stderr.strip()}
         if not report.exists():
-            results = {"rows": len(done.stdout.splitlines())}
-        elif "--accept" in arguments:
-            findings = json.loads(report.read_bytes())["findings"]
-            results = {"accepted findings": sum(bool(finding["accepted"]) for finding in findings)}
-        else:
-            results = count_results(json.loads(report.read_bytes()))
-    return {"exit": done.returncode, "error": done.stderr.strip(), "results": results}
+            return outcome | {"results": {"rows": len(done.stdout.splitlines())}}
+        return outcome | _read_report(json.loads(report.read_bytes()), arguments)
 
 
 def main():

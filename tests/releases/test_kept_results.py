@@ -6,8 +6,8 @@ import shutil
 
 import pytest
 from command_line import run
-from compare_release import FIXTURES, HERE, PACK, find_losses, print_losses
-from release_results import count_results
+from compare_release import FIXTURES, HERE, PACK, find_losses, list_runs_during_faults, print_losses
+from release_results import count_results, observe
 from repaired_recordings import recorded_case
 
 AGENT_LOG = HERE / "samples/own-agent"
@@ -143,3 +143,16 @@ def test_a_run_that_fails_in_both_versions_is_no_agreement():
 def test_a_correction_explains_only_its_own_losses():
     corrections = [{"why": "It was a false alarm.", "results": ["^one/report: finding a "]}]
     assert print_losses(["one/report: finding a (1 -> 0)", "two/report: finding a (1 -> 0)"], corrections) == 1
+
+
+def test_a_changed_severity_is_listed_although_the_exit_code_is_the_same():
+    old, new = outcome(1) | {"severity": "catastrophic"}, outcome(1) | {"severity": "high"}
+    assert list(find_losses(old, new)) == ["highest severity (catastrophic -> high)"]
+
+
+def test_a_repaired_fault_is_also_rated_before_its_repair():
+    bundle = FIXTURES / "batches/nas-dies.tar.xz"
+    whole = observe(["analyze", bundle, "--json", "report.json", "--no-logs", "--jobs", "1"])
+    ((_, arguments),) = list_runs_during_faults({"nas": bundle, "unselected": bundle}, {"nas/report": whole})
+    assert "2026-12-30T09:33:48" < arguments[arguments.index("--until") + 1] < "2026-12-30T09:36:02"
+    assert observe(arguments)["severity"] == "high"
