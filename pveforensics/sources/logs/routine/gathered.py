@@ -5,7 +5,9 @@ A storm, which is a message that is repeated at a high rate, is folded into one 
 
 from __future__ import annotations
 
+import contextlib
 import mmap
+import sys
 from array import array
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
@@ -61,10 +63,12 @@ def unpack_columns(lines: RoutineLines) -> RoutineColumns:
 
 def unpack(packed: bytes, size: int) -> mmap.mmap:
     """Decompress `size` bytes into a memory map. Unlike heap memory, it returns to the system once it is released."""
-    unpacked, unpacker = (
-        mmap.mmap(-1, size, access=mmap.ACCESS_COPY),
-        igzip_lib.IgzipDecompressor(igzip_lib.DECOMP_ZLIB),
-    )
+    unpacked = mmap.mmap(-1, size, access=mmap.ACCESS_COPY)
+    if sys.platform == "linux":
+        # The faults of small pages take a third of the time. Not every kernel has large ones.
+        with contextlib.suppress(OSError):
+            unpacked.madvise(mmap.MADV_HUGEPAGE)
+    unpacker = igzip_lib.IgzipDecompressor(igzip_lib.DECOMP_ZLIB)
     for start in range(0, len(packed), _PIECE):  # The unpacker would keep a copy of a larger input.
         unpacked.write(unpacker.decompress(packed[start : start + _PIECE]))
     return unpacked
