@@ -229,7 +229,7 @@ states:
     frozen_by_backup: {fields: guest why closed_by}
     resumed: {fields: guest actor why paused_by storage closed_by}
     left_stopped: {fields: guest actor managed}
-    started_again: {fields: guest actor managed why closed_by}
+    started_again: {fields: guest actor requester managed why closed_by}
     missed: {fields: guest managed why actor usual closed_by}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}

@@ -28,7 +28,7 @@ HEADLINE = "headline"
 
 _RULE_TEXTS = (
     *("says", "many", "since", "since_many", "now", "now_many"),
-    *("because", "reason", "reason_elsewhere", "detail", "known", "consequence"),
+    *("because", "because_many", "reason", "reason_elsewhere", "detail", "known", "consequence"),
 )
 """The fields of `model.Headline` that supply the wording of a headline."""
 

@@ -22,7 +22,8 @@ def in_past_tense(text: str) -> str:
 def as_past_state(finding: Finding) -> Finding:
     """Return a finding whose title, summary and clauses no longer claim that its state persists."""
     headline = finding.headline
-    parts = ("says", "many", "now", "now_many", "because", "reason", "reason_elsewhere", "consequence", "lead")
+    reasons = ("because", "because_many", "reason", "reason_elsewhere")
+    parts = ("says", "many", "now", "now_many", *reasons, "consequence", "lead")
     headline = replace(headline, **{part: in_past_tense(getattr(headline, part)) for part in parts})
     summary = f"According to an earlier bundle: {finding.summary}"
     return replace(finding, title=in_past_tense(finding.title), summary=summary, headline=headline)

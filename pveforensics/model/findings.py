@@ -107,6 +107,7 @@ class Headline(Struct, frozen=True, gc=False):
     lead: str = ""
     logged: bool = False
     """The cited lines state this clause. A low confidence then concerns only what the event means."""
+    because_many: str = ""
 
 
 class GuestEffect(Struct, frozen=True):

@@ -334,7 +334,8 @@ def _error_source(value: Any, origin: YamlPlace) -> ErrorSource:
 
 _HEADLINE: Table = {
     **dict.fromkeys(("subject", "says", "many", "since", "since_many", "now", "now_many"), fields.parse_sentence),
-    **dict.fromkeys(("recovered", "because", "consequence", "reason", "detail", "lead"), fields.parse_sentence),
+    **dict.fromkeys(("because", "because_many", "reason"), fields.parse_sentence),
+    **dict.fromkeys(("recovered", "consequence", "detail", "lead"), fields.parse_sentence),
     "logged": fields.parse_flag,
     "nodes_after": fields.parse_text,
     "node_state": fields.parse_one_of(("no_quorum", "cluster_stopped")),

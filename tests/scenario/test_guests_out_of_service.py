@@ -19,9 +19,9 @@ def clock(second):
     return START.plus(second).iso()[11:19]
 
 
-def task(second, kind, result="OK", user="root@pam"):
+def task(second, kind, result="OK", user="root@pam", vmid=100):
     began = START.us // SECOND + second
-    upid = f"UPID:oak:{began % 65536:08X}:{(second + 9000) * 100:08X}:{began:08X}:{kind}:100:{user}:"
+    upid = f"UPID:oak:{began % 65536:08X}:{(second + 9000) * 100:08X}:{began:08X}:{kind}:{vmid}:{user}:"
     messages = (f"starting task {upid}", f"end task {upid} {result}")
     return [(second, f"pvedaemon[900]: <{user}> {message}") for message in messages]
 
@@ -157,3 +157,11 @@ def test_both_edges_of_a_lock_that_was_left_behind_are_bounds(tmp_path):
     (lock,) = (row for row in case.outages if row.subject == "lock:vm:100")
     assert (lock.start.us, lock.end.us) == (START.plus(300).us, START.plus(400).us)
     assert (lock.start_bound, lock.end_bound, lock.bound) == ("latest", "latest", "about")
+
+
+@pytest.mark.parametrize(("vmids", "pronoun"), [([100], "it"), ([100, 101], "them")])
+def test_the_reason_of_a_stop_agrees_with_the_number_of_guests(tmp_path, vmids, pronoun):
+    steps = [(second + vmid, kind, vmid) for second, kind in ((0, "qmstop"), (400, "qmstart")) for vmid in vmids]
+    lines = [line for second, kind, vmid in steps for line in task(second, kind, vmid=vmid)]
+    files = {f"oak/etc/pve/nodes/oak/qemu-server/{vmid}.conf": "cores: 1\nmemory: 512\nonboot: 1\n" for vmid in vmids}
+    assert missing_from(leading_incident(analyzed(tmp_path, lines, files)).headline, f"stopped {pronoun}") == []

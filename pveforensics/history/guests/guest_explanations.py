@@ -309,6 +309,7 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         yield replace(down, subject=subject, state="stayed_off", fields={"why": why})
     elif is_recent and (why := _why_started_again(view, down, setup)):
         fields |= {"actor": actor, "why": why, "closed_by": ClosedBy.BACK.value}
+        fields["requester"] = actor if why == "request" else ""
         yield replace(down, subject=subject, state="started_again", fields=fields)
 
 

@@ -182,7 +182,9 @@ def _explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
     """Return the best reason for the main failure: the one that it states, a linked finding, or its weighed cause."""
     head = view.head
     if head.headline.because and not _is_storage_without_network(view):
-        return Explanation(head.headline.because, 1.0)
+        guests = {guest for finding in view.group for guest in finding.guests}
+        plural = head.headline.because_many if len(guests) > 1 else ""
+        return Explanation(plural or head.headline.because, 1.0)
     if votes := missing_votes_clause(index, view.group):
         return Explanation(votes, head.confidence, is_complete=True)
     causes = claimed_causes(head)

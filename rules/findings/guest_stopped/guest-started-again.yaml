@@ -15,6 +15,7 @@ headline:
   now_many: "are stopped"
   recovered: "was started again"
   because: "{stop.fields.why}"
+  because_many: "[[{stop.fields.requester} stopped them]]"
 check: {name: "Stops that somebody undid", fallback: true}
 course: outage
 criticality: info

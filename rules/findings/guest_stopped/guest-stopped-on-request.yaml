@@ -12,6 +12,7 @@ headline:
   now: "is stopped"
   now_many: "are stopped"
   because: "{stop.fields.actor} stopped it[[ on {node}]]"
+  because_many: "{stop.fields.actor} stopped them[[ on {node}]]"
   reason: "{stop.fields.actor} stopped {guests}"
 check: "Guests that a user recently stopped"
 course: outage

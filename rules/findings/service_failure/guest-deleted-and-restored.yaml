@@ -11,6 +11,7 @@ headline:
   now_many: "are down"
   recovered: "started again"
   because: "{miss.fields.actor} deleted it"
+  because_many: "{miss.fields.actor} deleted them"
   lead: "It was restored from a backup, so its changes since that backup are lost."
   consequence: "Its changes since the restored backup are lost."
 check: {name: "Deletions that were undone", fallback: true}

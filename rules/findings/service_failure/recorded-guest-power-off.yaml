@@ -13,6 +13,7 @@ headline:
   now_many: "are down"
   recovered: "was running again"
   because: "qmeventd[[ on {node}]] did not end its QEMU process after a power-off"
+  because_many: "qmeventd[[ on {node}]] did not end their QEMU processes after a power-off"
   consequence: "It was still listed as running, so it could not be started."
 criticality: medium
 severity_reason: "a VM was off although it was listed as running"
