@@ -142,7 +142,17 @@ def _recovery_fields(view: TimelineIndex, configuration: Configuration, found: R
         ),
         **_fields_of_old_node(view, configuration, found),
         "job_basis": found.basis.value,
+        "shared_disks": join_names(list(_shared_volumes(configuration, sid)), None),
     }
+
+
+def _shared_volumes(configuration: Configuration, sid: str) -> Iterator[str]:
+    """Yield the volumes of a guest that are on shared storage, beside its replicated ones."""
+    guest = configuration.guests.get(sid)
+    for disk in guest.disks if guest else ():
+        storage = configuration.storages.get(disk.storage)
+        if disk.holds_data and storage is not None and storage.shared:
+            yield f"{disk.storage}:{disk.volume}"
 
 
 def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> dict[str, str]:
