@@ -36,7 +36,7 @@ class ResponseStep(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
     automatic: bool = False
     routine: bool = False
-    """Whether it is the usual sequel of another step, as the start of a guest is after the boot of its node."""
+    """Whether it is implied by another step, as the start of a guest is by a boot, and its stop by a restart."""
     short: str = ""
     """The text without the command, the login and the time of the recovery. It is empty if `text` has none of these."""
     attempt: str = ""

@@ -1,10 +1,11 @@
 """Words the response to an incident: its steps, how it was detected, and how it ended."""
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Container, Hashable, Iterator, Sequence
+from itertools import pairwise
 
 from msgspec.structs import replace
 
-from pveforensics.incidents.action_results import ROUNDING_US, JudgedAction
+from pveforensics.incidents.action_results import ROUNDING_US, STOPS, JudgedAction
 from pveforensics.incidents.bearing import Bearing
 from pveforensics.incidents.comebacks import Comeback
 from pveforensics.incidents.disruptions import Disruption
@@ -79,7 +80,8 @@ def _write_steps(response: IncidentResponse) -> tuple[ResponseStep, ...]:
     if len(groups) > _MOST_STEPS:
         groups = _group_actions(response.actions, FOREVER_US)
     ranked = sorted(groups, key=lambda group: (not group[0].result.is_credited, -group[0].bearing))
-    steps = list(map(_write_step, ranked[:_MOST_STEPS]))
+    restarts = set(_halves_of_restarts(response.actions))
+    steps = [_write_step(group, restarts) for group in ranked[:_MOST_STEPS]]
     steps += write_comebacks(response.comebacks)
     if response.unlogged and response.unlogged.change:
         steps.insert(0, _write_inferred_step(response.unlogged.change))
@@ -126,7 +128,18 @@ def _wording_key(judged: JudgedAction) -> Hashable:
     return judged.result, action.actor, origin, action.verb, kind, action.part, action.detail, quoted, outcome
 
 
-def _write_step(group: _Group) -> ResponseStep:
+def _halves_of_restarts(actions: Sequence[JudgedAction]) -> Iterator[Action]:
+    """Yield each stop of a guest with the start that a person made right after it, if together they were a repair."""
+    for first, second in pairwise(actions):
+        stop, start = first.action, second.action
+        is_pair = stop.verb in STOPS and start.verb is Verb.START and start.at.us - stop.last_us <= MINUTE
+        is_same_work = (stop.guest, stop.node, stop.actor) == (start.guest, start.node, start.actor)
+        has_helped = first.result.is_credited and second.result.is_credited
+        if is_pair and is_same_work and has_helped and stop.guest and second.is_by_person:
+            yield from (stop, start)
+
+
+def _write_step(group: _Group, restarts: Container[Action]) -> ResponseStep:
     first = group[0].action
     actions = [judged.action for judged in group]
     sentence = describe_actions(actions) + name_command(actions)
@@ -135,6 +148,7 @@ def _write_step(group: _Group) -> ResponseStep:
         sentence += f" ({times}, last at {_time_after(first.at, actions[-1].at)})"
     lines = (*first.evidence, *(line for action in actions[1:_LINES_PER_STEP] for line in action.evidence[:1]))
     is_inferred = first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME
+    is_restart = all(action in restarts for action in actions)
     return ResponseStep(
         at=first.at,
         node=first.node,
@@ -144,10 +158,14 @@ def _write_step(group: _Group) -> ResponseStep:
         basis="inferred" if is_inferred else "logged",
         evidence=tuple(dict.fromkeys(lines))[:_LINES_PER_STEP],
         automatic=first.is_automatic,
-        routine=_is_routine(first),
-        short=_shorten_step(group),
+        routine=_is_routine(first) or (is_restart and first.verb in STOPS),
+        short=_shorten_step(_as_restarts(group) if is_restart and first.verb is Verb.START else group),
         attempt=name_attempt(actions) if group[0].result is ActionResult.NO_EFFECT and not _is_harmful(group) else "",
     )
+
+
+def _as_restarts(starts: _Group) -> _Group:
+    return [replace(judged, action=replace(judged.action, verb=Verb.RESTART)) for judged in starts]
 
 
 def _is_harmful(group: _Group) -> bool:

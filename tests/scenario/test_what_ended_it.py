@@ -1,5 +1,6 @@
 """A report credits only what ended an outage, says why it lasted, and counts what a takeover by hand lost."""
 
+import tarfile
 from pathlib import Path
 
 import pytest
@@ -109,3 +110,16 @@ def test_a_time_after_the_collection_is_no_action(time, is_action):
     files = {"alpha/pvecm-status.txt": status, "alpha/commands/zpool-history.txt": history}
     actions = case(failed_start().files() | files, rules=False).history.actions
     assert any(action.command == "zpool clear tank" for action in actions) is is_action
+
+
+def test_a_shared_disk_of_a_guest_that_ran_twice_needs_a_check_although_its_replica_is_overwritten(tmp_path):
+    with tarfile.open(FIXTURES / f"{TAKEOVER}.tar.xz") as archive:
+        archive.extractall(tmp_path, [member for member in archive if not member.issym()], filter="data")
+    for file in tmp_path.rglob("150.conf"):
+        file.write_text("scsi5: truenas:150/vm-150-disk-7.raw,replicate=0,size=1G\n" + file.read_text())
+    assert any("vm-150-disk-7.raw" in step.remedy.text for step in shared_case(tmp_path).steps)
+
+
+def test_the_stop_of_a_restart_is_implied_by_its_start():
+    steps = leading_incident(recorded("overnight/thin-pool-full")).response
+    assert [(clock(step.at), step.routine) for step in steps[-2:]] == [("23:56:33", True), ("23:56:50", False)]

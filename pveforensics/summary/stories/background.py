@@ -167,7 +167,7 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     deciding = describe_deciding_evidence(incident.view.head, root)
     # The sentences follow the label "Still unknown", so the first one has to name what is unknown.
     if deciding and not texts:
-        texts.append("The exact cause.")
+        texts.append(_ask_why(logs, incident) if is_failure(root) and root.headline.says else "The exact cause.")
     yield from (Statement(NarrativeRole.UNKNOWN, text) for text in texts)
     yield from (Statement(NarrativeRole.UNKNOWN, text, topic=NarrativeTopic.NEXT_TEST) for text in deciding)
     fault = incident.interrupted_fault
@@ -198,11 +198,15 @@ def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Itera
         return
     if _has_cause_elsewhere(incident.view, root):
         return
-    clause = describe(with_equals(incident.view, root), logs)
-    yield f"Why {in_mid_sentence(without_parentheses(clause), logs.nodes)}."
+    yield _ask_why(logs, incident)
     if causes := claimed_causes(root):
         names = " or ".join(cause_name(cause.cause) for cause in causes)
         yield f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}."
+
+
+def _ask_why(logs: LogContext, incident: AssessedIncident) -> str:
+    clause = describe(with_equals(incident.view, incident.cause.finding), logs)
+    return f"Why {in_mid_sentence(without_parentheses(clause), logs.nodes)}."
 
 
 def _has_cause_elsewhere(view: IncidentView, root: Finding) -> bool:
