@@ -22,6 +22,7 @@ RECORDED = read_json(FOLDER / "networking-restarted.truth.json", Truth)
 TRUTH = replace(RECORDED, expected=["ct:200", "vm:101"], during_at=None)
 FAULT = next(action for action in TRUTH.actions if action.role == "fault")
 BACKUP = next(action for action in TRUTH.actions if "vzdump" in action.text)
+OLD_STORAGE = "storage:attic@hv1"
 
 
 @pytest.fixture(scope="module")
@@ -106,6 +107,53 @@ def test_the_host_of_the_qdevice_needs_no_row(report):
 def test_a_chronic_fault_must_not_lead(report):
     truth = replace(TRUTH, chronic=[row["subject"] for row in report["outages"]])
     assert "lead" in wrong_checks(truth, report)
+
+
+def add_incident(report, subject, **facts):
+    report["summary"]["incidents"].append(leader(report) | {"incident": "i-other"} | facts)
+    report["outages"].append(report["outages"][0] | {"incident": "i-other", "subject": subject, "start": None})
+
+
+def repair_old_storage(report, *, long_standing):
+    add_incident(report, OLD_STORAGE, long_standing=long_standing)
+    report["summary"]["status"] = "ongoing"
+    report["repairs"].insert(0, {"incident": "i-other", "procedure": "mount", "goal": "Mount it"})
+
+
+def merge_old_storage(report):
+    report["outages"].append(report["outages"][0] | {"incident": leader(report)["incident"], "subject": OLD_STORAGE})
+
+
+@pytest.mark.parametrize(
+    ("checks", "plant"),
+    [
+        (set(), lambda report: repair_old_storage(report, long_standing=True)),
+        ({"background"}, lambda report: repair_old_storage(report, long_standing=False)),
+        ({"background"}, merge_old_storage),
+        ({"background"}, lambda report: leader(report).update(headline="Networking was restarted. attic is offline.")),
+        ({"together"}, lambda report: add_incident(report, "ct:200")),
+        (set(), lambda report: add_incident(report, "ct:200", start=format_time(FAULT.at - 86400))),
+        ({"over"}, lambda report: leader(report).update(status="ongoing")),
+    ],
+)
+def test_the_fault_is_one_incident_and_a_chronic_problem_is_another(report, checks, plant):
+    outages = [*TRUTH.outages, TrueOutage(OLD_STORAGE, "down", 0)]
+    changed = copy.deepcopy(report)
+    plant(changed)
+    assert wrong_checks(replace(TRUTH, chronic=[OLD_STORAGE], outages=outages, expected=[]), changed) == checks
+
+
+def test_only_a_known_problem_may_lead_a_healthy_night(report):
+    truth, known = replace(TRUTH, kind="healthy", chronic=[OLD_STORAGE]), copy.deepcopy(report)
+    leader(known)["long_standing"] = True
+    assert wrong_checks(truth, report) == {"lead"}
+    assert wrong_checks(truth, known) == set()
+
+
+def test_only_a_plain_bundle_may_leave_the_status_unknown(report):
+    undecided = report | {"summary": report["summary"] | {"status": "unknown"}}
+    assert wrong_checks(TRUTH, undecided) == {"over"}
+    assert wrong_checks(replace(TRUTH, plain=True), undecided) == set()
 
 
 def test_a_bad_link_is_dated_by_a_finding_about_its_node(report):

@@ -88,15 +88,17 @@ class Truth(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     healthy_at_end: bool
     data_lost: list[str]
     load: float | None
-    timeouts: int
+    timeouts: int = 0
     base: str | None = None
     seed: int | None = None
     expected: list[str] = []
     """The subjects that the fault was meant to break."""
-    chronic: list[str] = []
-    """The subjects that fail throughout the episode for another reason. They have no row in `outages`."""
+    chronic: list[str] | None = None
+    """The subjects that have long been failing for another reason. It is None in recordings of single, quick faults."""
     qdevice: str | None = None
     recorder: bool = False
+    plain: bool = False
+    """The bundle has only the system logs, the cluster status and /etc/pve, so a status may be unknown."""
     requested: bool = False
     """The outage looks like planned work in any log."""
     no_trace: list[str] = []

@@ -1,6 +1,7 @@
 """A report next to the truth, with the facts that several checks need."""
 
 import math
+import re
 from functools import cached_property
 from typing import Any
 
@@ -11,6 +12,8 @@ from .timing import seconds
 Json = dict[str, Any]
 
 TOLERANCE_S = 45
+QUIET_LOG_S = 600
+"""The last line that survives a crash can be this much older than the crash."""
 _ACTION_TOLERANCE_S = 5
 _SHORTEST_OUTAGE_S = 30
 
@@ -24,7 +27,10 @@ class Comparison:
         self.status: str = report["summary"]["status"]
         self.is_healthy = truth.kind == HEALTHY
         self.fault_at = truth.fault.at if truth.fault else math.inf
-        self.since_fault = [outage for outage in truth.outages if outage.end_or_never > self.fault_at]
+        self.incidents: list[Json] = report["summary"]["incidents"]
+        self.chronic = set(truth.chronic or ())
+        new_outages = (outage for outage in truth.outages if outage.subject not in self.chronic)
+        self.since_fault = [outage for outage in new_outages if outage.end_or_never > self.fault_at]
         self.outages = [
             outage for outage in self.since_fault if outage.duration_s >= _SHORTEST_OUTAGE_S and not outage.planned
         ]
@@ -39,28 +45,50 @@ class Comparison:
         """Return the actions with one of these roles."""
         return [action for action in self.truth.actions if action.role in roles]
 
-    @cached_property
-    def chronic_incidents(self) -> set[str]:
-        """The incidents in which nothing failed but what the episode keeps broken on purpose."""
-        rows = [row for row in self.report.get("outages", ()) if row["incident"]]
-        others = {row["incident"] for row in rows if row["subject"] not in self.truth.chronic}
-        return {row["incident"] for row in rows} - others
+    def subjects_of(self, incident: Json) -> set[str]:
+        """Return what failed in an incident of the report."""
+        return {row["subject"] for row in self._rows_of(incident)}
+
+    def chronic_names_in(self, text: str) -> list[str]:
+        """Return the storages and VMs with a chronic problem that a text mentions."""
+        named = (subject for subject in self.chronic if subject.startswith(("storage:", "vm:")))
+        names = {re.split("[:@]", subject)[1] for subject in named}
+        return sorted(name for name in names if re.search(rf"\b{re.escape(name)}\b", text))
+
+    @property
+    def leader(self) -> Json | None:
+        """The leading incident, whichever it is."""
+        leading_id = self.report["summary"]["incident"]
+        return next((incident for incident in self.incidents if incident["incident"] == leading_id), None)
 
     @cached_property
     def incident(self) -> Json | None:
         """The leading incident, if it is the one of the fault."""
-        summary = self.report["summary"]
-        leader: Json | None = next(
-            (incident for incident in summary["incidents"] if incident["incident"] == summary["incident"]), None
-        )
-        if leader is None or leader["category"] == "risk" or leader["incident"] in self.chronic_incidents:
+        leader = self.leader
+        if leader is None or leader["category"] == "risk" or self._is_chronic(leader):
             return None
         is_called_planned = self.status == "no_failure" or leader["category"] == "planned"
         if is_called_planned and not self.truth.requested:
             return None
+        return leader if self._began_with_fault(leader) else None
+
+    def _rows_of(self, incident: Json) -> list[Json]:
+        return [row for row in self.report.get("outages", ()) if row["incident"] == incident["incident"]]
+
+    def _is_chronic(self, incident: Json) -> bool:
+        subjects = self.subjects_of(incident)
+        if subjects and subjects <= self.chronic:
+            return True
+        first_sentence = incident["headline"].partition(". ")[0]
+        return bool(self.chronic_names_in(first_sentence))
+
+    def _began_with_fault(self, incident: Json) -> bool:
         first = min([self.fault_at, *(outage.start for outage in self.outages)])
-        start = seconds(leader["start"], default=first)
-        return leader if first - 2 * TOLERANCE_S <= start <= self.end + TOLERANCE_S else None
+        earliest = first - 2 * TOLERANCE_S
+        node_rows = (row for row in self._rows_of(incident) if row["subject"].startswith("node:"))
+        if any(row["start_bound"] == "earliest" for row in node_rows):
+            earliest -= QUIET_LOG_S
+        return earliest <= seconds(incident["start"], default=first) <= self.end + TOLERANCE_S
 
 
 def happened_at(action: TrueAction, moment: float) -> bool:

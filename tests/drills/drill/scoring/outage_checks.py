@@ -19,9 +19,16 @@ _SLOW_MOUNT_S = 60
 
 
 def check_lead(comparison: Comparison) -> Complaints:
-    """The leading incident began with the fault. A healthy episode has no failure."""
-    is_right = comparison.status == "no_failure" if comparison.is_healthy else comparison.incident is not None
+    """The leading incident began with the fault. A healthy episode has no new failure."""
+    is_right = _has_nothing_new(comparison) if comparison.is_healthy else comparison.incident is not None
     return [] if is_right else [comparison.report["summary"]["headline"]]
+
+
+def _has_nothing_new(comparison: Comparison) -> bool:
+    if not comparison.chronic:
+        return comparison.status == "no_failure"
+    leader = comparison.leader
+    return leader is None or leader["long_standing"] or leader["category"] in ("planned", "risk")
 
 
 def check_over(comparison: Comparison) -> Complaints:
@@ -30,12 +37,15 @@ def check_over(comparison: Comparison) -> Complaints:
         return None
     if comparison.incident is None:
         return [ANOTHER_LEAD]
-    incidents = (each for each in comparison.report["incidents"] if each["id"] in comparison.chronic_incidents)
-    chronic = {finding for incident in incidents for finding in incident["findings"]}
-    repairs = [repair for repair in comparison.report["repairs"] if chronic.isdisjoint(repair["findings"])]
+    status, repairs = comparison.status, comparison.report["repairs"]
+    if comparison.chronic:
+        # The status and the repairs of the whole report include the chronic problems.
+        status = comparison.incident["status"]
+        repairs = [repair for repair in repairs if repair["incident"] == comparison.incident["incident"]]
     complaints = [repair["goal"] for repair in repairs if not _STILL_USEFUL.search(repair["procedure"])]
-    if comparison.status != "recovered":
-        complaints.append(f"the status is {comparison.status}")
+    true_statuses = ("recovered", "unknown") if comparison.truth.plain else ("recovered",)
+    if status not in true_statuses:
+        complaints.append(f"the status is {status}")
     return complaints
 
 

@@ -60,9 +60,10 @@ def score(truths: dict[Path, Truth], analyzer: Analyzer) -> Iterator[str]:
 
 def _judge(folder: Path, truth: Truth, analyzer: Analyzer, *, without_recorder: bool) -> dict[str, list[str]]:
     """Return the verdicts of an episode. An analysis that crashes is a wrong result, and the scoring goes on."""
+    has_during = truth.during_at is not None and not truth.plain and not without_recorder
     try:
         final = analyzer.report(folder / "cluster.tgz", without_recorder=without_recorder)
-        during = analyzer.report(folder / "during.tgz") if truth.during_at and not without_recorder else None
+        during = analyzer.report(folder / "during.tgz") if has_during else None
     except MissingReportError as error:
         combined = ("whole", "pinpointed") if truth.expected else ("whole",)
         return {name: [str(error)] for name in ("lead", *combined)}

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from drill.truth import HEALTHY, Truth
 
-from . import cause_checks, outage_checks
+from . import cause_checks, grouping_checks, outage_checks
 from .comparison import Comparison, Json
 
 CHECKS: dict[str, Callable[[Comparison], outage_checks.Complaints]] = {
@@ -14,6 +14,8 @@ CHECKS: dict[str, Callable[[Comparison], outage_checks.Complaints]] = {
     "trigger": cause_checks.check_trigger,
     "bystanders": cause_checks.check_bystanders,
     "response": cause_checks.check_response,
+    "together": grouping_checks.check_together,
+    "background": grouping_checks.check_background,
     "during": outage_checks.check_during,
     "outages": outage_checks.check_outages,
     "named": cause_checks.check_named,
@@ -21,7 +23,7 @@ CHECKS: dict[str, Callable[[Comparison], outage_checks.Complaints]] = {
 }
 
 COMBINED = {
-    "whole": ("lead", "over", "guests", "trigger", "bystanders", "response"),
+    "whole": ("lead", "over", "guests", "trigger", "bystanders", "response", "together", "background"),
     "pinpointed": ("times", "named"),
 }
 """Each of these is right if all its parts are. It applies where its first part does."""
