@@ -7,16 +7,15 @@ from pathlib import Path
 import pytest
 from drill.batch import Assignment, BatchEntry, find_obstacles, read_batch
 from drill.command_line import main
-from drill.conclusion import conclude
+from drill.conclusion import add_to_history, conclude
 from drill.errors import UnmarkedNodeError
 from drill.lab import MARKER, Lab
 from drill.logbook import EpisodeLabel, Logbook, Plan
 from drill.probe.readings import ProbeChange
 from drill.recording import record
-from drill.scenarios import SCENARIOS
 from drill.settings import LabSettings, fill_command, read_toml
 from drill.site import Site
-from drill.truth import TrueFault, Truth, read_json, write_truth
+from drill.truth import TrueAction, TrueFault, Truth, read_json, write_truth
 
 HERE = Path(__file__).parent
 SITE = read_json(HERE / "site.example.json", Site)
@@ -34,7 +33,7 @@ def test_a_node_without_the_marker_is_refused_and_ends_the_batch(unmarked, tmp_p
     """One way to the nodes leads to this machine, which has no marker."""
     (tmp_path / "lab").write_text(f"UNMARKED={unmarked}{FAKE_LAB}")
     lab = f"sh {tmp_path}/lab"
-    commands = "".join(f"{name} = '{lab} {name}'\n" for name in ("reset", "power", "link", "nas", "stop"))
+    commands = "".join(f"{name} = '{lab} {name}'\n" for name in ("reset", "clock", "power", "link", "nas", "stop"))
     (tmp_path / "lab.toml").write_text(
         f"instances = ['a']\nsite = '{HERE}/site.example.json'\nssh = '{lab} ssh'\n"
         f"[commands]\nconsole = '{lab} console {{command}}'\n{commands}"
@@ -107,34 +106,37 @@ def test_an_interruption_stops_the_episodes_that_are_running(tmp_path):
 @pytest.mark.parametrize("path", sorted((HERE / "batches").iterdir()), ids=lambda path: path.stem)
 def test_a_batch_names_scenarios_and_collects_during_half_of_them(path):
     assignments = read_batch(path)
-    assert {assignment.entry.scenario for assignment in assignments} <= SCENARIOS.keys()
     assert sum(assignment.collects_during for assignment in assignments) == len(assignments) // 2
 
 
 @pytest.mark.parametrize(
-    ("scenario", "prelude", "count"),
+    ("scenario", "older_outage", "count"),
     [
-        ("both-copies-run", "older-outage", 0),
-        ("qdevice-dead-in-maintenance", None, 0),
-        ("fenced-after-ifdown", None, 2),
-        ("storage-full", None, 1),
-        ("busy-day", "older-outage", 1),
-        ("nas-dies", "unknown", 1),
-        ("unknown", None, 1),
+        ("both-copies-run", True, 0),
+        ("qdevice-dead-in-maintenance", False, 0),
+        ("fenced-after-ifdown", False, 2),
+        ("storage-full", False, 1),
+        ("busy-day", True, 1),
     ],
 )
-def test_a_scenario_runs_only_on_a_base_that_meets_its_needs(scenario, prelude, count):
-    assert len(find_obstacles(BatchEntry(scenario, "any", 1, prelude), SITE)) == count
+def test_a_scenario_runs_only_on_a_base_that_meets_its_needs(scenario, older_outage, count):
+    assert len(find_obstacles(BatchEntry(scenario, "any", 1, older_outage), SITE)) == count
 
 
-def truth_after(*changes, **notes):
+def test_an_unknown_scenario_is_an_error(tmp_path, capsys):
+    (tmp_path / "batch.toml").write_text("episodes = [{ scenario = 'meteor', base = 'any', seed = 1 }]")
+    assert main(["plan", str(tmp_path / "batch.toml")]) == 2
+    assert "meteor" in capsys.readouterr().err
+
+
+def truth_after(*changes, site=SITE, **notes):
     """Return the truth of a NAS that dies at 1000, on a base that was up at 100."""
     label = EpisodeLabel("", "", expected=["vm:310"])
     logbook = Logbook(label=label, fault=TrueFault(1000, None, ""), ready_at=100, collected_at={"cluster": 2000})
     vars(logbook).update(notes)
     assignment = Assignment("01", BatchEntry("nas-dies", "any", 1), recorder=False, collects_during=False)
     boot = [(0, "node:ash", "down"), (10, "node:ash", "ok"), (0, "vm:310", "down"), (50, "vm:310", "ok")]
-    return conclude(assignment, SITE, logbook, [ProbeChange(*change) for change in (*boot, *changes)])
+    return conclude(assignment, site, logbook, [ProbeChange(*change) for change in (*boot, *changes)])
 
 
 HANG = (1002, "vm:310", "hung"), (1100, "vm:310", "ok")
@@ -155,7 +157,21 @@ def test_the_boot_ends_the_outage_of_the_base_and_is_no_outage_itself(tmp_path):
         stored.keys()
         >= json.loads((HERE.parent / "fixtures/episodes/networking-restarted.truth.json").read_text()).keys()
     )
+    assert stored["chronic"] == []
     assert stored["outages"][0].keys() == {"subject", "effect", "start", "end", "planned", "source"}
+
+
+def test_an_earlier_day_has_the_times_of_the_nodes_clocks():
+    poweroff = TrueAction(-100, -99, "root", "ash", "ssh", "systemctl poweroff", "node:ash", "routine", ok=True)
+    logbook = Logbook(ready_at=-200, actions=[poweroff], plans=[Plan(["node:ash"], -100, -80)])
+    changes = [ProbeChange(at, "node:ash", state) for at, state in ((-300, "down"), (-290, "ok"), (-90, "down"))]
+    truth = truth_after(*HANG, site=add_to_history(SITE, logbook, changes, behind_s=90000))
+    assert truth.valid
+    assert truth.actions[-1].at == -90100
+    assert {(outage.start, outage.end) for outage in truth.outages if outage.planned} == {
+        (SITE.past_outages[0].start, -90290),
+        (-90090, 10),
+    }
 
 
 def test_an_episode_is_invalid_without_its_effect_or_with_an_unexplained_outage():
@@ -168,3 +184,9 @@ def test_an_episode_is_invalid_without_its_effect_or_with_an_unexplained_outage(
 def test_a_guest_that_goes_on_from_its_replica_has_lost_data():
     assert truth_after(*HANG, (1050, "vm:311", "ok", "birch")).data_lost == []
     assert truth_after(*HANG, (1050, "vm:311", "ok", "ash")).data_lost == ["vm:311"]
+
+
+@pytest.mark.parametrize(("migrated_at", "lost"), [(1040, []), (1500, ["vm:311"])])
+def test_a_migration_keeps_the_data_only_if_it_came_first(migrated_at, lost):
+    move = TrueAction(migrated_at, migrated_at + 5, "root", None, "ssh", "qm migrate", "vm:311", "routine", ok=True)
+    assert truth_after(*HANG, (1050, "vm:311", "ok", "ash"), actions=[move]).data_lost == lost

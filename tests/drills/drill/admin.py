@@ -3,6 +3,7 @@
 import shlex
 import time
 from collections.abc import Mapping
+from pathlib import PurePosixPath
 from random import Random
 from typing import Literal
 
@@ -16,11 +17,12 @@ from .waiting import wait_for_state
 ShellChannel = Literal["ssh", "sudo", "console"]
 
 _PATIENCE_S = 150
+_ROOT_ONLY_ODDS = 0.75
 _SHELL_SYNTAX = frozenset(";|&<>$*`")
 
 
 class Admin:
-    """Whoever is at work. After each `hand_over`, the seed chooses another account and way of working."""
+    """Whoever is at work. Most teams share root. After each `hand_over`, the seed chooses an account and a tool."""
 
     def __init__(self, lab: Lab, probe: Probe, logbook: Logbook, random: Random) -> None:
         self._lab = lab
@@ -28,13 +30,15 @@ class Admin:
         self._logbook = logbook
         self._random = random
         self._api = ApiClient(lab)
+        only_root = random.random() < _ROOT_ONLY_ODDS
+        self.shell_users = ["root"] if only_root else ["root", *lab.site.sudo_users]
+        self.api_users = ["root@pam"] if only_root else list(lab.site.api_users)
         self.hand_over()
 
     def hand_over(self) -> None:
         """Let another administrator take over."""
-        site = self._lab.site
-        self.api_user = self._random.choice(list(site.api_users))
-        self.shell_user = self._random.choice(["root", self._random.choice(site.sudo_users)])
+        self.api_user = self._random.choice(self.api_users)
+        self.shell_user = self._random.choice(self.shell_users)
         self.likes_api = self._random.random() < 0.5
 
     @property
@@ -56,6 +60,10 @@ class Admin:
         outcome = self._logbook.act(user, node, channel, command, subject, lambda: run_command(arguments, _PATIENCE_S))
         self._pause()
         return outcome
+
+    def write(self, node: str, path: str, *lines: str) -> Outcome:
+        """Create a file, and its directory if necessary."""
+        return self.run(node, f"mkdir -p {PurePosixPath(path).parent}; printf '%s\\n' {shlex.join(lines)} > {path}")
 
     def request(
         self,
@@ -110,12 +118,15 @@ class Admin:
         """Restart services."""
         return self.run(node, f"systemctl restart {units}", on_console=on_console)
 
+    def request_shutdown(self, node: str, command: Literal["reboot", "shutdown"]) -> None:
+        """Tell a node to reboot or to power off."""
+        verb = "reboot" if command == "reboot" else "poweroff"
+        self.manage(node, f"node:{node}", f"systemctl {verb}", f"POST /nodes/{node}/status", {"command": command})
+
     def shut_down(self, node: str, command: Literal["reboot", "shutdown"]) -> None:
         """Reboot a node or power it off, and wait until it is down."""
-        subject = f"node:{node}"
-        verb = "reboot" if command == "reboot" else "poweroff"
-        self.manage(node, subject, f"systemctl {verb}", f"POST /nodes/{node}/status", {"command": command})
-        self._logbook.require(wait_for_state(self._probe, subject, "down", 240), f"{node} did not go down")
+        self.request_shutdown(node, command)
+        self._logbook.require(wait_for_state(self._probe, f"node:{node}", "down", 240), f"{node} did not go down")
 
     def reboot(self, node: str) -> None:
         """Reboot a node, and wait until it is booting."""

@@ -30,7 +30,7 @@ def background_activity(episode: Episode) -> Iterator[None]:
 
 
 def _open_shell(episode: Episode) -> subprocess.Popen[bytes]:
-    node, user = episode.pick_node(), episode.random.choice(["root", *episode.site.sudo_users])
+    node, user = episode.pick_node(), episode.random.choice(episode.admin.shell_users)
     episode.logbook.act(user, node, "ssh", "logs in and stays logged in", None, lambda: None)
     arguments = episode.lab.ssh(node, user, "cat")
     return subprocess.Popen(arguments, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
@@ -38,7 +38,7 @@ def _open_shell(episode: Episode) -> subprocess.Popen[bytes]:
 
 def _open_browser(episode: Episode) -> Callable[[], object]:
     client = ApiClient(episode.lab)
-    node, user = episode.pick_node(), episode.random.choice(list(episode.site.api_users))
+    node, user = episode.pick_node(), episode.random.choice(episode.admin.api_users)
     episode.logbook.act(user, node, "api", "opens the web interface", None, lambda: client.log_in(node, user))
     return lambda: client.call(node, user, "GET", "/cluster/resources", {})
 

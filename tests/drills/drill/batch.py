@@ -1,25 +1,31 @@
 """A batch file, which lists the episodes to record."""
 
 from pathlib import Path
+from typing import Annotated
 
 import msgspec
 
+from .conditions import Condition, draw_conditions
 from .errors import DrillError
-from .preludes import PRELUDES
+from .needs import MANUAL_GUESTS
+from .older_outage import OLDER_OUTAGE_NEEDS
 from .scenarios import SCENARIOS
 from .settings import LabSettings, read_toml
 from .site import Site, read_site
 from .truth import HEALTHY
 
+_LATE_RESPONSE_S = 1800
+
 
 class BatchEntry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """One episode in the file. With `recorder`, it turns the flight recorder on."""
+    """One episode in the file. `recorder` and `firewall` turn those on, and `older_outage` adds an unrelated crash."""
 
     scenario: str
     base: str
     seed: int
-    prelude: str | None = None
+    older_outage: bool = False
     recorder: bool = False
+    firewall: bool = False
 
 
 class BatchFile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -27,6 +33,7 @@ class BatchFile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     episodes: list[BatchEntry]
     recorder: bool = False
+    late_response_s: Annotated[int, msgspec.Meta(gt=0)] = _LATE_RESPONSE_S
 
 
 class Assignment(msgspec.Struct, frozen=True):
@@ -36,14 +43,35 @@ class Assignment(msgspec.Struct, frozen=True):
     entry: BatchEntry
     recorder: bool
     collects_during: bool
+    late_response_s: int = _LATE_RESPONSE_S
+
+    @property
+    def conditions(self) -> list[Condition]:
+        """What the seed adds to the scenario."""
+        return _conditions_of(self.entry)
+
+    @property
+    def has_earlier_day(self) -> bool:
+        """Whether something must be set up days before the fault."""
+        return self.entry.firewall or "chronic" in self.conditions
+
+
+def _conditions_of(entry: BatchEntry) -> list[Condition]:
+    return draw_conditions(entry.seed, SCENARIOS[entry.scenario].without)
 
 
 def read_batch(path: Path) -> list[Assignment]:
     """Return the episodes of a batch. Every second one has no collection during the fault."""
     batch = read_toml(path, BatchFile)
+    if unknown := {entry.scenario for entry in batch.episodes} - SCENARIOS.keys():
+        raise DrillError(f"{path} names scenarios that do not exist: {', '.join(sorted(unknown))}.")
     return [
         Assignment(
-            f"{number:02}-{entry.scenario}", entry, batch.recorder or entry.recorder, collects_during=number % 2 == 0
+            f"{number:02}-{entry.scenario}",
+            entry,
+            batch.recorder or entry.recorder,
+            collects_during=number % 2 == 0,
+            late_response_s=batch.late_response_s,
         )
         for number, entry in enumerate(batch.episodes, 1)
     ]
@@ -62,17 +90,14 @@ def require_playable(assignments: list[Assignment], settings: LabSettings) -> No
 
 def find_obstacles(entry: BatchEntry, site: Site) -> list[str]:
     """Return why an episode cannot run on a base."""
-    scenario = SCENARIOS.get(entry.scenario)
-    if scenario is None:
-        return [f"There is no scenario {entry.scenario}."]
-    has_failure = bool(site.chronic) or not all(outage.planned for outage in site.past_outages)
-    if scenario.kind == HEALTHY and has_failure:
+    scenario = SCENARIOS[entry.scenario]
+    if scenario.kind == HEALTHY and site.past_failures:
         return [f"The base {entry.base} has had a failure, which would rightly lead the report."]
     needs = scenario.needs
-    if entry.prelude is not None:
-        if entry.prelude not in PRELUDES:
-            return [f"There is no prelude {entry.prelude}."]
+    if entry.older_outage:
         if scenario.kind == HEALTHY:
-            return ["An episode with a prelude is not healthy."]
-        needs += PRELUDES[entry.prelude].needs
+            return ["An episode with an older outage is not healthy."]
+        needs += OLDER_OUTAGE_NEEDS
+    if "forgotten" in _conditions_of(entry):
+        needs += (MANUAL_GUESTS,)
     return [f"It needs {need.text}, unlike the base {entry.base}." for need in needs if not need.is_met(site)]

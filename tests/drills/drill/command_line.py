@@ -63,6 +63,10 @@ def _make_parser() -> argparse.ArgumentParser:
     play.add_argument("instance")
     play.set_defaults(run=_play)
 
+    plan = commands.add_parser("plan", help="list the conditions that the seeds of a batch choose")
+    plan.add_argument("batch", type=Path)
+    plan.set_defaults(run=_plan)
+
     scorer = commands.add_parser("score", parents=[product], help="compare the reports with the truth")
     scorer.add_argument("folders", nargs="+", type=Path)
     scorer.add_argument("--reports", type=Path, help="keep the reports here, and reuse those that exist")
@@ -97,6 +101,12 @@ def _play(options: argparse.Namespace) -> int:
     assignment = next(assignment for assignment in read_batch(options.batch) if assignment.name == options.name)
     lab = Lab(settings, options.instance, read_site(settings, assignment.entry.base))
     playing.play(lab, assignment, options.folder / assignment.name)
+    return 0
+
+
+def _plan(options: argparse.Namespace) -> int:
+    for assignment in read_batch(options.batch):
+        _print([f"{assignment.name}: {', '.join(assignment.conditions) or 'no conditions'}"])
     return 0
 
 

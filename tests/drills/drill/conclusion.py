@@ -8,29 +8,39 @@ from zoneinfo import ZoneInfo
 from msgspec.structs import replace
 
 from .batch import Assignment
+from .chronic import ChronicProblem
 from .episode import FAULT_MARGIN_S
 from .logbook import Logbook
 from .probe.folding import fold
 from .probe.readings import OK, ProbeChange
 from .scenarios import SCENARIOS
-from .site import Site
+from .site import Site, SiteGuest
 from .truth import TrueOutage, Truth
 
 _SHORTEST_STUCK_LOCK_S = 30
 _TICKET_ROUNDING_S = 300
 
 
-def conclude(assignment: Assignment, site: Site, logbook: Logbook, changes: Sequence[ProbeChange]) -> Truth:
+def conclude(
+    assignment: Assignment,
+    site: Site,
+    logbook: Logbook,
+    changes: Sequence[ProbeChange],
+    problems: Sequence[ChronicProblem] = (),
+) -> Truth:
     """Return the truth. It is invalid if an expected effect is missing, or if something failed without the fault."""
     measured = fold(changes)
     own = [*_episode_outages(measured, logbook), *logbook.inferred]
     unplanned = [outage for outage in own if not outage.planned and not _is_older(outage, logbook)]
     doubts = [*logbook.doubts, *_find_doubts(unplanned, logbook)]
+    if logbook.fault is None:
+        doubts += [f"{outage.subject} was {outage.effect} on an earlier day" for outage in site.past_failures]
+    chronic = [*site.chronic, *(subject for problem in problems for subject in problem.subjects)]
     label = logbook.label
     return Truth(
         id=assignment.name,
         kind=SCENARIOS[assignment.entry.scenario].kind,
-        sentence=label.sentence,
+        sentence=" ".join([label.sentence, *logbook.sequels]),
         ticket=label.ticket.replace("TIME", _ticket_time(unplanned, logbook, site)),
         fault=logbook.fault,
         cause_words=list(label.cause_words),
@@ -45,13 +55,29 @@ def conclude(assignment: Assignment, site: Site, logbook: Logbook, changes: Sequ
         base=assignment.entry.base,
         seed=assignment.entry.seed,
         expected=list(label.expected),
-        chronic=[*site.chronic, *logbook.chronic],
+        chronic=chronic,
+        chronic_problems=[problem.text for problem in problems],
+        traits=["chronic", *logbook.traits] if chronic else logbook.traits,
+        firewall=assignment.entry.firewall,
         qdevice=site.qdevice,
         recorder=assignment.recorder,
         requested=label.requested,
         valid=not doubts,
         doubts=doubts,
     )
+
+
+def add_to_history(site: Site, logbook: Logbook, changes: Sequence[ProbeChange], behind_s: float) -> Site:
+    """Return the base with the actions and outages of a run in which its clocks were behind."""
+
+    def backdate(outage: TrueOutage) -> TrueOutage:
+        return replace(outage, start=outage.start - behind_s, end=None if outage.end is None else outage.end - behind_s)
+
+    measured = fold(changes)
+    older = _past_outages(site, list(map(backdate, measured)))
+    newer = map(backdate, _episode_outages(measured, logbook))
+    actions = [replace(action, at=action.at - behind_s, until=action.until - behind_s) for action in logbook.actions]
+    return replace(site, past_actions=[*site.past_actions, *actions], past_outages=[*older, *newer])
 
 
 def _past_outages(site: Site, measured: list[TrueOutage]) -> Iterator[TrueOutage]:
@@ -102,10 +128,12 @@ def _ticket_time(unplanned: list[TrueOutage], logbook: Logbook, site: Site) -> s
 
 def _guests_with_lost_data(site: Site, logbook: Logbook, changes: Sequence[ProbeChange]) -> list[str]:
     """Return the guests that went on from their replica without a migration. Each guest writes all the time."""
-    migrated = {action.subject for action in logbook.actions if "migrate" in action.text and action.ok}
-    ran_on = {(change.subject, change.node) for change in changes if change.state == OK}
-    return [
-        guest.subject
-        for guest in site.guests
-        if guest.replica and (guest.subject, guest.replica) in ran_on and guest.subject not in migrated
-    ]
+    return [guest.subject for guest in site.guests if guest.replica and _ran_from_replica(guest, logbook, changes)]
+
+
+def _ran_from_replica(guest: SiteGuest, logbook: Logbook, changes: Sequence[ProbeChange]) -> bool:
+    runs = (change for change in changes if change.subject == guest.subject and change.state == OK)
+    arrived_at = min((run.at for run in runs if run.node == guest.replica), default=math.inf)
+    own_actions = (action for action in logbook.actions if action.subject == guest.subject and action.ok)
+    migrated_at = min((action.at for action in own_actions if "migrate" in action.text), default=math.inf)
+    return arrived_at < migrated_at

@@ -36,7 +36,11 @@ class Episode:
         self.probe = Probe(lab)
         self.hardware = Hardware(lab, self.logbook)
         self.admin = Admin(lab, self.probe, self.logbook, self.random)
-        self.guests = GuestWork(lab.site, self.probe, self.admin)
+        self.guests = GuestWork(lab.site, self.probe, self.admin, self.logbook)
+        self.response_delay_s: float = 0
+        self.detours: list[Callable[[Episode], bool]] = []
+        """What is tried before a repair. Each is offered the next repair until it returns True."""
+        self._latest_fault_at: float = 0
         self._collects_during = collects_during
 
     def pick(self, need: GuestNeed) -> SiteGuest:
@@ -64,10 +68,11 @@ class Episode:
         self.logbook.label = EpisodeLabel(sentence, ticket, cause_words, expected, requested)
 
     def begin_fault(self, node: str | None, text: str) -> float:
-        """Declare that the following actions are the fault, and return its time."""
+        """Declare that the following actions are the fault or its relapse, and return the time."""
         self.logbook.role = "fault"
-        self.logbook.fault = TrueFault(time.time(), node, text)
-        return self.logbook.fault.at
+        self._latest_fault_at = time.time()
+        self.logbook.fault = self.logbook.fault or TrueFault(self._latest_fault_at, node, text)
+        return self._latest_fault_at
 
     def continue_innocently(self) -> None:
         """Declare that what follows is the ordinary work of somebody else, which may run into the fault."""
@@ -79,18 +84,21 @@ class Episode:
         self, node: str | None = None, *, on_console: bool = False, seconds: tuple[float, float] = (45, 75)
     ) -> None:
         """Wait for the expected effects and for somebody to notice them, who may collect a bundle on `node`."""
-        self.wait_until(self._has_expected_effects, 180)
+        self.wait_until(self.has_expected_effects, 180)
+        self._delay_response()
         self.pause(*seconds)
         self.collect_midway(node, on_console=on_console)
         self.admin.hand_over()
 
     def begin_repair(self, *false_starts: Callable[[], object]) -> None:
-        """Make up to two of the false starts, and declare that the following actions are the repair."""
+        """Make up to two of the false starts, take the detours, and declare that what follows is the repair."""
+        self._delay_response()
         self.logbook.role = "false_start"
         count = min(len(false_starts), self.random.choice([0, 1, 1, 2, 2]))
         for attempt in self.random.sample(false_starts, count):
             attempt()
             self.pause(10, 20)
+        self.detours = [detour for detour in self.detours if not detour(self)]
         self.logbook.role = "repair"
 
     def collect_midway(self, node: str | None = None, *, on_console: bool = False) -> None:
@@ -133,14 +141,28 @@ class Episode:
         """Return whether a subject reached a state in time."""
         return wait_for_state(self.probe, subject, state, limit_s)
 
-    def is_healthy(self) -> bool:
-        """Return whether everything works, including what is not judged right after a boot."""
+    def is_healthy(self, prefixes: tuple[str, ...] = ("",)) -> bool:
+        """Return whether all subjects with these prefixes work, including those not judged right after a boot."""
         mounts = [storage.subject_on(node) for storage in self.site.shares for node in self.nodes]
-        subjects = {*self.on_each_node("web:"), *mounts}.difference(self.site.chronic)
-        return not self.probe.troubles() and subjects <= self.probe.latest.keys()
+        subjects = {*self.probe.latest, *self.on_each_node("web:"), *mounts}.difference(self.site.chronic)
+        return all(self.probe.state(subject) == OK for subject in subjects if subject.startswith(prefixes))
 
-    def _has_expected_effects(self) -> bool:
-        fault = self.logbook.fault
-        affected = self.probe.troubled_since(fault.at - FAULT_MARGIN_S if fault else 0)
-        affected.update(outage.subject for outage in self.logbook.inferred)
+    def symptoms(self) -> set[str]:
+        """Return what the fault was meant to break and does not work now."""
+        inferred = self.logbook.still_failing()
+        expected = self.logbook.label.expected
+        return {subject for subject in expected if subject in inferred or self.probe.state(subject) != OK}
+
+    def has_expected_effects(self) -> bool:
+        """Return whether all that the fault was meant to break has failed since it last began."""
+        since = self._latest_fault_at - FAULT_MARGIN_S
+        affected = self.probe.troubled_since(since)
+        affected.update(outage.subject for outage in self.logbook.inferred if outage.end_or_never > since)
         return affected.issuperset(self.logbook.label.expected)
+
+    def _delay_response(self) -> None:
+        if self.response_delay_s:
+            log.info("nobody responds for %d s", self.response_delay_s)
+            self.pause(self.response_delay_s)
+            self.logbook.traits.append("late")
+            self.response_delay_s = 0

@@ -3,6 +3,7 @@
 from .admin import Admin
 from .errors import DrillError
 from .lab import Outcome
+from .logbook import Logbook
 from .probe.readings import OK
 from .probe.watcher import Probe
 from .site import Site, SiteGuest
@@ -12,7 +13,8 @@ from .waiting import wait_until
 class GuestWork:
     """Manages each guest on the node where the probe last saw it."""
 
-    def __init__(self, site: Site, probe: Probe, admin: Admin) -> None:
+    def __init__(self, site: Site, probe: Probe, admin: Admin, logbook: Logbook) -> None:
+        self._logbook = logbook
         self._site = site
         self._probe = probe
         self._admin = admin
@@ -55,7 +57,10 @@ class GuestWork:
         node = self.node_of(guest)
         command, request = f"vzdump {guest.id}", f"POST /nodes/{node}/vzdump"
         options = {"storage": self.backup_share(), "mode": mode, "compress": "zstd"}
-        return self._admin.manage(node, guest.subject, command, request, {"vmid": guest.id}, **options)
+        outcome = self._admin.manage(node, guest.subject, command, request, {"vmid": guest.id}, **options)
+        if outcome.ok:
+            self._logbook.end_inferred(f"backup:{guest.subject}")
+        return outcome
 
     def backup_share(self) -> str:
         """Return the name of the storage for backups."""

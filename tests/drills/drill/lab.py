@@ -35,6 +35,14 @@ class Lab:
         self._instance = instance
         self._admitted: set[str] = set()
 
+    def with_site(self, site: Site) -> "Lab":
+        """Return the same instance with another description. Its machines must be admitted again."""
+        return Lab(self.settings, self._instance, site)
+
+    def set_clocks_back(self, hours: int) -> None:
+        """Let all machines, which must be off, run this far behind the real time from their next boot."""
+        self._operate(self.settings.commands.clock, hours=hours)
+
     def reset(self, base: str) -> None:
         """Start from a fresh copy of a base, with every machine off."""
         self._admitted.clear()

@@ -59,7 +59,11 @@ class Logbook:
     """The guests without an address that are unreachable whenever a node is."""
     older: list[Plan] = field(default_factory=list)
     """The outages before the fault that belong to the episode."""
-    chronic: list[str] = field(default_factory=list)
+    lost_at_boot: dict[str, str] = field(default_factory=dict)
+    """For an inferred outage whose cause does not survive a reboot, the node that has the cause."""
+    traits: list[str] = field(default_factory=list)
+    sequels: list[str] = field(default_factory=list)
+    """The sentences that the conditions add to the label."""
     collected_at: dict[str, float] = field(default_factory=dict)
     loads: list[float] = field(default_factory=list)
     timeouts: int = 0
@@ -83,15 +87,40 @@ class Logbook:
         log.info("%s by %s on %s (%s): %s -> %s", self.role, actor, node, channel, text, verdict)
         return outcome
 
-    def infer(self, subject: str, effect: str, start: float | None = None) -> Callable[[], None]:
+    def credit_as_repair(self, first_action: int) -> None:
+        """Correct the role of the actions from this position on, because they turned out to help."""
+        self.actions[first_action:] = [replace(action, role="repair") for action in self.actions[first_action:]]
+
+    def note(self, trait: str, sentence: str) -> None:
+        """Record that a condition came about."""
+        log.info("%s: %s", trait, sentence)
+        self.traits.append(trait)
+        self.sequels.append(sentence)
+
+    def infer(
+        self, subject: str, effect: str, start: float | None = None, *, until_boot_of: str | None = None
+    ) -> Callable[[], None]:
         """Record an outage that the probe cannot see, and return a function that ends it."""
-        position = len(self.inferred)
         self.inferred.append(TrueOutage(subject, effect, start or time.time(), source="driver"))
+        if until_boot_of:
+            self.lost_at_boot[subject] = until_boot_of
+        return lambda: self.end_inferred(subject)
 
-        def end() -> None:
-            self.inferred[position] = replace(self.inferred[position], end=time.time())
+    def end_inferred(self, subject: str) -> None:
+        """End the inferred outage of a subject, if it has one that lasts."""
+        for position, outage in enumerate(self.inferred):
+            if outage.subject == subject and outage.end is None:
+                self.inferred[position] = replace(outage, end=time.time())
 
-        return end
+    def end_with_boot(self, node: str) -> None:
+        """End the inferred outages that do not survive a reboot of a node."""
+        for subject, origin in self.lost_at_boot.items():
+            if origin == node:
+                self.end_inferred(subject)
+
+    def still_failing(self) -> set[str]:
+        """Return the subjects whose inferred outage lasts."""
+        return {outage.subject for outage in self.inferred if outage.end is None}
 
     def require(self, condition: bool, doubt: str) -> None:
         """Make the episode invalid unless a condition holds."""

@@ -83,6 +83,7 @@ ONE_LINK = SetupNeed("one corosync link", lambda site: site.corosync_links == 1)
 TWO_LINKS = SetupNeed("two corosync links", lambda site: site.corosync_links == 2)
 BACKUP_SHARE = SetupNeed("an NFS storage for backups", lambda site: site.backup_storage is not None)
 BACKUP_JOB = SetupNeed("a job that backs up all containers", lambda site: site.backup_job is not None)
+MANUAL_GUESTS = SetupNeed("guests that do not start at boot", lambda site: bool(site.manual_guests))
 SNIPPETS = SetupNeed(
     "a storage for snippets", lambda site: any("snippets" in storage.content for storage in site.storages)
 )

@@ -15,6 +15,7 @@ class LabCommands(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """The templates of the commands that operate the lab."""
 
     reset: str
+    clock: str
     power: str
     link: str
     nas: str

@@ -84,6 +84,8 @@ class Site(msgspec.Struct, frozen=True):
     timezone: str
     api_users: dict[str, str]
     sudo_users: list[str]
+    manual_guests: list[SiteGuest] = []
+    """Further guests, which do not start at boot. They run only where one is to be forgotten, and are no victims."""
     cluster_net: Network = "lan"
     corosync_links: int = 1
     qdevice: str | None = None
@@ -99,6 +101,16 @@ class Site(msgspec.Struct, frozen=True):
     def machines(self) -> list[str]:
         """The host of the QDevice, if there is one, and the nodes."""
         return [self.qdevice, *self.nodes] if self.qdevice else list(self.nodes)
+
+    @property
+    def watched_guests(self) -> list[SiteGuest]:
+        """All guests that should be running."""
+        return [*self.guests, *self.manual_guests]
+
+    @property
+    def past_failures(self) -> list[TrueOutage]:
+        """The outages in the history that were neither planned nor chronic."""
+        return [outage for outage in self.past_outages if not outage.planned and outage.subject not in self.chronic]
 
     @property
     def backup_storage(self) -> SiteStorage | None:

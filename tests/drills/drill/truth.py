@@ -88,13 +88,18 @@ class Truth(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     healthy_at_end: bool
     data_lost: list[str]
     load: float | None
-    timeouts: int = 0
+    timeouts: int | None = None
     base: str | None = None
     seed: int | None = None
     expected: list[str] = []
     """The subjects that the fault was meant to break."""
     chronic: list[str] | None = None
     """The subjects that have long been failing for another reason. It is None in recordings of single, quick faults."""
+    chronic_problems: list[str] = []
+    """A sentence about each problem that the runner planted."""
+    traits: list[str] = []
+    """The conditions that came about. A reboot that repaired something is a `helpful-reboot`."""
+    firewall: bool = False
     qdevice: str | None = None
     recorder: bool = False
     plain: bool = False

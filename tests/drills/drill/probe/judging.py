@@ -29,7 +29,7 @@ class Judge:
         readings: Readings = {}
         for machine, view in views.items():
             readings.update(self._judge_machine(now, machine, view, network))
-        for guest in self._site.guests:
+        for guest in self._site.watched_guests:
             readings.update(self._judge_guest(now, guest, views, network))
         self._previous = {subject: readings[subject] for subject in readings if subject not in self._site.chronic}
         return self._previous

@@ -6,6 +6,7 @@ import time
 from drill.lab import Lab
 
 from .console_watch import ConsoleWatch
+from .folding import fold
 from .judging import Judge, Readings
 from .network_watch import PingWatch, WebWatch
 from .readings import OK, ProbeChange
@@ -23,7 +24,7 @@ class Probe:
         self._consoles = {machine: ConsoleWatch(lab, machine, self._done) for machine in lab.site.machines}
         self._webs = {node: WebWatch(address, self._source, self._done) for node, address in lab.site.nodes.items()}
         self._addresses = {f"node:{node}": address for node, address in lab.site.nodes.items()}
-        self._addresses.update({guest.subject: guest.address for guest in lab.site.guests if guest.address})
+        self._addresses.update({guest.subject: guest.address for guest in lab.site.watched_guests if guest.address})
         self._pings: PingWatch | None = None
         self._threads: list[threading.Thread] = []
 
@@ -56,9 +57,8 @@ class Probe:
         return {subject: reading.state for subject, reading in self.latest.items() if reading.state != OK}
 
     def troubled_since(self, start: float) -> set[str]:
-        """Return the subjects that have failed at any time since `start`."""
-        failed = {change.subject for change in self.changes if change.state not in (OK, None) and change.at >= start}
-        return failed | self.troubles().keys()
+        """Return the subjects that did not work at some time since `start`."""
+        return {outage.subject for outage in fold(self.changes) if outage.end_or_never >= start}
 
     def _launch(self, *threads: threading.Thread) -> None:
         self._threads += threads

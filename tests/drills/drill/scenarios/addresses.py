@@ -7,7 +7,7 @@ from drill.needs import BARE_PAIR, CONTAINER, GUEST, NO_HA, ONE_NETWORK, ONE_NOD
 
 from .interfaces import lan_bridge
 from .registry import scenario
-from .steps import listed, retry_replication, subjects_of_node
+from .steps import listed, subjects_of_node
 
 _PINGED_CONTAINER = CONTAINER.also(WITH_ADDRESS)
 _FILTER_BRIDGES = "net.bridge.bridge-nf-call-iptables"
@@ -57,7 +57,9 @@ def bridged_traffic_filtered(episode: Episode) -> None:
     episode.admin.run(node, "iptables -P FORWARD DROP")
     dropped_at = episode.logbook.actions[-1].at
     unpinged = [guest for guest in guests if guest.address is None]
-    endings = [episode.logbook.infer(guest.subject, "unreachable", dropped_at) for guest in unpinged]
+    endings = [
+        episode.logbook.infer(guest.subject, "unreachable", dropped_at, until_boot_of=node) for guest in unpinged
+    ]
     episode.endure()
     episode.begin_repair(
         lambda: episode.guests.command(episode.pick(_PINGED_CONTAINER), "reboot"),
@@ -117,4 +119,3 @@ def stale_arp_entry(episode: Episode) -> None:
         lambda: episode.admin.restart(peer, "corosync"), lambda: episode.admin.restart(node, "pve-cluster")
     )
     episode.admin.run(node, f"ip neigh del {entry}")
-    retry_replication(episode)

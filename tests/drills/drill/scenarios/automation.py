@@ -21,7 +21,7 @@ def _install_job(episode: Episode, node: str, name: str, *lines: str) -> None:
     episode.admin.run(node, f"echo '* * * * * root {script} >/dev/null 2>&1' > /etc/cron.d/{name}")
 
 
-@scenario(_LONE_VM, account="https://github.com/tteck/Proxmox/issues/2695")
+@scenario(_LONE_VM, account="https://github.com/tteck/Proxmox/issues/2695", without=("reboot",))
 def monitor_restarts_vm(episode: Episode) -> None:
     """A monitoring script takes a VM without a guest agent for dead. In the account, it ran as a service."""
     guest, job = episode.pick(_LONE_VM), "ping-instances"
@@ -43,7 +43,7 @@ def monitor_restarts_vm(episode: Episode) -> None:
     episode.pause(25)
 
 
-@scenario(ONE_NODE, _PINGED_CONTAINER, account="https://github.com/MagnaCapax/PMSS/issues/669")
+@scenario(ONE_NODE, _PINGED_CONTAINER, account="https://github.com/MagnaCapax/PMSS/issues/669", without=("reboot",))
 def network_check_reboots_node(episode: Episode) -> None:
     """A script reboots the node when one address stops answering. In the account, a VM watched its gateway."""
     target, job = episode.pick(_PINGED_CONTAINER), "network-check"
@@ -69,7 +69,12 @@ def network_check_reboots_node(episode: Episode) -> None:
     episode.admin.run(node, f"rm /etc/cron.d/{job}")
 
 
-@scenario(_LONE_CONTAINER, BACKUP_SHARE, account="https://github.com/community-scripts/ProxmoxVE-Local/issues/403")
+@scenario(
+    _LONE_CONTAINER,
+    BACKUP_SHARE,
+    account="https://github.com/community-scripts/ProxmoxVE-Local/issues/403",
+    without=("reboot", "forgotten"),
+)
 def wrong_guest_destroyed(episode: Episode) -> None:
     """A cleanup tool has an outdated ID and destroys a guest in production. In the account, that was a VM."""
     guest = episode.pick(_LONE_CONTAINER)

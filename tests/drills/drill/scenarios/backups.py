@@ -74,7 +74,7 @@ def _newest_archive(episode: Episode, container: SiteGuest) -> str:
     return episode.hardware.peek(container.home, f"ls {pattern} | tail -n 1").text
 
 
-@scenario(_VM_ON_OWN_DISK, account="https://github.com/LINBIT/linstor-proxmox/issues/10")
+@scenario(_VM_ON_OWN_DISK, account="https://github.com/LINBIT/linstor-proxmox/issues/10", without=("relapse",))
 def rollback_fails(episode: Episode) -> None:
     """A rollback stops and locks a VM before the storage refuses it. In the account, the storage was DRBD."""
     guest, name = episode.pick(_VM_ON_OWN_DISK), "beforeupdate"

@@ -4,7 +4,7 @@ from drill.episode import Episode
 from drill.needs import BARE_PAIR, CLUSTER, NO_HA, PLAIN_GUEST, SEVERAL_NODES
 
 from .registry import scenario
-from .steps import retry_replication, subjects_of_node
+from .steps import subjects_of_node
 
 _KEY = "/etc/corosync/authkey"
 _LOCAL_CONFIG = "/etc/corosync/corosync.conf"
@@ -39,10 +39,9 @@ def corosync_key_replaced(episode: Episode) -> None:
         lambda: episode.admin.restart(node, "corosync"), lambda: episode.admin.restart(node, "pve-cluster")
     )
     _restore_from_peer(episode, node, _KEY)
-    retry_replication(episode)
 
 
-@scenario(CLUSTER, NO_HA, account="https://github.com/corosync/corosync/issues/701")
+@scenario(CLUSTER, NO_HA, account="https://github.com/corosync/corosync/issues/701", without=("relapse",))
 def corosync_config_outdated(episode: Episode) -> None:
     """A node misses a change of corosync.conf while it is off. In the account, other nodes were removed meanwhile."""
     node = episode.pick_node()
@@ -76,7 +75,6 @@ def corosync_config_outdated(episode: Episode) -> None:
     episode.endure(peer, seconds=(10, 25))
     episode.begin_repair(lambda: episode.admin.restart(node, "pvestatd"))
     _restore_from_peer(episode, node, _LOCAL_CONFIG)
-    retry_replication(episode)
 
 
 @scenario(
@@ -110,4 +108,3 @@ def one_of_two_nodes_off(episode: Episode) -> None:
     episode.pause(10, 20)
     with episode.logbook.as_role("routine"):
         episode.hardware.power_on(serviced)
-    retry_replication(episode)

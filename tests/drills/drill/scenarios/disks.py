@@ -6,7 +6,7 @@ from drill.site import SiteGuest
 from drill.waiting import wait_between_jobs
 
 from .registry import scenario
-from .steps import fail_to_restart, retry_replication
+from .steps import fail_to_restart
 
 _VM_ON_OWN_DISK = PLAIN_VM.also(ON_OWN_DISK)
 _VM_ON_ZFS = PLAIN_VM.also(ON_ZFS).also(WITHOUT_REPLICA)
@@ -81,7 +81,6 @@ def storage_restricted_to_source(episode: Episode) -> None:
     episode.admin.manage(node, subject, command, request, nodes=node)
     _endure_failing_job(episode, guest)
     episode.admin.manage(node, subject, command, request, delete="nodes")
-    retry_replication(episode)
 
 
 @scenario(_REPLICATED_GUEST, account="https://github.com/jimsalterjrs/sanoid/issues/629")
@@ -102,7 +101,6 @@ def replica_snapshot_held(episode: Episode) -> None:
     episode.admin.run(target, f"zfs hold keep {snapshot}", guest.replication)
     _endure_failing_job(episode, guest)
     episode.admin.run(target, f"zfs release keep {snapshot}", guest.replication)
-    episode.guests.replicate(guest)
 
 
 def _endure_failing_job(episode: Episode, guest: SiteGuest) -> None:

@@ -59,7 +59,7 @@ def networking_restarted(episode: Episode) -> None:
         episode.guests.command(guest, "reboot")
 
 
-@scenario(PLAIN_GUEST)
+@scenario(PLAIN_GUEST, without=("reboot", "forgotten"))
 def wrong_guest_stopped(episode: Episode) -> None:
     """An administrator stops the wrong guest. No log shows that it was a mistake."""
     guest, actor = episode.pick(PLAIN_GUEST), episode.admin.name
@@ -82,7 +82,7 @@ def vm_paused(episode: Episode) -> None:
     """A script pauses a VM through its monitor, which leaves no task, and does not resume it."""
     guest = episode.pick(PLAIN_VM)
     episode.label(
-        f"{guest} was paused through its monitor, and stayed so until an admin resumed it.",
+        f"{guest} was paused through its monitor by a script that did not resume it.",
         f"{guest.name} froze around TIME",
         [r"paus|suspend"],
         [guest.subject],

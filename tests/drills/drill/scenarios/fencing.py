@@ -5,12 +5,12 @@ from drill.needs import CLUSTER, HA_EVERYWHERE, HA_GUEST, ON_NAS, ONE_RING, PLAI
 
 from .interfaces import corosync_port
 from .registry import scenario
-from .steps import await_fence, retry_replication
+from .steps import await_fence
 
 _HA_GUEST_ON_NAS = HA_GUEST.also(ON_NAS)
 
 
-@scenario(CLUSTER, HA_GUEST, ONE_RING)
+@scenario(CLUSTER, HA_GUEST, ONE_RING, without=("reboot",))
 def fenced_after_ifdown(episode: Episode) -> None:
     """An administrator takes the corosync interface of a node with HA down."""
     node = episode.pick(HA_GUEST).home
@@ -26,7 +26,7 @@ def fenced_after_ifdown(episode: Episode) -> None:
     await_fence(episode, node)
 
 
-@scenario(CLUSTER, HA_GUEST)
+@scenario(CLUSTER, HA_GUEST, without=("reboot",))
 def fenced_after_corosync_stop(episode: Episode) -> None:
     """An administrator stops corosync while HA is active."""
     guest = episode.pick(HA_GUEST)
@@ -42,7 +42,7 @@ def fenced_after_corosync_stop(episode: Episode) -> None:
     await_fence(episode, node)
 
 
-@scenario(CLUSTER, HA_EVERYWHERE, ONE_RING, PLAIN_GUEST)
+@scenario(CLUSTER, HA_EVERYWHERE, ONE_RING, PLAIN_GUEST, without=("reboot",))
 def all_nodes_fenced(episode: Episode) -> None:
     """The switch of the corosync network fails."""
     episode.label(
@@ -61,10 +61,9 @@ def all_nodes_fenced(episode: Episode) -> None:
     )
     for node in episode.nodes:
         episode.hardware.set_port(node, "ring", "up")
-    retry_replication(episode)
 
 
-@scenario(CLUSTER, _HA_GUEST_ON_NAS)
+@scenario(CLUSTER, _HA_GUEST_ON_NAS, without=("reboot",))
 def rack_loses_power(episode: Episode) -> None:
     """Everything loses its power, and the NAS comes back last."""
     guest = episode.pick(_HA_GUEST_ON_NAS)
@@ -85,12 +84,3 @@ def rack_loses_power(episode: Episode) -> None:
     episode.endure(seconds=(220, 240))
     episode.begin_repair(lambda: episode.guests.start(guest))
     episode.hardware.set_nas("ok")
-    episode.wait_for(guest.subject, limit_s=45)
-    for stranded in episode.site.guests:
-        if episode.probe.state(stranded.subject) != "down":
-            continue
-        if stranded.ha:
-            episode.guests.request_ha_state(stranded, "disabled")
-            episode.pause(20)
-        episode.guests.start(stranded)
-    retry_replication(episode)

@@ -5,13 +5,16 @@ from drill.needs import CLUSTER, HA_GUEST, ON_NAS, THREE_VOTES
 from drill.probe.readings import OK
 
 from .registry import scenario
-from .steps import retry_replication, subjects_of_node
+from .steps import subjects_of_node
 
 _HA_GUEST_ON_NAS = HA_GUEST.also(ON_NAS)
 
 
 @scenario(
-    THREE_VOTES, HA_GUEST, account="https://www.mrplanb.com/blog/the-day-a-three-node-cluster-refused-to-trust-itself"
+    THREE_VOTES,
+    HA_GUEST,
+    account="https://www.mrplanb.com/blog/the-day-a-three-node-cluster-refused-to-trust-itself",
+    without=("reboot",),
 )
 def last_node_fenced_in_maintenance(episode: Episode) -> None:
     """Two of the three voters are shut down together, so the node that should carry on fences itself."""
@@ -38,10 +41,9 @@ def last_node_fenced_in_maintenance(episode: Episode) -> None:
     episode.begin_repair(lambda: episode.admin.restart(remaining, "corosync"))
     for machine in serviced:
         episode.hardware.power_on(machine)
-    retry_replication(episode)
 
 
-@scenario(CLUSTER, _HA_GUEST_ON_NAS)
+@scenario(CLUSTER, _HA_GUEST_ON_NAS, without=("reboot",))
 def node_loses_power(episode: Episode) -> None:
     """One node loses its power, and is switched on again after HA has recovered its guest."""
     guest = episode.pick(_HA_GUEST_ON_NAS)
@@ -63,4 +65,3 @@ def node_loses_power(episode: Episode) -> None:
     episode.endure(episode.pick_node(node), seconds=(10, 25))
     episode.begin_repair()
     episode.hardware.power_on(node)
-    retry_replication(episode)

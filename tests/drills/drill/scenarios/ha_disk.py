@@ -8,7 +8,7 @@ from drill.needs import CLUSTER, HA_GUEST, ON_OWN_DISK, ONE_RING, PLAIN_GUEST, T
 from drill.site import SiteGuest
 
 from .registry import scenario
-from .steps import retry_replication, wait_for_ha_state
+from .steps import wait_for_ha_state
 
 _NO_DISK_WORDS = (
     r"(disk|volume|dataset|zvol).*(not exist|missing|only on|not on|not there|not replicated|is on)",
@@ -19,7 +19,7 @@ _GUEST_ON_OWN_DISK = PLAIN_GUEST.also(ON_OWN_DISK)
 _REPLICATED_HA_GUEST = HA_GUEST.also(WITH_REPLICA)
 
 
-@scenario(CLUSTER, ONE_RING, _GUEST_ON_OWN_DISK)
+@scenario(CLUSTER, ONE_RING, _GUEST_ON_OWN_DISK, without=("reboot", "relapse"))
 def ha_local_directory(episode: Episode) -> None:
     """A guest on a local directory is added to HA, and later its node is fenced."""
     guest = episode.pick(_GUEST_ON_OWN_DISK)
@@ -35,7 +35,7 @@ def ha_local_directory(episode: Episode) -> None:
     )
 
 
-@scenario(THREE_NODES, _REPLICATED_HA_GUEST)
+@scenario(THREE_NODES, _REPLICATED_HA_GUEST, without=("reboot", "relapse"))
 def ha_rule_names_wrong_node(episode: Episode) -> None:
     """A strict rule names a node without the replica, and later the guest's node loses its power."""
     guest = episode.pick(_REPLICATED_HA_GUEST)
@@ -81,4 +81,3 @@ def _strand(
     episode.admin.run(survivor, move, guest.subject)
     episode.pause(15)
     episode.guests.start(guest)
-    retry_replication(episode)

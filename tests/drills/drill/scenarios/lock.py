@@ -25,7 +25,7 @@ def backup_killed(episode: Episode) -> None:
     worker = int(episode.hardware.peek(node, "pgrep -of '^task UPID.*vzdump'").text)
     killed_at = episode.begin_fault(node, f"an admin kills the slow backup of {guest} with SIGKILL")
     episode.admin.run(node, f"kill -9 -- -{worker}", guest.subject)
-    backup_works = episode.logbook.infer(f"backup:{guest.subject}", "failing", killed_at)
+    episode.logbook.infer(f"backup:{guest.subject}", "failing", killed_at)
     episode.continue_innocently()
     episode.admin.run(node, f"pct exec {guest.id} -- poweroff", guest.subject)
     episode.wait_for(guest.subject, "down")
@@ -35,8 +35,6 @@ def backup_killed(episode: Episode) -> None:
     episode.begin_repair(lambda: episode.guests.start(guest), lambda: episode.admin.restart(node, "pvedaemon"))
     episode.admin.run(node, f"pct unlock {guest.id}", guest.subject)
     episode.guests.start(guest)
-    if episode.guests.back_up(guest).ok:
-        backup_works()
 
 
 @scenario(_VM_ON_ZFS)

@@ -4,7 +4,7 @@ from drill.episode import Episode
 from drill.needs import NAS_VM, ON_OWN_DISK, ONE_NODE, PLAIN_GUEST, WITHOUT_HA, WITHOUT_REPLICA
 
 from .registry import scenario
-from .steps import fail_to_restart, listed, retry_replication
+from .steps import fail_to_restart, listed
 
 _PLAIN_NAS_VM = NAS_VM.also(WITHOUT_HA)
 _GUEST_ON_OWN_DISK = PLAIN_GUEST.also(ON_OWN_DISK)
@@ -82,4 +82,3 @@ def storage_section_skipped(episode: Episode) -> None:
     fail_to_restart(episode, guest)
     episode.admin.run(node, f"cp /root/storage.cfg.bak {config}", storage.subject_on(node))
     episode.guests.start(guest)
-    retry_replication(episode)

@@ -50,9 +50,12 @@ def nas_share_full(episode: Episode) -> None:
     episode.begin_fault(None, "another client fills the backup share")
     episode.hardware.set_nas("full", share)
     episode.wait_until(lambda: time.time() > job_at + 25, 180)
-    backup_works = {guest: episode.logbook.infer(f"backup:{guest.subject}", "failing", job_at) for guest in containers}
+    for guest in containers:
+        episode.logbook.infer(f"backup:{guest.subject}", "failing", job_at)
     for node in sorted({guest.home for guest in containers}):
-        failure = episode.hardware.peek(node, "grep -h :vzdump: /var/log/pve/tasks/[ai]* | grep -v 'OK$'")
+        failure = episode.hardware.peek(
+            node, f"journalctl --since @{job_at:.0f} | grep -iE 'pvescheduler.*(error|space)'"
+        )
         episode.logbook.require(failure.ok, f"no backup failed on {node}")
     episode.endure()
     episode.begin_repair(
@@ -60,10 +63,6 @@ def nas_share_full(episode: Episode) -> None:
         lambda: episode.admin.restart(episode.pick_node(), "pvestatd"),
     )
     episode.hardware.set_nas("ok", share)
-    episode.pause(20)
-    for guest in containers:
-        if episode.guests.back_up(guest).ok:
-            backup_works[guest]()
 
 
 def _bring_backup_forward(episode: Episode) -> float:

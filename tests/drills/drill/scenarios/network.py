@@ -5,7 +5,7 @@ from drill.needs import CLUSTER, NAS_VM, NO_HA, ONE_LINK, ONE_NETWORK, ONE_NODE
 
 from .interfaces import corosync_port, lan_bridge, lan_port
 from .registry import scenario
-from .steps import cut_off_guests_with, retry_replication
+from .steps import cut_off_guests_with
 
 _INTERFACES = "/etc/network/interfaces"
 _LOSS_PERCENT = 45
@@ -42,7 +42,6 @@ def cable_pulled(episode: Episode) -> None:
     episode.endure(episode.pick_node(node), seconds=(40, 60))
     _try_on_console(episode, node)
     episode.hardware.set_port(node, episode.site.cluster_net, "up")
-    retry_replication(episode)
 
 
 @scenario(CLUSTER, NO_HA, ONE_LINK)
@@ -61,7 +60,6 @@ def interface_taken_down(episode: Episode) -> None:
     episode.endure(episode.pick_node(node), seconds=(40, 60))
     _try_on_console(episode, node)
     episode.admin.run(node, f"ifup {port} && ifreload -a", on_console=True)
-    retry_replication(episode)
 
 
 @scenario(CLUSTER, NO_HA, ONE_NETWORK)
@@ -84,7 +82,6 @@ def packet_loss(episode: Episode) -> None:
     _try_on_console(episode, node)
     episode.hardware.set_port(node, "lan", "up")
     link_is_clean()
-    retry_replication(episode)
 
 
 @scenario(NAS_VM, NO_HA)
@@ -103,7 +100,6 @@ def small_mtu(episode: Episode) -> None:
     episode.endure(node, on_console=True)
     _try_on_console(episode, node)
     episode.hardware.set_port(node, "lan", "up")
-    retry_replication(episode)
 
 
 @scenario(CLUSTER, NO_HA)
@@ -124,7 +120,6 @@ def firewall_drops_corosync(episode: Episode) -> None:
         lambda: episode.admin.restart(node, "corosync"), lambda: episode.admin.restart(node, "pve-cluster")
     )
     episode.admin.run(node, f"iptables -D {rule}")
-    retry_replication(episode)
 
 
 @scenario(CLUSTER, NO_HA, ONE_NETWORK)
@@ -144,7 +139,6 @@ def switch_reboots(episode: Episode) -> None:
     episode.begin_repair()
     for node in episode.nodes:
         episode.hardware.set_port(node, "lan", "up")
-    retry_replication(episode)
 
 
 @scenario(ONE_NODE)
@@ -170,7 +164,7 @@ def address_edit_reverted(episode: Episode) -> None:
     episode.admin.run(node, "ifreload -a", on_console=True)
 
 
-@scenario(ONE_NODE, account="https://hexie.dev/bridge-with-no-slave/")
+@scenario(ONE_NODE, account="https://hexie.dev/bridge-with-no-slave/", without=("relapse",))
 def nic_renamed(episode: Episode) -> None:
     """The NIC gets another name, so the bridge has no uplink. In the account, a moved disk caused that at a boot."""
     node = episode.pick_node()

@@ -10,7 +10,6 @@ from drill.waiting import wait_between_jobs
 
 from .interfaces import lan_bridge
 from .registry import scenario
-from .steps import retry_replication
 
 _REPLICATED_GUEST = GUEST.also(WITH_REPLICA)
 _SERVICE_HOST = 250
@@ -48,7 +47,6 @@ def ssh_host_key_changed(episode: Episode) -> None:
     episode.admin.run(target, "rm /etc/ssh/ssh_host_* && ssh-keygen -A && systemctl restart ssh")
     _endure_failing_job(episode, guest, lambda: episode.admin.restart(guest.home, "pvescheduler"))
     episode.admin.run(target, "pvecm updatecerts")
-    retry_replication(episode)
 
 
 @scenario(_REPLICATED_GUEST, account="https://github.com/LINBIT/linstor-gateway/issues/33")
@@ -71,4 +69,3 @@ def second_address_in_migration_network(episode: Episode) -> None:
     episode.admin.run(target, f"ip address add {address}")
     _endure_failing_job(episode, guest, lambda: episode.admin.restart(target, "ssh"))
     episode.admin.run(target, f"ip address del {address}")
-    retry_replication(episode)

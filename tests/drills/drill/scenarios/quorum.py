@@ -4,7 +4,7 @@ from drill.episode import Episode
 from drill.needs import GUEST, NO_HA, QDEVICE_PAIR
 
 from .registry import scenario
-from .steps import retry_replication, subjects_of_node
+from .steps import subjects_of_node
 
 
 @scenario(QDEVICE_PAIR, NO_HA, GUEST)
@@ -34,4 +34,3 @@ def qdevice_dead_in_maintenance(episode: Episode) -> None:
     episode.pause(60)
     with episode.logbook.as_role("routine"):
         episode.hardware.power_on(serviced)
-    retry_replication(episode)

@@ -3,8 +3,10 @@
 from collections.abc import Callable
 from typing import NamedTuple
 
+from drill.conditions import OF_A_FAULT, Condition
 from drill.episode import Episode
 from drill.needs import Need
+from drill.truth import HEALTHY
 
 Play = Callable[[Episode], None]
 
@@ -16,17 +18,20 @@ class DrillScenario(NamedTuple):
     needs: tuple[Need, ...]
     play: Play
     account: str | None
+    without: tuple[Condition, ...]
+    """The conditions that it cannot have, such as the relapse of something that cannot be undone."""
 
 
 SCENARIOS: dict[str, DrillScenario] = {}
 
 
-def scenario(*needs: Need, account: str | None = None) -> Callable[[Play], Play]:
+def scenario(*needs: Need, account: str | None = None, without: tuple[Condition, ...] = ()) -> Callable[[Play], Play]:
     """Register a function under its name with hyphens. It can run on every base that meets the needs."""
 
     def register(play: Play) -> Play:
         kind = play.__module__.rpartition(".")[2].replace("_", "-")
-        SCENARIOS[play.__name__.replace("_", "-")] = DrillScenario(kind, needs, play, account)
+        impossible = OF_A_FAULT if kind == HEALTHY else without
+        SCENARIOS[play.__name__.replace("_", "-")] = DrillScenario(kind, needs, play, account, impossible)
         return play
 
     return register

@@ -45,10 +45,9 @@ def replica_snapshot_destroyed(episode: Episode) -> None:
 
     episode.begin_repair(retry_job, lambda: episode.admin.restart(guest.home, "pvescheduler"))
     episode.admin.run(target, f"zfs destroy -r {dataset}", guest.replication)
-    episode.guests.replicate(guest)
 
 
-@scenario(CLUSTER, _REPLICATED_HA_GUEST)
+@scenario(CLUSTER, _REPLICATED_HA_GUEST, without=("reboot", "relapse"))
 def failover_to_old_replica(episode: Episode) -> None:
     """A node loses its power minutes after the replication of its HA guest was disabled."""
     guest = episode.pick(_REPLICATED_HA_GUEST)
@@ -80,7 +79,7 @@ def _switch_job(episode: Episode, guest: SiteGuest, verb: str) -> None:
     episode.admin.manage(episode.guests.node_of(guest), guest.replication, command, request, arguments)
 
 
-@scenario(CLUSTER, NO_HA, ONE_NETWORK, _REPLICATED_VM)
+@scenario(CLUSTER, NO_HA, ONE_NETWORK, _REPLICATED_VM, without=("reboot", "relapse"))
 def both_copies_run(episode: Episode) -> None:
     """An administrator takes a node without a network for dead, and starts its VM from the replica."""
     guest = episode.pick(_REPLICATED_VM)

@@ -24,7 +24,7 @@ def pvestatd_hangs(episode: Episode) -> None:
 
     episode.begin_fault(node, "pvestatd hangs")
     episode.hardware.happen(node, "pvestatd gets SIGSTOP", "kill -STOP $(cat /run/pvestatd.pid)")
-    status_is_back = episode.logbook.infer(f"web:{node}", "failing")
+    status_is_back = episode.logbook.infer(f"web:{node}", "failing", until_boot_of=node)
     episode.logbook.require(episode.wait_until(lambda: not has_status(), 340, 15), "the status never became unknown")
     episode.endure(seconds=(10, 20))
     episode.begin_repair(
@@ -35,7 +35,7 @@ def pvestatd_hangs(episode: Episode) -> None:
         status_is_back()
 
 
-@scenario(CLUSTER, HA_GUEST)
+@scenario(CLUSTER, HA_GUEST, without=("reboot",))
 def pmxcfs_hangs(episode: Episode) -> None:
     """The cluster file system of a node with HA stops, so nothing updates the watchdog."""
     node = episode.pick(HA_GUEST).home

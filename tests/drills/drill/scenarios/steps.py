@@ -49,7 +49,6 @@ def await_fence(episode: Episode, node: str) -> None:
     """Wait until a node has been reset and is back. The reset also ends the fault."""
     episode.endure(episode.pick_node(node), seconds=(5, 15))
     episode.begin_repair()
-    retry_replication(episode)
 
 
 def fail_to_restart(episode: Episode, guest: SiteGuest) -> None:

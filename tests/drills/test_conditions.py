@@ -1,0 +1,160 @@
+"""The seed adds conditions to a scenario, and the truth follows what they really did."""
+
+import time
+from collections import Counter
+from pathlib import Path
+
+import pytest
+from drill.admin import Admin
+from drill.batch import Assignment, BatchEntry
+from drill.chronic import draw_planters
+from drill.conclusion import conclude
+from drill.course import play_scenario
+from drill.episode import Episode
+from drill.lab import Lab
+from drill.probe.readings import ProbeReading
+from drill.probe.watcher import find_changes
+from drill.scenarios import SCENARIOS
+from drill.settings import LabSettings, read_toml
+from drill.site import Site
+from drill.truth import read_json
+
+HERE = Path(__file__).parent
+SITE = read_json(HERE / "site.example.json", Site)
+LAB = Lab(read_toml(HERE / "settings.example.toml", LabSettings), "red", SITE)
+LATE_S = 3600
+
+
+class ToyCluster:
+    """Obeys the commands of two scenarios on a clock of its own, and reports to the probe."""
+
+    def __init__(self, probe):
+        self.now = 1000.0
+        self._probe = probe
+        self._has_nas = True
+        self._running = set(SITE.watched_guests)
+        self._boots_at = {}
+
+    def run(self, arguments, _limit_s):
+        command = arguments[-1]
+        if "nas" in arguments:
+            self._has_nas = command == "ok"
+        if command.endswith("systemctl reboot"):
+            node = next(node for node, address in SITE.nodes.items() if arguments[-2].endswith(address))
+            self._boots_at[node] = self.now + 40
+            self._running = {guest for guest in self._running if guest.home != node}
+        for guest in SITE.watched_guests:
+            if f"{guest.id}.pid" in command or f"shutdown {guest.id}" in command:
+                self._running.discard(guest)
+            if f"start {guest.id}" in command and self._has_disk(guest):
+                self._running.add(guest)
+        self.sleep(1)
+        return 0, ""
+
+    def sleep(self, seconds):
+        self.now += seconds
+        for node in [node for node, at in self._boots_at.items() if at <= self.now]:
+            del self._boots_at[node]
+            self._running.update(filter(self._has_disk, SITE.guests_on(node)))
+        readings = {subject: ProbeReading(state, self.now) for subject, state in self._states()}
+        self._probe.changes += find_changes(self.now, self._probe.latest, readings)
+        self._probe.latest = readings
+
+    def _has_disk(self, guest):
+        return self._has_nas or SITE.storage_of(guest).type != "nfs"
+
+    def _states(self):
+        for node in SITE.nodes:
+            if node in self._boots_at:
+                yield f"node:{node}", "down"
+                continue
+            yield from ((f"{part}:{node}", "ok") for part in ("node", "web", "quorum"))
+            yield from ((share.subject_on(node), "ok" if self._has_nas else "hung") for share in SITE.shares)
+        for guest in SITE.watched_guests:
+            state = "ok" if self._has_disk(guest) else "hung"
+            yield guest.subject, state if guest in self._running else "down"
+            yield guest.replication, "ok"
+
+
+def assignment_of(scenario, seed):
+    return Assignment("01", BatchEntry(scenario, "any", seed), recorder=False, collects_during=False)
+
+
+@pytest.fixture(params=[1, 2, 3])
+def truth_of(request, tmp_path):
+    def play(scenario, *conditions):
+        episode = Episode(LAB.with_site(SITE), request.param, tmp_path, collects_during=False)
+        cluster = ToyCluster(episode.probe)
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr("drill.lab._run", cluster.run)
+            patch.setattr(Admin, "manage", lambda admin, node, subject, command, *_: admin.run(node, command, subject))
+            patch.setattr(time, "sleep", cluster.sleep)
+            patch.setattr(time, "time", lambda: cluster.now)
+            patch.setattr(time, "monotonic", lambda: cluster.now)
+            for machine in SITE.machines:
+                episode.lab.admit(machine)
+            play_scenario(episode, SCENARIOS[scenario], conditions, LATE_S)
+        episode.logbook.collected_at["cluster"] = cluster.now
+        truth = conclude(assignment_of(scenario, request.param), SITE, episode.logbook, episode.probe.changes)
+        assert truth.doubts == []
+        assert episode.is_healthy()
+        return truth
+
+    return play
+
+
+def roles_of(truth, command):
+    return [action.role for action in truth.actions if command in action.text]
+
+
+def outages_of(truth, *subjects):
+    return [outage for outage in truth.outages if outage.subject in subjects]
+
+
+def test_a_reboot_that_does_not_help_is_a_false_start_and_its_victims_are_started(truth_of):
+    truth = truth_of("nas-dies", "reboot")
+    assert truth.traits == ["reboot"]
+    assert roles_of(truth, "reboot") == ["false_start"]
+    assert roles_of(truth, "qm start 310") == roles_of(truth, "pct start 430") == ["repair"]
+    assert [outage.planned for outage in outages_of(truth, "ct:420")] == [False]
+
+
+def test_a_reboot_that_helps_replaces_the_repair(truth_of):
+    truth = truth_of("vm-killed", "reboot")
+    assert truth.traits == ["helpful-reboot"]
+    assert roles_of(truth, "reboot") == ["repair"]
+    assert roles_of(truth, "qm start") == []
+
+
+def test_a_relapse_has_the_same_victim_and_only_the_first_response_is_late(truth_of):
+    truth = truth_of("vm-killed", "late", "relapse")
+    first, second = outages_of(truth, *truth.expected)
+    assert truth.traits == ["late", "relapse"]
+    assert truth.fault.at <= first.start
+    assert first.duration_s > 0.8 * LATE_S > second.duration_s
+    assert second.start - first.end > LATE_S / 2
+
+
+@pytest.mark.parametrize(("conditions", "shutdowns"), [((), ["false_start"]), (("reboot",), [])])
+def test_a_forgotten_guest_comes_back_long_after_the_others(truth_of, conditions, shutdowns):
+    truth = truth_of("nas-dies", "forgotten", *conditions)
+    (forgotten,) = outages_of(truth, "ct:430", "ct:431")
+    assert "forgotten" in truth.traits
+    assert roles_of(truth, "pct shutdown") == shutdowns
+    assert forgotten.end - outages_of(truth, "vm:310")[-1].end > LATE_S / 2
+
+
+def test_three_quarters_of_all_nights_have_chronic_problems_and_these_vary():
+    def count_conditions(scenario):
+        return Counter(condition for seed in range(400) for condition in assignment_of(scenario, seed).conditions)
+
+    of_a_fault = count_conditions("nas-dies")
+    assert of_a_fault.keys() == {"chronic", "late", "reboot", "forgotten", "relapse"}
+    assert count_conditions("busy-day") == {"chronic": of_a_fault["chronic"]}
+    assert 280 <= of_a_fault["chronic"] <= 320
+    assert len({tuple(draw_planters(seed, SITE)) for seed in range(20)}) >= 15
+
+
+def test_most_teams_work_only_as_root(tmp_path):
+    teams = [Episode(LAB, seed, tmp_path, collects_during=False).admin.shell_users for seed in range(20)]
+    assert 10 < teams.count(["root"]) < 20
