@@ -73,12 +73,15 @@ def _require_on_each_node(episode: Episode, test: str, doubt: str) -> None:
 
 
 def shut_down_site(episode: Episode) -> None:
-    """Power everything off as planned. The guests stop first, while there is a quorum."""
+    """Power everything off as planned. The guests and HA stop first, while there is a quorum."""
     with episode.logbook.planned(*episode.probe.latest):
         for node in episode.nodes:
             episode.admin.request(node, f"POST /nodes/{node}/stopall", awaits_task=False)
         for guest in PLAIN_GUEST.guests(episode.site):
             episode.wait_for(guest.subject, "down")
+        if HA_GUEST.is_met(episode.site):
+            for node in episode.nodes:
+                episode.admin.run(node, "systemctl stop pve-ha-lrm pve-ha-crm")
         wait_between_jobs()
         for node in episode.nodes:
             episode.admin.run(node, "systemctl poweroff")
