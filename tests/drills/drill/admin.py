@@ -18,6 +18,7 @@ ShellChannel = Literal["ssh", "sudo", "console"]
 
 _PATIENCE_S = 150
 _ROOT_ONLY_ODDS = 0.75
+_SHUTDOWNS = ("systemctl reboot", "systemctl poweroff")
 _SHELL_SYNTAX = frozenset(";|&<>$*`")
 
 
@@ -57,7 +58,7 @@ class Admin:
             user, channel = self.shell_user, "sudo"
             arguments = self._lab.ssh(node, user, _with_sudo(command))
         subject = subject or f"node:{node}"
-        outcome = self._logbook.act(user, node, channel, command, subject, lambda: run_command(arguments, _PATIENCE_S))
+        outcome = self._logbook.act(user, node, channel, command, subject, lambda: _run_remotely(command, arguments))
         self._pause()
         return outcome
 
@@ -135,6 +136,12 @@ class Admin:
 
     def _pause(self) -> None:
         time.sleep(self._random.uniform(1, 4))
+
+
+def _run_remotely(command: str, arguments: list[str]) -> Outcome:
+    outcome = run_command(arguments, _PATIENCE_S)
+    has_ended_own_session = command in _SHUTDOWNS and "closed by remote host" in outcome.text
+    return Outcome(True) if has_ended_own_session else outcome
 
 
 def _with_sudo(command: str) -> str:
