@@ -143,6 +143,12 @@ def test_the_fault_is_one_incident_and_a_chronic_problem_is_another(report, chec
     assert wrong_checks(replace(TRUTH, chronic=[OLD_STORAGE], outages=outages, expected=[]), changed) == checks
 
 
+def test_a_guest_that_was_stopped_all_along_did_not_suffer(report):
+    truth = replace(TRUTH, outages=[*TRUTH.outages, TrueOutage("ct:999", "down", 0, planned=True)])
+    row = report["impact"][0] | {"guest": "ct:999", "effect": "down"}
+    assert wrong_checks(truth, report | {"impact": [*report["impact"], row]}) == {"guests"}
+
+
 def test_only_a_known_problem_may_lead_a_healthy_night(report):
     truth, known = replace(TRUTH, kind="healthy", chronic=[OLD_STORAGE]), copy.deepcopy(report)
     leader(known)["long_standing"] = True

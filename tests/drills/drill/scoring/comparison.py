@@ -29,7 +29,7 @@ class Comparison:
         self.fault_at = truth.fault.at if truth.fault else math.inf
         self.incidents: list[Json] = report["summary"]["incidents"]
         self.chronic = set(truth.chronic or ())
-        new_outages = (outage for outage in truth.outages if outage.subject not in self.chronic)
+        new_outages = (outage for outage in truth.outages if not self._is_background(outage))
         self.since_fault = [outage for outage in new_outages if outage.end_or_never > self.fault_at]
         self.outages = [
             outage for outage in self.since_fault if outage.duration_s >= _SHORTEST_OUTAGE_S and not outage.planned
@@ -71,6 +71,10 @@ class Comparison:
         if is_called_planned and not self.truth.requested:
             return None
         return leader if self._began_with_fault(leader) else None
+
+    def _is_background(self, outage: TrueOutage) -> bool:
+        stays_stopped = outage.planned and outage.start < self.fault_at and outage.end is None
+        return stays_stopped or outage.subject in self.chronic
 
     def _rows_of(self, incident: Json) -> list[Json]:
         return [row for row in self.report.get("outages", ()) if row["incident"] == incident["incident"]]
