@@ -2,6 +2,7 @@
 
 from .episode import Episode
 from .needs import HA_GUEST
+from .probe.judging import BOOT_GRACE_S
 from .probe.readings import OK
 
 _STEADY_S = 25
@@ -33,8 +34,10 @@ def try_reboot(episode: Episode) -> bool:
     if node is None or _would_fence_others(episode):
         return False
     first_action, symptoms = len(logbook.actions), episode.symptoms()
+    parts = set(episode.probe.latest)
     _reboot(episode, node)
-    episode.wait_until(lambda: episode.probe.state(f"web:{node}") is not None)
+    # The probe calls a part broken only some time after the boot, and must see that before the real repair.
+    episode.wait_until(lambda: parts <= episode.probe.latest.keys(), BOOT_GRACE_S + 5)
     episode.wait_until(lambda: _has_started_guests(episode, node), 90, step_s=5)
     remaining = _check_again(episode)
     if symptoms <= remaining:
