@@ -17,6 +17,8 @@ from .needs import HA_GUEST
 from .site import Site
 
 _HOURS_AGO = (30, 75)
+_FAILING_S = 150
+"""An error right before a shutdown looks like a part of it, so the problems last at least this long."""
 
 
 def play_earlier_day(lab: Lab, assignment: Assignment, folder: Path) -> tuple[Site, list[ChronicProblem]]:
@@ -51,4 +53,6 @@ def _set_up(episode: Episode, assignment: Assignment) -> list[ChronicProblem]:
         booting.enable_recorder(episode)
     if complaints := missing_symptoms(episode, problems):
         raise DrillError(f"On the earlier day, {' and '.join(complaints)}.")
+    if problems:
+        episode.pause(_FAILING_S)
     return problems
