@@ -189,18 +189,21 @@ def _unstated_ends(signs: Sequence[GuestChange]) -> Iterator[tuple[GuestChange, 
             yield sign, following
 
 
-def _has_stopped_with_node(view: TimelineIndex, end: GuestChange) -> bool:
-    """Return whether a unit ended at the request of `stopall`, which logs no result for a guest."""
-    if not is_stopping(view, end.node, end.at):
-        return False
+def _has_stopped_on_request(view: TimelineIndex, end: GuestChange) -> bool:
+    """Return whether a unit ended during a stop. A bulk stop, such as that of a shutdown, logs no result for a guest."""
     requests = requests_between(view, end.guest, end.at.us - ORDER_HOLDS_US["stop"], end.at.us)
-    return any(request.type in STOPPING_TASKS and request.program == "pve-guests" for request in requests[-1:])
+    last = requests[-1] if requests else None
+    if last is None or last.type not in STOPPING_TASKS:
+        return False
+    if last.program == "pve-guests" and is_stopping(view, end.node, end.at):
+        return True
+    return last.node == end.node and not last.status
 
 
 def _has_stayed_off(view: TimelineIndex, end: GuestChange, proof: GuestChange | None) -> bool:
     """Return whether a guest ran until its unit ended, and was off from then until a start, a listing or a shutdown."""
     if proof is None:
-        return _has_stopped_with_node(view, end)
+        return _has_stopped_on_request(view, end)
     if proof.node != end.node or proof.at.us <= end.at.us:
         return False
     for request in requests_between(view, end.guest, end.at.us - _START_TAKES_US, end.at.us):
@@ -208,7 +211,9 @@ def _has_stayed_off(view: TimelineIndex, end: GuestChange, proof: GuestChange | 
         if request.type in STARTING_TASKS and is_under_way:
             return False  # The unit belongs to a failed start, or was left over from an earlier run.
     has_rebooted = view.starts_of_boots(end.node).any_between(end.at.us, proof.at.us)
-    return not has_rebooted or is_stopping(view, end.node, end.at) or _was_left_by_backup(view, end, proof)
+    if not has_rebooted or is_stopping(view, end.node, end.at):
+        return True
+    return _has_stopped_on_request(view, end) or _was_left_by_backup(view, end, proof)
 
 
 def _was_left_by_backup(view: TimelineIndex, end: GuestChange, proof: GuestChange) -> bool:
