@@ -188,13 +188,17 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     for at, event in events_of_kinds(view, node, *STORAGE_EVENTS):
         repairs.read(event)
         sign = read_storage_sign(event)
-        if sign is None or not sign.name or is_due_to_shutdown(view, node, at):
+        if sign is None or not sign.name:
             continue
         sign = _with_name_of_thin_pool(view, node, sign, at)
         sign = _with_smb_server(view, node, sign, at)
         sign = _with_recorded_fault(view, node, sign, at)
         fields = dict(describe(sign, setup_of(view).storages_since(at)))
         subject = f"storage:{fields['storage']}@{node}"
+        if is_due_to_shutdown(view, node, at) and not _continues(
+            episodes.going_on.get((subject, sign.state, "dated")), at
+        ):
+            continue
         if sign.state == "full" and at is not None:
             _end_outage_when_reported_full(episodes, subject)
         # A sign without a state is a recovery. Undated signs get an episode of their own, apart from the dated one.
@@ -215,6 +219,11 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     _note_measured_storages(view, node, episodes)
     troubles = _resolve_multipath_sessions(view, node, episodes.close())
     return [_start_with_first_storage(each, troubles) for each in troubles]
+
+
+def _continues(trouble: Episode | None, at: Instant | None) -> bool:
+    """Return whether an error only repeats that of the last poll, so that a shutdown in between is not its reason."""
+    return bool(trouble and trouble.last and at and at.us - trouble.last.us <= MINUTE)
 
 
 def _with_name_of_thin_pool(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> StorageSign:
