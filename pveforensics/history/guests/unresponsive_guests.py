@@ -11,7 +11,7 @@ from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.by_node import for_every_node
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
 WINDOW_US = 15 * MINUTE
 """Timeouts of one guest that are at most this far apart belong to one episode."""
@@ -93,6 +93,14 @@ def _least_timeouts(view: TimelineIndex, node: str) -> int:
     is_brief = bool(edges) and max(edges) - min(edges) < _ROUND_US
     has_task = bool(view.events_of(node, "task.start", "task.end"))
     return LEAST_TIMEOUTS - 1 if is_brief and not has_task else LEAST_TIMEOUTS
+
+
+def has_timed_out_between(view: TimelineIndex, node: str, vmid: str, first: Instant, last: Instant | None) -> bool:
+    """Return whether the QEMU process of a VM left a command unanswered in a period, which may be open."""
+    errors = view.events_between(
+        node, first.us, last.us if last else FOREVER_US, "guest.qmp_timeout", "guest.qmp_error"
+    )
+    return any(event.fields["vmid"] == vmid and _is_qmp_timeout(event) for _, event in errors)
 
 
 def _is_qmp_timeout(event: Event) -> bool:

@@ -7,6 +7,7 @@ from pveforensics.common.span_index import open_span
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.guests.records import GuestRecord, location_records
+from pveforensics.history.guests.unresponsive_guests import has_timed_out_between
 from pveforensics.history.storage.disks import count_failed_writes
 from pveforensics.history.storage.signs_of_use import has_kept_writing
 from pveforensics.history.storage.storages import SURE_SOURCES
@@ -251,7 +252,7 @@ def _stalled_guests(view: TimelineIndex, guests: Iterable[Guest], outage: Interv
 
 
 def _has_stalled(view: TimelineIndex, guest: Guest, outage: Interval) -> bool:
-    """Return whether the samples of a guest show no write while pvestatd could not reach its share.
+    """Return whether a guest wrote nothing, or else did not respond, while pvestatd could not reach its share.
 
     That check also fails if only `showmount` is blocked, in which case the guests keep working.
     """
@@ -264,8 +265,10 @@ def _has_stalled(view: TimelineIndex, guest: Guest, outage: Interval) -> bool:
     last = outage.end or (Instant(int(fields[LAPSED_AT])) if LAPSED_AT in fields else None)
     store = view.timeline.metric_store
     samples = store.samples(MetricSubject("guest", guest.vmid), outage.start.plus(-_SAMPLED_BEFORE_S), last)
+    if not samples:
+        return has_timed_out_between(view, outage.node, guest.vmid, outage.start, last)
     during = (sample for sample in samples if sample.start.seconds_since(outage.start) > _LAST_WRITE_S)
-    return bool(samples) and not any(sample.values.get(Quantity.DISK_WRITE) for sample in during)
+    return not any(sample.values.get(Quantity.DISK_WRITE) for sample in during)
 
 
 def _guests_of_node(users: Mapping[str, Guest], records: Mapping[str, GuestRecord], outage: Interval) -> dict[str, str]:

@@ -83,17 +83,28 @@ def _row_of_guest(
     if twice := _second_instances(index, guest, failures):
         return _row_of_second_instance(index, view, guest, twice)
     if unplanned := [outage for outage in outages if not outage.planned and not outage.kept_running]:
-        # The restart that ends a hang is the smaller part of the outage.
-        if failures and all(outage.is_repair for outage in unplanned):
-            hang = _row_of_named_guest(index, view, guest, failures, None)
-            if hang.effect in ("hung", "unreachable"):
-                return _until_restart(hang, unplanned[-1].down_to)
+        if hang := _hang_before_restart(index, view, unplanned, failures):
+            return _until_restart(hang, unplanned[-1].down_to)
         row = row_of_outages(index, unplanned)
         return replace(row, evidence=row.evidence or view.head.evidence[:1])
     if all(_was_off_during(index, guest, failure) for failure in failures):
         return None
     left_stopped = next((stop for stop in outages if stop.down_to is None), None)
     return _row_of_named_guest(index, view, guest, failures, left_stopped)
+
+
+def _hang_before_restart(
+    index: CaseIndex, view: IncidentView, stops: Sequence[GuestOutage], failures: Sequence[Finding]
+) -> ImpactRow | None:
+    """Return the row of a hang for which a guest was stopped. It counts even if the next start then failed."""
+    guest, stopped = stops[0].guest, stops[0].down_from
+    if not all(stop.is_repair for stop in stops):
+        down = index.record_of(guest).downtime_at(stopped.plus(1)) if stopped else None
+        if down is None or not down.is_planned or stops[-1].down_to is None:
+            return None
+        failures = [loss.finding for loss in index.disk_losses(guest, failures) if loss.end == stopped]
+    hang = _row_of_named_guest(index, view, guest, failures, None) if failures else None
+    return hang if hang and hang.effect in ("hung", "unreachable") else None
 
 
 def _until_restart(row: ImpactRow, restarted: Instant | None) -> ImpactRow:
