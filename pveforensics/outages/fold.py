@@ -33,6 +33,8 @@ _STAY_BROKEN = (Aspect.RUNNING, Aspect.UNLOCKED, Aspect.BACKUP, Aspect.BACKUPS)
 """Each success of these is logged, so without one they are still out, however rarely they are tried."""
 _UNWATCHED_US = 3 * MINUTE
 """For this long before a node stops and after it boots, its errors are disregarded."""
+_LONGEST_SILENCE_OF_QDEVICE_US = MINUTE
+"""corosync-qdevice logs each attempt to connect, which times out within seconds."""
 _FIRST_SILENCE_OF_JOB_US = 15 * MINUTE
 """The first retry of a replication comes after five minutes, and the pauses then grow."""
 _LONGEST_SILENCE_OF_JOB_US = 4 * LONGEST_RETRY_US
@@ -144,7 +146,7 @@ def _has_fallen_silent(latest: Observation, failure: Observation, reboots: SpanI
 
 def _longest_silence_us(capability: Capability, lasted_us: int) -> int:
     if capability.is_polled:
-        return QUIET_US
+        return _LONGEST_SILENCE_OF_QDEVICE_US if capability.aspect is Aspect.QDEVICE else QUIET_US
     if capability.aspect is Aspect.JOB:
         return min(_FIRST_SILENCE_OF_JOB_US + 2 * lasted_us, _LONGEST_SILENCE_OF_JOB_US)
     return FOREVER_US if capability.aspect in _STAY_BROKEN else RELAPSE_WINDOW_US

@@ -67,6 +67,10 @@ class GuestsBehindPorts:
             for node in {self._records[sid].configured_on, *_nodes_of_stays(self._records[sid])}
         )
 
+    @cached_property
+    def _bridges_of_guests(self) -> set[str]:
+        return {bridge for guest in self._configuration.guests.values() for bridge in guest.bridges}
+
     def fields_of(self, fault: Interval, interface: str) -> dict[str, str]:
         """Return the `guests` that lost every uplink, and the names of those that lost it only `partly`."""
         # A fault that lasts affects the guests according to the collected configuration.
@@ -76,6 +80,8 @@ class GuestsBehindPorts:
             dead = bridges_without_uplink(view, fault.node, interface, at)
         else:
             dead = set(networks_above(view, fault.node, interface))
+        # Without the network configuration, the guests still show that an interface is a bridge.
+        dead |= {interface} & self._bridges_of_guests
         if not dead:
             return {}
         network = network_of(self._view, fault.node)
