@@ -162,6 +162,12 @@ class Action(Struct, frozen=True):
         return is_whole_guest and self.verb in (Verb.ADD, Verb.REMOVE, Verb.DISABLE, Verb.ENABLE)
 
     @property
+    def is_unconfirmed_start(self) -> bool:
+        """Whether HA was asked to start a guest. It may refuse, or start it on another node than that of the request."""
+        is_request = self.command.startswith("ha-manager ") and self.trace < ActionTrace.TASK
+        return self.verb is Verb.START and is_request and self.has_succeeded is None
+
+    @property
     def is_unconfirmed_migration(self) -> bool:
         """Whether a migration was requested, and no task of this record shows that it took place."""
         return self.verb is Verb.MIGRATE and self.trace < ActionTrace.TASK and self.has_succeeded is None

@@ -124,7 +124,7 @@ def _wording_key(judged: JudgedAction) -> Hashable:
     quoted = action.command if action.verb is Verb.RUN else ""
     origin = action.login.address if action.login else None
     has_failed = action.has_succeeded is False
-    outcome = (has_failed, action.is_unconfirmed_migration)
+    outcome = (has_failed, action.is_unconfirmed_migration, action.is_unconfirmed_start)
     return judged.result, action.actor, origin, action.verb, kind, action.part, action.detail, quoted, outcome
 
 

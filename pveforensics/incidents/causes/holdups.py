@@ -56,6 +56,8 @@ def _holdup_of(index: CaseIndex, outage: GuestOutage) -> Holdup | None:
     if boot is None or boot.start is None or end.us - boot.start.us <= _STARTUP_US:
         return None
     obstacles = [obstacle for obstacle in index.look_up(outage.obstacles) if is_failure(obstacle)]
+    if any(has_failed_to_start(obstacle) and node not in obstacle.nodes for obstacle in obstacles):
+        return None  # The guest had been moved away, so it was not waiting for this node.
     obstacle = _lack_of_quorum(index, obstacles, node, boot.start, end) or _refusal(obstacles, boot.start, end)
     return Holdup(obstacle, node, boot.start, (outage.guest,), end) if obstacle else None
 
