@@ -25,6 +25,7 @@ from pveforensics.history.guests.guest_changes import (
 from pveforensics.history.guests.guest_explanations import (
     GuestSetup,
     explain_downtime,
+    explain_late_start,
     explain_open_downtime,
     explain_stop_of_container,
     states_for_rules,
@@ -143,7 +144,8 @@ def _explained_downtimes(
     for_rules: list[Interval] = []
     for name, guest in guests.items():
         downs = [_with_missing_logs(view, _planned_with_node(view, down)) for down in guest.found]
-        downs = [explain_downtime(view, down, _setup_during(view, name, down)) for down in downs]
+        setups = ((down, _setup_during(view, name, down)) for down in downs)
+        downs = [explain_late_start(view, explain_downtime(view, down, setup), setup) for down, setup in setups]
         downs = [explain_stop_of_container(view, down) for down in sampled[name].complete(downs)]
         if not downs:
             continue

@@ -7,7 +7,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import actor_of
-from pveforensics.history.episodes import end_of_logs_us, is_stopping
+from pveforensics.history.episodes import end_of_logs_us, is_due_to_shutdown, is_stopping
 from pveforensics.history.guests.backup_processes import backup_at
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US, STOPS
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
@@ -85,7 +85,7 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
             purpose = "node_shutdown"
         lines = distinct_lines(*down.evidence[:1], *request.evidence, *down.evidence[1:])
         return _with_fields(replace(down, evidence=lines), planned="yes", request=purpose, actor=request.actor)
-    if is_stopping(view, node, since):
+    if is_due_to_shutdown(view, node, since):
         return _with_fields(down, planned="yes", request="node_shutdown")
     if down.fields["state"] == "stopped":
         return _with_fields(down, request="stop", actor=actor_of(*down.evidence[:1]) or "")
@@ -107,6 +107,16 @@ def explain_stop_of_container(view: TimelineIndex, down: Interval) -> Interval:
         if is_running and task.type in _STOPS_OF_CONTAINERS and down.fields["state"] == "ended":
             return _with_fields(down, planned="yes", request=_STOPS_OF_CONTAINERS[task.type], actor=task.actor)
     return down
+
+
+def explain_late_start(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Interval:
+    """Return a downtime with `left_out` if the guest went down with its node, whose boot was not meant to start it."""
+    is_with_node = down.fields["state"] == "node" or down.fields.get("request") == "node_shutdown"
+    if down.start is None or down.end is None or setup.has_ha or not is_with_node:
+        return down
+    start = _only_start(view, setup.guest, down.start, down.end)
+    is_left_out = start is not None and _was_left_out_at_boot(view, start, down.start)
+    return _with_fields(down, left_out="yes") if is_left_out else down
 
 
 def _mark_reused_id(view: TimelineIndex, down: Interval) -> Interval:

@@ -1,6 +1,7 @@
 """Finds the task whose lock kept a guest from being started or stopped. The task lists still show it after a repair."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import islice
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
@@ -96,10 +97,13 @@ def _was_refused(task: NodeTask) -> bool:
 
 
 def _next_success(view: TimelineIndex, guest: str, after: Instant) -> Instant | None:
-    """Return by when the lock of a guest was gone. `qm unlock` logs nothing, so only the next success shows that."""
+    """Return by when the lock of a guest was gone. A boot logs its removal, but only a success shows `qm unlock`."""
     later = requests_between(view, guest, after.us + 1, FOREVER_US)
     proofs = (task for task in later if task.has_succeeded and task.type in (*_PARTICIPLES, *LOCK_CHECKING_TASKS))
-    return next((task.at.meant_as(Meaning.DETECTED) for task in proofs), None)
+    successes = [task.at.meant_as(Meaning.DETECTED) for task in islice(proofs, 1)]
+    vmid = guest.partition(":")[2]
+    removals = (at for node in view.nodes for at, _ in view.events_with(node, "vmid", vmid, "lock.stuck_lock_removed"))
+    return min([*successes, *(at for at in removals if at > after)], default=None)
 
 
 def _describe_hold(

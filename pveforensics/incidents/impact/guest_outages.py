@@ -165,6 +165,7 @@ class _OutageFinder:
                 continue  # It is only the time between two guests.
             outage = _read_downtime(self._index, down)
             node_ends = _node_ends(self._index, outage, self._ends, previous)
+            node_ends = [end for end in node_ends if not _had_failed_to_start(outage, end, naming)]
             outage = self._attribute(outage, [*node_ends, *self._guest_ends(outage, naming)], naming)
             previous = self._with_obstacles(outage, naming)
             yield previous
@@ -246,6 +247,15 @@ class _OutageFinder:
         moment = outage.first_known
         near = naming.around(moment, _SAME_END_US) if moment else self._index.failures_naming(outage.guest)
         return [failure for failure in near if failure.start and _distance_s(failure, outage) <= _SAME_END_S]
+
+
+def _had_failed_to_start(outage: GuestOutage, node_end: Finding, naming: SpanIndex[Finding]) -> bool:
+    """Return whether somebody wanted a stopped guest to run before its node shut down, so that it was not off for that."""
+    stopped, requested = outage.down_from, node_end.start
+    if stopped is None or requested is None or node_end.class_ not in _SHUTDOWNS:
+        return False
+    starts = filter(has_failed_to_start, naming.touching(stopped.us, requested.us))
+    return any(start.start and stopped < start.start < requested for start in starts)
 
 
 def _shutdown_among(ends: Sequence[Finding]) -> Finding | None:

@@ -134,6 +134,17 @@ def tell_holdup(logs: LogContext, incident: AssessedIncident, described: Collect
     yield Statement(NarrativeRole.MECHANISM, text, lines, "stayed down", holdup.until, topic=NarrativeTopic.EXPLANATION)
 
 
+def tell_left_out(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield which guests needed a manual start after a boot, unless that is the main failure."""
+    late = [down for down in incident.guests if "left_out" in down.interval.fields and not down.planned]
+    guests = {down.guest for down in late}.difference(incident.view.head.guests)
+    if not guests:
+        return
+    text = f"{list_guests(guests)} had to be started manually, because “Start at boot” was not enabled."
+    lines = [line for down in late if down.guest in guests for line in down.interval.evidence[-1:]]
+    yield Statement(NarrativeRole.MECHANISM, text, lines, "started manually", topic=NarrativeTopic.EXPLANATION)
+
+
 def tell_requester(requests: Sequence[Action]) -> Iterator[Statement]:
     """Yield who asked for the planned shutdowns that the previous sentence reports."""
     if requests:
