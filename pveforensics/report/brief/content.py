@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.incidents.durations import bounded_duration
-from pveforensics.model import IncidentCategory, Status, join_names
+from pveforensics.model import CauseBasis, IncidentCategory, Status, join_names
 from pveforensics.model.wording import guest_label
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
 from pveforensics.report.brief.log_lines import find_proofs, select_lines
@@ -237,7 +237,9 @@ class Brief:
         """The few goals that follow from this incident."""
         if self._incident.category not in _FAILURES:
             return []
-        goals = choose_follow_ups(self._report, self._incident, self._concerns_reader, is_open=bool(self.questions))
+        cause = self._incident.cause
+        is_open = bool(self.questions) or (cause.basis == CauseBasis.UNKNOWN and not cause.brief)
+        goals = choose_follow_ups(self._report, self._incident, self._concerns_reader, is_open=is_open)
         return [goal._replace(text=self._private.prose(goal.text)) for goal in goals]
 
     @property

@@ -74,5 +74,7 @@ def _tests(incident: schema.IncidentSummary, actions: Sequence[AdvisedAction]) -
     """Yield the evidence that would decide between the causes, and then the checks of the first fault."""
     deciding = (sentence.text for sentence in incident.narrative if sentence.topic == NarrativeTopic.NEXT_TEST)
     checks = (action for action in actions if action.purpose == Purpose.DIAGNOSE and action.is_check)
-    ordered = sorted(checks, key=lambda check: incident.cause.finding not in check.finding_ids)
+    # A check of a mere side effect, such as a link that went down with a reboot, says nothing about the cause.
+    relevant = (check for check in checks if not {incident.cause.finding, incident.head}.isdisjoint(check.finding_ids))
+    ordered = sorted(relevant, key=lambda check: incident.cause.finding not in check.finding_ids)
     yield from (FollowUp(text, is_test=True) for text in (*deciding, *(check.text for check in ordered)))
