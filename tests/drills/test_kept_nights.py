@@ -1,0 +1,86 @@
+"""Messy outages are told as they were measured. `fixtures/nights/README.md` describes the recordings."""
+
+from pathlib import Path
+
+import pytest
+from case_facts import leading_incident, leading_rows, missing_from, time_of_day
+from invariants import find_contradictions
+from shared_cases import shared_case
+
+from pveforensics.case.document import make_document
+from pveforensics.model import NarrativeTopic
+from pveforensics.report.brief.html import brief_html
+
+FOLDER = Path(__file__).parents[1] / "fixtures" / "nights"
+
+
+def case_of(name):
+    return shared_case(FOLDER / f"{name}.tar.xz")
+
+
+def rows_of(name, subject):
+    return [row for row in leading_rows(case_of(name)) if row.subject == subject]
+
+
+def explanations_of(name):
+    narrative = leading_incident(case_of(name)).narrative
+    return [sentence.text for sentence in narrative if sentence.topic == NarrativeTopic.EXPLANATION]
+
+
+@pytest.mark.parametrize("name", sorted(path.name.removesuffix(".tar.xz") for path in FOLDER.glob("*.tar.xz")))
+def test_the_report_does_not_contradict_itself(name):
+    assert find_contradictions(case_of(name)) == []
+
+
+def test_a_container_that_a_bulk_shutdown_stopped_days_ago_does_not_go_down_again():
+    assert {row.guest for row in case_of("ha-local-directory").impact} == {"ct:1201", "vm:1103"}
+
+
+def test_a_guest_that_was_moved_away_has_not_waited_for_its_old_node():
+    assert all(missing_from(text, "VM 1103", "quorum") for text in explanations_of("ha-local-directory"))
+
+
+def test_a_start_that_ha_refused_did_not_happen_on_the_node_of_the_request():
+    steps = leading_incident(case_of("ha-local-directory")).response
+    (request,) = (step for step in steps if time_of_day(step.at) == "06:28:34")
+    assert missing_from(request.short, "requested", "malt") == ["malt"]
+
+
+def test_the_guests_on_a_failed_bridge_are_known_without_the_network_configuration():
+    assert [row.effect for row in rows_of("cable-pulled", "ct:601")] == ["unreachable", "unreachable"]
+
+
+def test_the_qdevice_is_not_out_between_two_losses():
+    assert [time_of_day(row.start) for row in rows_of("cable-pulled", "qdevice:torno")] == ["06:26:23", "06:30:25"]
+
+
+@pytest.mark.parametrize("name", ["nas-dies", "fenced-after-ifdown"])
+def test_a_storage_that_keeps_failing_through_a_shutdown_is_a_known_problem(name):
+    case = case_of(name)
+    storages = [incident for incident in case.summary.incidents if incident.kind == "storage-offline"]
+    assert {incident.long_standing for incident in storages if incident != leading_incident(case)} == {True}
+
+
+def test_a_hang_counts_although_the_guest_then_failed_to_start():
+    periods = [(row.effect, time_of_day(row.start), time_of_day(row.end)) for row in rows_of("nas-dies", "vm:501")]
+    assert periods == [("hung", "06:38:47", "06:45:10"), ("down", "06:45:10", "06:47:44")]
+
+
+@pytest.mark.parametrize("name", ["start-hook-fails", "backup-killed"])
+def test_a_reboot_does_not_take_down_the_guest_that_it_was_meant_to_repair(name):
+    assert [row.during_repair for guest in ("ct:602", "vm:502") for row in rows_of(name, guest)] == [False, True]
+
+
+def test_a_lock_ends_with_its_removal_at_boot():
+    assert [time_of_day(row.end) for row in rows_of("backup-killed", "lock:ct:602")] == ["06:56:42"]
+
+
+@pytest.mark.parametrize(("name", "guest"), [("fenced-after-ifdown", "CT 1212"), ("start-hook-fails", "CT 612")])
+def test_the_story_explains_a_forgotten_guest(name, guest):
+    (reason,) = (text for text in explanations_of(name) if "Start at boot" in text)
+    assert missing_from(reason, guest, "VM ") == ["VM "]
+
+
+def test_the_next_test_concerns_the_fault_and_no_side_effect_of_the_repair():
+    assert "corosync" not in brief_html(make_document(case_of("start-hook-fails")))
+    assert "log of the switch" in brief_html(make_document(case_of("cable-pulled")))
