@@ -125,6 +125,17 @@ def test_a_reference_with_thousands_of_digits_costs_no_cell_of_a_workbook():
                 b"Mar 14 02:15:30 alpha pve-ha-crm[1]: recover service 'vm:XXX' from fenced node 'me@host' to node 'alpha'\n"
             ),
         ),
+        # Three dots took the place of a node's name, so that its guest had no node.
+        (
+            "incident",
+            (
+                b".../etc/pve/nodes/.../qemu-server/100.conf\0cores: 2\nmemory: 2048\nscsi0: local-zfs:vm-100-disk-0,size=32G\n\f"
+                b".../etc/pve/corosync.conf\0totem {\n  version: 2\n}\nnodelist {\n  node {\n    name: ...\n    nodeid: 1\n  }\n"
+                b"  node {\n    name: beta\n    nodeid: 2\n  }\n}\n\f"
+                b".../var/log/pve/replicate/100-0\x002026-03-14 02:30:04 100-0: start replication job\n"
+                b"2026-03-14 02:30:05 100-0: end replication job with error: command 'ssh' failed: exit code 255\n"
+            ),
+        ),
         # A drawn table held a byte that is not UTF-8.
         ("saved_text", "┌─┬─┐\n│a│b│\n╞═╪═╡\n│ä│ö│\n│c│".encode() + b"\x82" + "│\n└─┴─┘\n".encode()),
         # A row of an SQL dump held a carriage return.

@@ -63,7 +63,7 @@ def guest_at(view: TimelineIndex, sid: str, at: Instant | None) -> Dated[Guest]:
     created = creation_of(view, collected)
     if created is not None and created.us > at.us:
         return Dated(None, Basis.UNKNOWN, rewritten=created)  # Its ID was unused, or belonged to another guest.
-    if not collected.node and _was_removed(view, collected, at):
+    if sid not in configuration_of_view(view).guests and _was_removed(view, collected, at):
         return Dated(None, Basis.SHOWN)
     earlier = dict(_earlier_options(view, collected, at))
     guest = _with_options(collected, earlier) if earlier else collected
