@@ -15,6 +15,7 @@ from pveforensics.incidents.impact.downtime import RESTART_US
 from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
 from pveforensics.model import Course, Finding, GuestOutage
 from pveforensics.model.outages import PREPARATION_US
+from pveforensics.outages.fold import RELAPSE_WINDOW_US
 from pveforensics.sources.task_types import REPLACING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
@@ -156,7 +157,9 @@ def _was_delayed_by(unit: Finding, stop: GuestOutage) -> bool:
         return stop.stays_down == "start_at_boot_failed" and not stop.planned and not is_repaired
     over = unit.recovered_by or unit.end
     over_us = over.us if over else FOREVER_US
-    is_in_time = start_us(unit) + MINUTE <= min(stop.down_to.us, over_us) and stop.down_to.us <= over_us + RESTART_US
+    # A guest that does not start at boot could not have been started either, and is easily forgotten after the repair.
+    delay_us = RELAPSE_WINDOW_US if "left_out" in stop.interval.fields else RESTART_US
+    is_in_time = start_us(unit) + MINUTE <= min(stop.down_to.us, over_us) and stop.down_to.us <= over_us + delay_us
     return is_in_time and stop.node_after in ("", stop.node_before)
 
 
@@ -247,10 +250,11 @@ def _failed_move(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | Non
 
 
 def _failed_start_after_boot(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-    """Return the first failed start of a guest after the reboot for which it was stopped."""
+    """Return the first failed or blocked start of a guest after the reboot for which it was stopped."""
     stopped = stop.down_from
     for failure in find_obstacles(index, stop, (naming,)):
-        if stopped is None or failure.start is None or not has_failed_to_start(failure):
+        is_refusal = has_failed_to_start(failure) or failure.rule == "services-blocked"
+        if stopped is None or failure.start is None or not is_refusal:
             continue
         boots = index.node_series(stop.node_before).boots.touching(stopped.us, failure.start.us)
         if any(boot.next_start and stopped.us < boot.next_start.us <= failure.start.us for boot in boots):

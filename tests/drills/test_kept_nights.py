@@ -84,3 +84,12 @@ def test_the_story_explains_a_forgotten_guest(name, guest):
 def test_the_next_test_concerns_the_fault_and_no_side_effect_of_the_repair():
     assert "corosync" not in brief_html(make_document(case_of("start-hook-fails")))
     assert "log of the switch" in brief_html(make_document(case_of("cable-pulled")))
+
+
+def test_a_guest_that_is_forgotten_after_a_failed_boot_was_not_off_as_planned():
+    assert [time_of_day(row.end) for row in rows_of("emergency-mode", "ct:122") if not row.planned] == ["19:11:34"]
+
+
+def test_a_reset_into_emergency_mode_does_not_begin_a_new_outage():
+    rows = (*rows_of("emergency-mode-during", "web:kauri"), *rows_of("emergency-mode-during", "vm:110"))
+    assert [time_of_day(row.start) for row in rows if row.ongoing] == ["10:31:08", "10:31:08"]

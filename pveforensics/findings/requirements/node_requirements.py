@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import open_span
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.index.by_node import first_lines
 from pveforensics.index.evidence import distinct_lines
@@ -206,7 +207,7 @@ def _units_kept_down(view: TimelineIndex, part: Resource) -> list[str]:
 
 def _first_failure(view: TimelineIndex, node: str, units: Sequence[str], logged: Sequence[Interval]) -> Instant | None:
     """Return when the first of these units went down. One that has not run at all has been down since the boot."""
-    booted = last_boot_start(view, node)
+    booted = _first_halted_boot(view, node) or last_boot_start(view, node)
     times = [outage.start for outage in logged]
     for unit in units:
         # systemd forgets when a masked or disabled unit stopped.
@@ -232,3 +233,15 @@ def _unstarted_guests(view: TimelineIndex, node: str, guests: Sequence[Guest]) -
         if is_set(guest.options, "onboot") and not guest.template and is_stopped and not was_started:
             unstarted.append(guest.sid)
     return unstarted
+
+
+def _first_halted_boot(view: TimelineIndex, node: str) -> Instant | None:
+    """Return the first of the latest boots that all stayed in emergency mode. A reset between them changed nothing."""
+    halts, completions = view.times_of(node, "boot.emergency_mode"), view.times_of(node, "boot_target_multiuser")
+    first = None
+    for boot in reversed(view.boots_of(node)):
+        period = open_span(boot.start, boot.next_start)
+        if boot.start is None or not halts.any_between(*period) or completions.any_between(*period):
+            break
+        first = boot.start
+    return first

@@ -14,6 +14,7 @@ headline:
   recovered: "started again"
   because: "the {exit.fields.type}[[ on {node}]] ended without a stop or shutdown task"
   reason: "the {exit.fields.type} of {guests} ended"
+  lead: "The logs do not show whether the guest powered itself off, crashed or was ended by another process."
 check: "Guests that went down without a task"
 course: outage
 impact: {effect: down, text: "Process ended without a task"}
