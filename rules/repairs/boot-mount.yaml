@@ -9,7 +9,7 @@ goal: Let {node} complete its boot. Use the console.
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: The missing device was an image file on a standalone node.
+  limits: The missing device was an image file or a logical volume on a standalone node.
   stopped_when: the file existed again
 steps:
   - role: check
@@ -30,7 +30,7 @@ steps:
     command: ["test -w /etc/fstab || mount -o remount,rw /", "sed -i.bak {part.fields.number}s/^/#/ /etc/fstab"]
   - {include: before-power-on}
   - role: change
-    text: Continue the boot, which starts the services and the guests.
+    text: Continue the boot, which starts the services and the guests. This ends the shell, and may warn about the system bus.
     on: "{node}"
     command: systemctl daemon-reload && systemctl default
     changes: [quorum]

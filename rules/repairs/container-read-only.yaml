@@ -4,18 +4,21 @@ goal: Make the file system of {name} writable again.
 goal_many: Make the file systems of {subjects} writable again.
 cautions:
   - Do not check a file system while it is mounted or while the storage below it is full or failing, because that can destroy data.
-tested: {extent: none, limits: "No file system with errors was checked in the lab."}
+tested:
+  extent: repair
+  version: Proxmox VE 9.1.7
+  limits: The root disks were on a thin pool that had been full. No data was copied out.
 steps:
   - role: check
     text: Check that the storage of the container works and has free space.
     on: "{node}"
     command: "timeout -k 5 20 pvesm status; dmesg -T --level=emerg,alert,crit,err | tail -n 30"
-    expect: The storage is `active` and not full, and the kernel logs no new I/O errors of its disks.
+    expect: The storage is `active` and not full, and the kernel has logged no I/O error of its disks since it was repaired.
     otherwise: Stop, and repair the storage first.
   - role: protect
     text: Copy the important data out of {name}, and keep the backups from before the outage.
   - role: change
-    text: Shut down {name}, run `pct fsck {vmid}`, and start it again. Add `--device` to check a mount point other than the root disk.
+    text: Shut down {name}, run `pct fsck {vmid}`, and start it again. Exit code 1 means that errors were corrected, although `pct` calls it a failure. Add `--device` to check a mount point other than the root disk.
   - role: verify
     text: Verify that the file system was mounted without errors.
     on: "{node}"

@@ -8,7 +8,7 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: It covered ext4 with HA guests, for which the kernel message was added to the bundle, and XFS on Debian 13 without guests.
+  limits: It covered ext4 with guests, and XFS on Debian 13 without guests.
   stopped_when: a guest was still running on it
 steps:
   - role: check
@@ -41,6 +41,7 @@ steps:
     text: Repair what is safe to repair automatically. If the command asks for a manual run, save an image of the device first.
     on: "{node}"
     command: "e2fsck -f -p {device}"
+    expect: The exit code is 0, or 1 if errors were corrected.
     when: type=ext2|ext3|ext4
     unless: is_system
   - role: change

@@ -15,7 +15,7 @@ steps:
   - role: protect
     text: Back up {name}, and keep the backups from before the outage.
   - role: change
-    text: Shut down {name} in a maintenance window, run `pct fsck {vmid}[[ --device {key}]]`, and start it again.
+    text: Shut down {name} in a maintenance window, run `pct fsck {vmid}[[ --device {key}]]`, and start it again. Exit code 1 means that errors were corrected, although `pct` calls it a failure.
     when: vmid
   - role: change
     text: Unmount {name} in a maintenance window, and check it with `e2fsck -f`. Use a rescue system for the root file system.

@@ -5,8 +5,8 @@ goal_many: Extend the full thin {subjects:pool|pools} {subjects}.
 table: {Pool: pool, Node: node, Extend by: growth}
 tested:
   extent: repair
-  version: Debian 13 with Linux 6.12
-  limits: No guest was running.
+  version: Proxmox VE 9.1.7
+  limits: Guests were running only when the data space was extended. The other cases ran on plain Debian 13.
   stopped_when: a volume had been removed
 steps:
   - role: check
