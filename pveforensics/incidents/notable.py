@@ -65,15 +65,20 @@ def view_notable_finding(index: CaseIndex) -> IncidentView | None:
 def find_last_stop(tiers: Mapping[AssessedIncident, Tier], now_us: int) -> AssessedIncident | None:
     """Return the stop of a guest that leads although it is no failure, because nothing else explains the bundle.
 
-    One that lasts must be newer than every failure. One that was undone says more than a message, but not more than harm.
+    One that lasts must be newer than every failure, and no part of its repair. One that was undone says more than a
+    message, but not more than harm or than a serious failure that came after it.
     """
     failures = [incident for incident, tier in tiers.items() if tier is not Tier.NOTHING_NEW]
     if any(failure.ongoing for failure in failures):
         return None
     newest_us = max((failure.start_us for failure in failures), default=0)
     stops = [stop for stop in tiers if stop.is_requested_stop and stop.start_us > newest_us]
+    left_down = {down.guest for failure in failures for down in failure.guests if down.is_repair and not down.down_to}
+    stops = [stop for stop in stops if left_down.isdisjoint(stop.view.head.guests)]
     if not stops and Tier.RECENT_HARM not in tiers.values():
-        stops = _find_undone_stops(tiers, now_us)
+        serious = (failure for failure in failures if failure.view.head.criticality.rank >= Criticality.MEDIUM.rank)
+        serious_us = max((failure.start_us for failure in serious), default=0)
+        stops = [stop for stop in _find_undone_stops(tiers, now_us) if end_us(stop.view.head) > serious_us]
     return max(stops, key=lambda stop: stop.start_us, default=None)
 
 

@@ -34,7 +34,7 @@ def find_guests_at_end(
     ongoing_ids = {failure.id for failure in ongoing}
     states = (_with_lost_disk(index, state, end, ongoing_ids) for state in states)
     losses = {failure.id for failure in ongoing if withholds_quorum(failure)}
-    states = (_with_wait_for_quorum(index, state, losses) for state in states)
+    states = (_with_missing_return(index, state, losses) for state in states)
     return tuple(state for state in states if state.state is not GuestState.UNKNOWN or state.guest in in_doubt)
 
 
@@ -58,11 +58,13 @@ def _with_lost_disk(index: CaseIndex, state: GuestAtEnd, end: EndOfLogs, ongoing
     return GuestAtEnd(state.guest, GuestState.HUNG, node, loss.start, lines)
 
 
-def _with_wait_for_quorum(index: CaseIndex, state: GuestAtEnd, losses: Collection[str]) -> GuestAtEnd:
-    """Return `down` for a guest that was stopped for a reboot, after which its node has not regained quorum."""
+def _with_missing_return(index: CaseIndex, state: GuestAtEnd, losses: Collection[str]) -> GuestAtEnd:
+    """Return `down` for a guest that has waited for quorum since a reboot, or that the reboot of a repair left off."""
     last = index.outages_of(state.guest)[-1:]
     is_waiting = any(outage.down_to is None and outage.caused_by in losses for outage in last)
-    return replace(state, state=GuestState.DOWN) if is_waiting and state.state is GuestState.STOPPED else state
+    is_forgotten = any(outage.is_repair and outage.stays_down == "no_onboot" for outage in last)
+    is_missing = state.state is GuestState.STOPPED and (is_waiting or is_forgotten)
+    return replace(state, state=GuestState.DOWN) if is_missing else state
 
 
 def find_nodes_of_guests(index: CaseIndex, states: Iterable[GuestAtEnd]) -> dict[str, str]:

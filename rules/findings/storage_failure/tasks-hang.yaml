@@ -53,7 +53,7 @@ causes:
 diagnose:
   - text: "Review the call traces of the hung processes"
     on: "{node}"
-    command: "journalctl _TRANSPORT=kernel[[ --since {stuck.start}]] --no-pager | grep -A25 'blocked for more than' | head -n 150"
+    command: "journalctl _TRANSPORT=kernel[[ --since {stuck.start}]] --no-pager | grep -A25 'blocked.* for more than' | head -n 150"
     expect: "the first lines of each `Call Trace` name the driver or file system in which the process was waiting."
   - text: "Check whether any processes are still blocked"
     on: "{node}"
