@@ -149,7 +149,9 @@ def _recovery_fields(view: TimelineIndex, configuration: Configuration, found: R
 def _shared_volumes(configuration: Configuration, sid: str) -> Iterator[str]:
     """Yield the volumes of a guest that are on shared storage, beside its replicated ones."""
     guest = configuration.guests.get(sid)
-    for disk in guest.disks if guest else ():
+    if guest is None or configuration.storages is None:
+        return
+    for disk in guest.disks:
         storage = configuration.storages.get(disk.storage)
         if disk.holds_data and storage is not None and storage.shared:
             yield f"{disk.storage}:{disk.volume}"
