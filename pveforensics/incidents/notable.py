@@ -71,20 +71,28 @@ def find_last_stop(tiers: Mapping[AssessedIncident, Tier], now_us: int) -> Asses
     failures = [incident for incident, tier in tiers.items() if tier is not Tier.NOTHING_NEW]
     if any(failure.ongoing for failure in failures):
         return None
-    newest_us = max((failure.start_us for failure in failures), default=0)
-    stops = [stop for stop in tiers if stop.is_requested_stop and stop.start_us > newest_us]
-    left_down = {down.guest for failure in failures for down in failure.guests if down.is_repair and not down.down_to}
-    stops = [stop for stop in stops if left_down.isdisjoint(stop.view.head.guests)]
+    stops = _find_lasting_stops(tiers, failures)
     if not stops and Tier.RECENT_HARM not in tiers.values():
-        serious = (failure for failure in failures if failure.view.head.criticality.rank >= Criticality.MEDIUM.rank)
-        serious_us = max((failure.start_us for failure in serious), default=0)
-        stops = [stop for stop in _find_undone_stops(tiers, now_us) if end_us(stop.view.head) > serious_us]
+        stops = _find_undone_stops(tiers, failures, now_us)
     return max(stops, key=lambda stop: stop.start_us, default=None)
 
 
-def _find_undone_stops(incidents: Collection[AssessedIncident], now_us: int) -> list[AssessedIncident]:
+def _find_lasting_stops(
+    incidents: Collection[AssessedIncident], failures: Sequence[AssessedIncident]
+) -> list[AssessedIncident]:
+    newest_us = max((failure.start_us for failure in failures), default=0)
+    left_down = {down.guest for failure in failures for down in failure.guests if down.is_repair and not down.down_to}
+    newer = (stop for stop in incidents if stop.is_requested_stop and stop.start_us > newest_us)
+    return [stop for stop in newer if left_down.isdisjoint(stop.view.head.guests)]
+
+
+def _find_undone_stops(
+    incidents: Collection[AssessedIncident], failures: Sequence[AssessedIncident], now_us: int
+) -> list[AssessedIncident]:
     """Return the stops that somebody undid. A brief one that has long been over says less than a known problem."""
-    stops = [stop for stop in incidents if stop.is_undone_stop]
+    serious = (failure for failure in failures if failure.view.head.criticality.rank >= Criticality.MEDIUM.rank)
+    serious_us = max((failure.start_us for failure in serious), default=0)
+    stops = [stop for stop in incidents if stop.is_undone_stop and end_us(stop.view.head) > serious_us]
     if not any(incident.long_standing for incident in incidents):
         return stops
     return [stop for stop in stops if not _is_past_restart(stop.view.head, now_us)]

@@ -81,7 +81,7 @@ def _write_steps(response: IncidentResponse) -> tuple[ResponseStep, ...]:
         groups = _group_actions(response.actions, FOREVER_US)
     ranked = sorted(groups, key=lambda group: (not group[0].result.is_credited, -group[0].bearing))
     restarts = set(_halves_of_restarts(response.actions))
-    steps = [_write_step(group, restarts) for group in ranked[:_MOST_STEPS]]
+    steps = [_join_restart(_write_step(group), group, restarts) for group in ranked[:_MOST_STEPS]]
     steps += write_comebacks(response.comebacks)
     if response.unlogged and response.unlogged.change:
         steps.insert(0, _write_inferred_step(response.unlogged.change))
@@ -139,7 +139,7 @@ def _halves_of_restarts(actions: Sequence[JudgedAction]) -> Iterator[Action]:
             yield from (stop, start)
 
 
-def _write_step(group: _Group, restarts: Container[Action]) -> ResponseStep:
+def _write_step(group: _Group) -> ResponseStep:
     first = group[0].action
     actions = [judged.action for judged in group]
     sentence = describe_actions(actions) + name_command(actions)
@@ -148,7 +148,6 @@ def _write_step(group: _Group, restarts: Container[Action]) -> ResponseStep:
         sentence += f" ({times}, last at {_time_after(first.at, actions[-1].at)})"
     lines = (*first.evidence, *(line for action in actions[1:_LINES_PER_STEP] for line in action.evidence[:1]))
     is_inferred = first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME
-    is_restart = all(action in restarts for action in actions)
     return ResponseStep(
         at=first.at,
         node=first.node,
@@ -158,14 +157,20 @@ def _write_step(group: _Group, restarts: Container[Action]) -> ResponseStep:
         basis="inferred" if is_inferred else "logged",
         evidence=tuple(dict.fromkeys(lines))[:_LINES_PER_STEP],
         automatic=first.is_automatic,
-        routine=_is_routine(first) or (is_restart and first.verb in STOPS),
-        short=_shorten_step(_as_restarts(group) if is_restart and first.verb is Verb.START else group),
+        routine=_is_routine(first),
+        short=_shorten_step(group),
         attempt=name_attempt(actions) if group[0].result is ActionResult.NO_EFFECT and not _is_harmful(group) else "",
     )
 
 
-def _as_restarts(starts: _Group) -> _Group:
-    return [replace(judged, action=replace(judged.action, verb=Verb.RESTART)) for judged in starts]
+def _join_restart(step: ResponseStep, group: _Group, restarts: Container[Action]) -> ResponseStep:
+    """Return a half of a restart as a short account needs it, in which the start stands for both."""
+    if not all(judged.action in restarts for judged in group):
+        return step
+    if group[0].action.verb in STOPS:
+        return replace(step, routine=True)
+    whole = [replace(judged, action=replace(judged.action, verb=Verb.RESTART)) for judged in group]
+    return replace(step, short=_shorten_step(whole))
 
 
 def _is_harmful(group: _Group) -> bool:

@@ -312,12 +312,13 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     actor = down.fields.get("actor", "")
     is_stopped_by_user = down.fields.get("stays_down") == "stopped_on_request" and "@" in actor
     last_change = down.end or down.start
-    is_recent = last_change is not None and end_of_logs_us(view) - last_change.us <= DAY
-    if is_stopped_by_user and is_recent and setup.should_run and not is_swapped_out(view, setup.guest, node):
+    if last_change is None or end_of_logs_us(view) - last_change.us > DAY:
+        return
+    if is_stopped_by_user and setup.should_run and not is_swapped_out(view, setup.guest, node):
         yield replace(down, subject=subject, state="left_stopped", fields={**fields, "actor": actor})
-    elif is_recent and (why := _why_left_off(down, setup)):
+    elif why := _why_left_off(down, setup):
         yield replace(down, subject=subject, state="stayed_off", fields={"why": why})
-    elif is_recent and (why := _why_started_again(view, down, setup)):
+    elif why := _why_started_again(view, down, setup):
         fields |= {"actor": actor, "why": why, "closed_by": ClosedBy.BACK.value}
         fields["requester"] = actor if why == "request" else ""
         yield replace(down, subject=subject, state="started_again", fields=fields)

@@ -55,7 +55,7 @@ def _holdup_of(index: CaseIndex, outage: GuestOutage) -> Holdup | None:
     boot = index.series(f"node:{node}", "running").starts.first_after(start)
     if boot is None or boot.start is None or end.us - boot.start.us <= _STARTUP_US:
         return None
-    obstacles = [obstacle for obstacle in index.look_up(outage.obstacles) if is_failure(obstacle)]
+    obstacles = list(filter(is_failure, index.look_up(outage.obstacles)))
     if any(has_failed_to_start(obstacle) and node not in obstacle.nodes for obstacle in obstacles):
         return None  # The guest had been moved away, so it was not waiting for this node.
     obstacle = _lack_of_quorum(index, obstacles, node, boot.start, end) or _refusal(obstacles, boot.start, end)

@@ -178,7 +178,7 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     deciding = describe_deciding_evidence(incident.view.head, root)
     # The sentences follow the label "Still unknown", so the first one has to name what is unknown.
     if deciding and not texts:
-        texts.append(_ask_why(logs, incident) if is_failure(root) and root.headline.says else "The exact cause.")
+        texts.append(_name_open_question(logs, incident))
     yield from (Statement(NarrativeRole.UNKNOWN, text) for text in texts)
     yield from (Statement(NarrativeRole.UNKNOWN, text, topic=NarrativeTopic.NEXT_TEST) for text in deciding)
     fault = incident.interrupted_fault
@@ -213,6 +213,14 @@ def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Itera
     if causes := claimed_causes(root):
         names = " or ".join(cause_name(cause.cause) for cause in causes)
         yield f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}."
+
+
+def _name_open_question(logs: LogContext, incident: AssessedIncident) -> str:
+    """Return what a further test would settle. If the headline has a likely reason, that is only the detail."""
+    root = incident.cause.finding
+    has_reason = root in incident.view.group and incident.cause.reason is not None
+    is_unexplained = is_failure(root) and bool(root.headline.says) and not has_reason
+    return _ask_why(logs, incident) if is_unexplained else "The exact cause."
 
 
 def _ask_why(logs: LogContext, incident: AssessedIncident) -> str:
