@@ -195,9 +195,8 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         sign = _with_recorded_fault(view, node, sign, at)
         fields = dict(describe(sign, setup_of(view).storages_since(at)))
         subject = f"storage:{fields['storage']}@{node}"
-        if is_due_to_shutdown(view, node, at) and not _continues(
-            episodes.going_on.get((subject, sign.state, "dated")), at
-        ):
+        open_trouble = episodes.going_on.get((subject, sign.state, "dated"))
+        if is_due_to_shutdown(view, node, at) and not _continues(open_trouble, at):
             continue
         if sign.state == "full" and at is not None:
             _end_outage_when_reported_full(episodes, subject)
