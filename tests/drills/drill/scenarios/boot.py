@@ -96,3 +96,27 @@ def autostart_dropped(episode: Episode) -> None:
     episode.begin_repair(lambda: episode.admin.restart(node, "pvestatd"))
     episode.guests.start(guest)
     episode.guests.configure(guest, onboot=1)
+
+
+@scenario(ONE_NODE, GUEST, account="https://github.com/SaumonNet/proxmox-nixos/issues/56", without=("reboot",))
+def node_renamed(episode: Episode) -> None:
+    """A node gets a new hostname, while the configurations of its guests remain under the old one."""
+    node, new_name, files = episode.pick_node(), "pve-main", "/etc/hostname /etc/hosts"
+    guests = [guest.subject for guest in episode.site.guests]
+    episode.label(
+        f"{listed(episode.site.guests)} did not start after a reboot, because {node} had been renamed to {new_name}, "
+        f"and their configurations were still in /etc/pve/nodes/{node}.",
+        "all guests have been down since the reboot around TIME, and the web interface shows them with question marks",
+        [r"host.?name", r"renam", r"node name", rf"/etc/pve/nodes/{node}"],
+        guests,
+    )
+    episode.begin_fault(node, "an admin renames the node")
+    episode.admin.run(node, rf"sed -i 's/\b{node}\b/{new_name}/g' {files}")
+    _reboot_innocently(episode, node, *set(subjects_of_node(episode, node)).difference(guests))
+    episode.wait_for(f"web:{node}")
+    episode.endure()
+    episode.begin_repair(
+        lambda: episode.admin.restart(node, "pvestatd"), lambda: episode.admin.run(node, "pvenode startall")
+    )
+    episode.admin.run(node, f"sed -i s/{new_name}/{node}/g {files}")
+    _reboot_on_console(episode, node)

@@ -129,3 +129,29 @@ def guest_address_dropped(episode: Episode) -> None:
     episode.endure()
     episode.begin_repair(lambda: episode.admin.run(guest.home, "pve-firewall restart"))
     episode.guests.configure(guest, net0=network)
+
+
+@scenario(_PINGED_CONTAINER, account="https://ashimov.com/posts/proxmox-networking/")
+def guest_on_isolated_bridge(episode: Episode) -> None:
+    """A running guest is moved to a new bridge that has no uplink."""
+    guest, bridge = episode.pick(_PINGED_CONTAINER), "vmbr20"
+    node, network = guest.home, option_of(episode, guest, "net0")
+    episode.label(
+        f"{guest} kept running but was unreachable, because its net0 had been moved to the bridge {bridge}, which has "
+        "no uplink.",
+        f"{guest.name} was unreachable around TIME, although it was running",
+        [bridge, r"net0", r"(another|other|different|wrong) bridge"],
+        [guest.subject],
+    )
+    if not episode.hardware.peek(node, f"ip link show {bridge}").ok:
+        stanza = rf"\nauto {bridge}\niface {bridge} inet manual\n\tbridge-ports none\n"
+        episode.admin.run(node, f"printf '{stanza}' >> /etc/network/interfaces")
+        episode.admin.run(node, f"ifup {bridge}")
+    episode.continue_innocently()
+    episode.begin_fault(node, "an admin moves the wrong guest to a bridge for tests")
+    episode.guests.configure(guest, net0=re.sub(r"bridge=[^,]+", f"bridge={bridge}", network))
+    episode.endure()
+    episode.begin_repair(
+        lambda: episode.guests.command(guest, "reboot"), lambda: episode.admin.run(node, "pve-firewall restart")
+    )
+    episode.guests.configure(guest, net0=network)

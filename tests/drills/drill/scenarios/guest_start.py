@@ -126,3 +126,67 @@ def storage_disabled(episode: Episode) -> None:
     fail_to_restart(episode, guest)
     episode.admin.manage(guest.home, subject, command, request, disable=0)
     episode.guests.start(guest)
+
+
+@scenario(_LONE_VM, account="https://github.com/isc30/ryzen-gpu-passthrough-proxmox/issues/128")
+def pci_passthrough_fails(episode: Episode) -> None:
+    """A VM is given a PCI device that the node cannot pass through. In the account, a ROM file prevented that."""
+    guest, device = episode.pick(_LONE_VM), "0000:c5:00.0"
+    _label(
+        episode, guest, f"the PCI device {device} could not be passed through", r"hostpci|\bPCI\b|IOMMU|pass.?through"
+    )
+    episode.begin_fault(guest.home, "an admin copies a line for GPU passthrough from a guide")
+    episode.admin.run(guest.home, f"qm set {guest.id} --hostpci0 {device}", guest.subject)
+    fail_to_restart(episode, guest)
+    episode.admin.run(guest.home, f"qm set {guest.id} --delete hostpci0", guest.subject)
+    episode.guests.start(guest)
+
+
+@scenario(_LONE_VM, account="https://github.com/community-scripts/ProxmoxVE/pull/14108")
+def storage_content_replaced(episode: Episode) -> None:
+    """A storage no longer allows disk images. In the account, a new container ran into a missing content type."""
+    guest = episode.pick(_LONE_VM)
+    storage = episode.site.storage_of(guest)
+    command, request = f"pvesm set {storage.name}", f"PUT /storage/{storage.name}"
+    subject = storage.subject_on(guest.home)
+    _label(episode, guest, f"the content type images had been removed from its storage {storage.name}", r"content")
+    episode.begin_fault(guest.home, "an admin means to add a content type to a storage, but replaces the list")
+    episode.admin.manage(guest.home, subject, command, request, content="rootdir")
+    fail_to_restart(episode, guest)
+    content = ",".join(sorted({*storage.content, "images", "rootdir"}))
+    episode.admin.manage(guest.home, subject, command, request, content=content)
+    episode.guests.start(guest)
+
+
+@scenario(_LONE_CONTAINER, account="https://github.com/Telmate/terraform-provider-proxmox/issues/1286")
+def id_map_not_allowed(episode: Episode) -> None:
+    """A container maps an ID that /etc/subuid does not grant. In the account, the default range was refused."""
+    guest = episode.pick(_LONE_CONTAINER)
+    _label(
+        episode,
+        guest,
+        "its new lxc.idmap lines used the host's ID 1000, which /etc/subuid and /etc/subgid do not allow",
+        r"id.?map|sub[ug]id|[ug]id range",
+    )
+    ranges = ("0 100000 1000", "1000 1000 1", "1001 101001 64535")
+    episode.begin_fault(guest.home, "an admin maps a user of the host into the container")
+    _add_line(episode, guest, r"\n".join(f"lxc.idmap: {kind} {ids}" for kind in "ug" for ids in ranges))
+    fail_to_restart(episode, guest)
+    episode.admin.run(guest.home, f"sed -i /^lxc.idmap/d {guest.config_on(guest.home)}", guest.subject)
+    episode.guests.start(guest)
+
+
+@scenario(_LONE_CONTAINER, account="https://github.com/lxc/lxc/issues/1057")
+def container_init_removed(episode: Episode) -> None:
+    """An upgrade inside a container removes its init. In the account, a new release came without that package."""
+    guest = episode.pick(_LONE_CONTAINER)
+    node, init = guest.home, f"/var/lib/lxc/{guest.id}/rootfs/sbin/init"
+    _label(episode, guest, "an upgrade inside it had removed /sbin/init", r"(?<![-\w])init\b")
+    episode.begin_fault(node, "an upgrade inside the container removes the package that provides /sbin/init")
+    remove = f"cd /proc/$(lxc-info -n {guest.id} -pH)/root && mv sbin/init sbin/init.dpkg-bak"
+    removed = episode.hardware.happen(node, f"an upgrade in {guest} removes /sbin/init", remove, guest.subject)
+    episode.logbook.require(removed.ok, "/sbin/init was not removed")
+    fail_to_restart(episode, guest)
+    for command in (f"pct mount {guest.id}", f"mv {init}.dpkg-bak {init}", f"pct unmount {guest.id}"):
+        episode.admin.run(node, command, guest.subject)
+    episode.guests.start(guest)

@@ -5,7 +5,7 @@ from drill.needs import CLUSTER, NAS_VM, NO_HA, ONE_LINK, ONE_NETWORK, ONE_NODE
 
 from .interfaces import corosync_port, lan_bridge, lan_port
 from .registry import scenario
-from .steps import cut_off_guests_with
+from .steps import cut_off_guests_with, subjects_of_node
 
 _INTERFACES = "/etc/network/interfaces"
 _LOSS_PERCENT = 45
@@ -183,3 +183,34 @@ def nic_renamed(episode: Episode) -> None:
     _try_on_console(episode, node)
     episode.admin.run(node, f"sed -i 's/\\b{port}\\b/{renamed}/' {_INTERFACES}", on_console=True)
     episode.admin.run(node, "ifreload -a", on_console=True)
+
+
+@scenario(ONE_NODE, account="https://github.com/la-cc/hetzner-proxmox-single/issues/8")
+def bridge_port_wrong(episode: Episode) -> None:
+    """The bridge is given the NIC name from a guide, which takes effect at the next boot."""
+    node = episode.pick_node()
+    bridge, port, wrong = lan_bridge(episode, node), lan_port(episode, node), "eth0"
+    episode.label(
+        f"{node} and its guests were unreachable after a reboot, because an edit of {_INTERFACES} had replaced {port} "
+        f"with {wrong}, which does not exist, as the port of {bridge}.",
+        f"{node} did not come back from a reboot around TIME",
+        [rf"\b{wrong}\b", r"bridge.ports?", rf"{bridge}.*(port|uplink)", _INTERFACES],
+        [f"node:{node}"],
+    )
+
+    def set_port(name: str, *, on_console: bool) -> None:
+        edit = f"sed -i '/^iface {bridge} /,/bridge-ports/s/bridge-ports .*/bridge-ports {name}/' {_INTERFACES}"
+        episode.admin.run(node, edit, on_console=on_console)
+
+    cut_off_guests_with(episode, node)
+    episode.begin_fault(node, "an admin copies the name of the bridge port from a guide")
+    set_port(wrong, on_console=False)
+    episode.continue_innocently()
+    with episode.logbook.planned(*subjects_of_node(episode, node)):
+        episode.admin.shut_down(node, "reboot")
+    episode.logbook.require(episode.wait_for(f"node:{node}", "unreachable", 180), f"{node} had a network")
+    episode.endure(node, on_console=True, seconds=(10, 25))
+    _try_on_console(episode, node)
+    set_port(port, on_console=True)
+    episode.admin.run(node, "systemctl reboot", on_console=True)
+    episode.wait_for(f"node:{node}", "down", 240)

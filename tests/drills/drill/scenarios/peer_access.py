@@ -69,3 +69,26 @@ def second_address_in_migration_network(episode: Episode) -> None:
     episode.admin.run(target, f"ip address add {address}")
     _endure_failing_job(episode, guest, lambda: episode.admin.restart(target, "ssh"))
     episode.admin.run(target, f"ip address del {address}")
+
+
+@scenario(_REPLICATED_GUEST)
+def root_login_disabled(episode: Episode) -> None:
+    """One node is hardened against SSH logins of root, on which the cluster depends. Many guides recommend that."""
+    guest, target = _pick_job(episode)
+    config = "/etc/ssh/sshd_config.d/00-hardening.conf"
+    episode.label(
+        f"The replication of {guest} to {target} failed, because an admin had set PermitRootLogin no on {target}.",
+        f"the replication of {guest.name} failed from about TIME",
+        [r"PermitRootLogin|sshd_config", r"root.*login", r"SSH.*(denied|refus|reject|authenticat)", r"publickey"],
+        [guest.replication],
+    )
+    wait_between_jobs()
+    episode.begin_fault(target, "an admin follows a guide to SSH hardening")
+    episode.admin.run(target, f"echo 'PermitRootLogin no' > {config}")
+    episode.admin.restart(target, "ssh")
+    episode.endure(guest.home, seconds=(20, 40))
+    episode.begin_repair(
+        lambda: episode.guests.replicate(guest), lambda: episode.admin.run(guest.home, "pvecm updatecerts")
+    )
+    episode.admin.run(target, f"rm {config}", on_console=True)
+    episode.admin.restart(target, "ssh", on_console=True)

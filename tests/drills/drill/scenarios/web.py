@@ -1,5 +1,9 @@
 """The web interface of a node fails, while its guests keep running."""
 
+from contextlib import closing, suppress
+from http.client import HTTPException, HTTPSConnection
+
+from drill.api_client import API_PORT, unverified_tls
 from drill.episode import Episode
 from drill.needs import ONE_NODE
 
@@ -95,3 +99,39 @@ def firewall_lockout(episode: Episode) -> None:
     episode.begin_repair(lambda: episode.admin.restart(node, "pveproxy", on_console=True))
     episode.admin.run(node, "pvesh set /cluster/firewall/options --enable 0", on_console=True)
     episode.admin.run(node, "pve-firewall restart", on_console=True)
+
+
+@scenario(account="https://github.com/lae/ansible-role-proxmox/issues/320")
+def subscription_patch_breaks_page(episode: Episode) -> None:
+    """A patch against the subscription notice leaves a syntax error in a script, so the page stays blank."""
+    node, script = episode.pick_node(), "/usr/share/javascript/proxmox-widget-toolkit/proxmoxlib.js"
+    _label(
+        episode,
+        node,
+        "a patch against the subscription notice had left a syntax error in proxmoxlib.js, so the page stayed blank",
+        r"proxmoxlib|widget.toolkit|JavaScript",
+        r"(modified|changed|edited|patched) .*file",
+    )
+    episode.begin_fault(node, "an admin applies an outdated patch against the subscription notice")
+    patched = episode.admin.run(node, f"sed -i.bak '/data.status.toLowerCase/d' {script}")
+    episode.logbook.require(patched.ok, "the script was not patched")
+    # The probe runs no JavaScript.
+    page_is_back = episode.logbook.infer(f"web:{node}", "failing")
+    episode.admin.restart(node, "pveproxy")
+    episode.pause(10, 20)
+    _load_blank_page(episode, node)
+    episode.endure()
+    _load_blank_page(episode, node)
+    _try_the_usual(episode, node)
+    episode.admin.run(node, f"mv {script}.bak {script}")
+    page_is_back()
+    episode.admin.restart(node, "pveproxy")
+
+
+def _load_blank_page(episode: Episode, node: str) -> None:
+    """Make the requests of a browser whose scripts have failed, so that Ext JS looks for the main class in a file."""
+    for path in ("/", "/proxmoxlib.js", "/PVE/StdWorkspace.js"):
+        connection = HTTPSConnection(episode.lab.address_of(node), API_PORT, timeout=20, context=unverified_tls())
+        with closing(connection), suppress(OSError, HTTPException):
+            connection.request("GET", path)
+            connection.getresponse().read()
