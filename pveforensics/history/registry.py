@@ -43,6 +43,7 @@ from pveforensics.history.network import (
 )
 from pveforensics.history.nodes import (
     devices,
+    emergency_mode,
     end_records,
     hangs,
     last_metrics,
@@ -80,6 +81,7 @@ TRACKERS = (
     ha_dumps.track,
     lrm_restarts.track,
     end_records.track,
+    emergency_mode.track,
     last_metrics.track,
     storages.track,
     unresponsive_guests.track,

@@ -74,6 +74,7 @@ SERVICES = {service.unit: service for service in _read_services()}
 
 SSH_PORT = 22
 WEB_PORT = SERVICES[PROXY].port
+OPTIONAL_UNITS: frozenset[str] = frozenset(_TABLE["others"].split())
 PROXMOX_UNITS: frozenset[str] = frozenset(_TABLE["proxmox"])
 
 _TRACKED = SERVICES.keys() - {"corosync"}  # The runs of corosync are read from its own messages.

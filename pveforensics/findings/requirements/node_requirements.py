@@ -5,8 +5,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import open_span
 from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.nodes.emergency_mode import halted_periods
 from pveforensics.index.by_node import first_lines
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
@@ -29,7 +29,7 @@ from pveforensics.setup.dependencies.services import UNIT_OF_FUNCTION
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.parts import Guest, is_set, name_guests
 from pveforensics.setup.references import parse_properties
-from pveforensics.setup.service_table import AUTOSTART, SERVICES
+from pveforensics.setup.service_table import AUTOSTART, OPTIONAL_UNITS, SERVICES
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, Instant
 
@@ -189,20 +189,31 @@ def _with_affected_units(
 
 
 def _units_kept_down(view: TimelineIndex, part: Resource) -> list[str]:
-    """Return the services that are down and need a broken part, except those that were turned off anyway."""
+    """Return the services that are down and need a broken part, except those that would not run anyway."""
     dependencies = dependencies_of_view(view)
     units = []
     for unit in SERVICES:
         service = Resource(ResourceKind.SERVICE, unit, part.node)
-        listed = listed_service(view, part.node, unit)
-        # The removal of a package can mask its units.
-        is_own_fault = part.name == f"{unit}.service" or (listed.startup, part.kind) == ("masked", ResourceKind.PACKAGE)
-        is_turned_off = listed.startup in ("disabled", "masked") and not is_own_fault
-        if not listed.is_down or is_turned_off:
+        if not listed_service(view, part.node, unit).is_down or not _would_run_without(view, unit, part):
             continue
         if service == part or any(unmet.resource == part for unmet in dependencies.unmet(service)):
             units.append(unit)
     return units
+
+
+def _would_run_without(view: TimelineIndex, unit: str, part: Resource) -> bool:
+    """Return whether a service is meant to run once a broken part is repaired."""
+    listed = listed_service(view, part.node, unit)
+    if part.name == f"{unit}.service":
+        return True
+    # The removal of a package masks or deletes its units.
+    if part.kind is ResourceKind.PACKAGE:
+        return listed.startup != "disabled"
+    if listed.startup in ("disabled", "masked") or not listed.is_installed:
+        return False
+    # Many system services start only on demand, and corosync only in a cluster.
+    is_optional = unit in OPTIONAL_UNITS or (unit == "corosync" and part.node not in view.numbered)
+    return not is_optional or part.name == unit
 
 
 def _first_failure(view: TimelineIndex, node: str, units: Sequence[str], logged: Sequence[Interval]) -> Instant | None:
@@ -236,12 +247,7 @@ def _unstarted_guests(view: TimelineIndex, node: str, guests: Sequence[Guest]) -
 
 
 def _first_halted_boot(view: TimelineIndex, node: str) -> Instant | None:
-    """Return the first of the latest boots that all stayed in emergency mode. A reset between them changed nothing."""
-    halts, completions = view.times_of(node, "boot.emergency_mode"), view.times_of(node, "boot_target_multiuser")
-    first = None
-    for boot in reversed(view.boots_of(node)):
-        period = open_span(boot.start, boot.next_start)
-        if boot.start is None or not halts.any_between(*period) or completions.any_between(*period):
-            break
-        first = boot.start
-    return first
+    """Return the boot since which a node has been in emergency mode, if it still is."""
+    since = next((period.start for period in halted_periods(view, node) if period.end is None), None)
+    boot = view.boot_at(node, since) if since else None
+    return boot.start if boot else None

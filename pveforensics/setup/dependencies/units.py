@@ -27,6 +27,7 @@ class ListedUnit(Struct, frozen=True):
     startup: str = ""
     since: Instant | None = None
     is_queued: bool = False
+    is_installed: bool = True
     after: tuple[str, ...] = ()
     requires: tuple[str, ...] = ()
     listed_at: Instant | None = None
@@ -56,7 +57,8 @@ def listed_units(view: TimelineIndex, node: str) -> Mapping[str, ListedUnit]:
             order = tuple(row["after"].split())
             required = tuple(row["requires"].split())
             is_queued = unit.is_queued or bool(row["job"])
-            units[row["unit"]] = replace(unit, is_queued=is_queued, after=order, requires=required)
+            unit = replace(unit, is_queued=is_queued, is_installed=row["load"] != "not-found")
+            units[row["unit"]] = replace(unit, after=order, requires=required)
     return units
 
 

@@ -30,9 +30,7 @@ find:
     optional: true
   - {as: disk, event: service.timeout, where: {disk: {contains: /dev/}}, on: same, between: [mount.start - 1s, mount.start], pick: last, optional: true}
   - {as: normal, event: boot_target_multiuser, on: same, between: [halt.start + 2s, halt.start + 7d], pick: first, optional: true}
-  # A reset that leads to emergency mode again is no recovery.
-  - {as: worked, event: boot_target_multiuser, on: same, between: [halt.start - 400d, halt.start], pick: last, optional: true}
-  - {as: onset, event: boot.emergency_mode, on: same, between: [worked.start, halt.start], pick: first, optional: true}
+  - {as: onset, state: node.emergency, on: same, between: [halt.start, halt.start], pick: last, optional: true}
 start: onset.start
 end: normal.start
 proof: [halt, mount, disk]
