@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.findings.time_order import start_us
 from pveforensics.history.nodes.last_period import node_at_end
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_current_failed_start, is_failure
+from pveforensics.incidents.failures import is_current_failed_start, is_failure, is_lasting_stop
 from pveforensics.incidents.health import is_failing
 from pveforensics.incidents.impact.guests_at_end import find_guests_at_end, find_nodes_of_guests
 from pveforensics.incidents.start_times import first_seen, mark_starts
@@ -96,6 +96,8 @@ def _last_end_of_guest(index: CaseIndex, guest: str, open_incidents: set[str]) -
     if not outages or outages[-1].down_to is not None:
         return naming[-1:]
     outage = outages[-1]
+    if outage.is_forgotten:
+        return [stop for stop in filter(is_lasting_stop, index.case.findings) if guest in stop.guests]
     # The failures of its earlier outages are closed.
     current = [failure for failure in naming if failure.id in (outage.caused_by, *outage.ended_by, *outage.obstacles)]
     if current or outage.caused_by is None or outage.incident in open_incidents:

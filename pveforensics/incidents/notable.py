@@ -19,7 +19,7 @@ _MAINTENANCE_ROUND_US = 4 * HOUR
 
 def view_requested_stops(index: CaseIndex) -> list[IncidentView]:
     """Return a view of the guests that users have recently stopped and that are normally running, for each reason."""
-    stops = filter(is_lasting_stop, index.case.findings)
+    stops = (stop for stop in filter(is_lasting_stop, index.case.findings) if stop.id not in index.during_repair)
     by_reason = group_by_key(((stop.headline.says, stop.headline.because), stop) for stop in stops)
     return [_view_equals(equals) for equals in by_reason.values()]
 

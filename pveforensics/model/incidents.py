@@ -77,6 +77,11 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
     """True if the guest or its node was restarted in order to end the failure in `caused_by`."""
 
     @property
+    def is_forgotten(self) -> bool:
+        """Whether the reboot of a repair has left the guest off, because it is not set to start at boot."""
+        return self.is_repair and self.stays_down == "no_onboot"
+
+    @property
     def may_have_been_off(self) -> bool:
         """Whether nothing shows that the guest was running before."""
         return self.interval.fields.get("presumed") == "yes"

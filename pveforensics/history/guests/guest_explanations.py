@@ -343,8 +343,7 @@ def _why_started_again(view: TimelineIndex, down: Interval, setup: GuestSetup) -
         return ""
     if down.fields.get("request") == "stop" and "@" in down.fields.get("actor", "") and setup.should_run:
         return "request"
-    is_due_to_boot = down.fields.get("request") == "node_shutdown" and not setup.has_ha
-    return "no_onboot" if is_due_to_boot and _was_left_out_at_boot(view, start, since) else ""
+    return "no_onboot" if down.fields.get("request") == "node_shutdown" and "left_out" in down.fields else ""
 
 
 def _only_start(view: TimelineIndex, guest: str, since: Instant, until: Instant) -> GuestRequest | None:

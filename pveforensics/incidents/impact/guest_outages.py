@@ -65,8 +65,15 @@ def add_guest_outages(case: Case) -> Case:
     backups = backups_by_guest(case.history.backups)
     losses = lasting_losses(case.history)
     incidents = []
+    forgotten = finder.find_forgotten(outages)
     for incident in case.incidents:
-        with_guests = replace(incident, guests=tuple(owned[incident.id]))
+        stops = tuple(forgotten[incident.id])
+        with_guests = replace(
+            incident,
+            guests=tuple(owned[incident.id]),
+            findings=(*incident.findings, *stops),
+            during_repair=(*incident.during_repair, *stops),
+        )
         incidents.append(replace(with_guests, backups=last_backups(with_guests, index.findings, backups, losses)))
     findings = tuple(map(finder.stops.without_plan, case.findings))
     return replace(case, findings=findings, guest_outages=outages, incidents=tuple(incidents))
@@ -155,6 +162,12 @@ class _OutageFinder:
         """Return the downtimes of all guests."""
         downtimes = [outage for guest in sorted(self._index.guests) for outage in self._of_guest(guest)]
         return tuple(with_moves_back(downtimes))
+
+    def find_forgotten(self, outages: Sequence[GuestOutage]) -> Mapping[str, Sequence[str]]:
+        """Return, by incident, the IDs of the findings about guests that the reboot of its repair has left off."""
+        left_off = (outage for outage in outages if outage.is_forgotten)
+        stops = ((outage.incident, stop.id) for outage in left_off for stop in self._requested_stops[outage.guest])
+        return group_by_key((incident, stop) for incident, stop in stops if self._index.incident_of(stop) is None)
 
     def _of_guest(self, guest: str) -> Iterator[GuestOutage]:
         """Yield every downtime of a guest in order of time, including those that are planned or in no incident."""

@@ -62,7 +62,7 @@ def _with_missing_return(index: CaseIndex, state: GuestAtEnd, losses: Collection
     """Return `down` for a guest that has waited for quorum since a reboot, or that the reboot of a repair left off."""
     last = index.outages_of(state.guest)[-1:]
     is_waiting = any(outage.down_to is None and outage.caused_by in losses for outage in last)
-    is_forgotten = any(outage.is_repair and outage.stays_down == "no_onboot" for outage in last)
+    is_forgotten = any(outage.is_forgotten for outage in last)
     is_missing = state.state is GuestState.STOPPED and (is_waiting or is_forgotten)
     return replace(state, state=GuestState.DOWN) if is_missing else state
 
