@@ -774,6 +774,15 @@
   because: a disk migration fails when its target pool fills up
 
 - causes: storage_failure
+  effects: task_failure
+  cause_rules: [thin-pool-full, thin-pool-metadata]
+  effect_rules: [backup-task-failed, guest-backup-failed]
+  shared: vmid
+  within: 1m
+  only_related: true
+  because: the backup of a guest failed while the pool with its disks was full
+
+- causes: storage_failure
   effects: [task_failure, ha_failure]
   cause_rules: disk-seen
   effect_rules: [guest-start, start-fails]

@@ -15,6 +15,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
+from pveforensics.index.wrapped_errors import with_failed_backups
 from pveforensics.model import Boot, BootManner, Cluster, Coverage, Event, Member, Snapshot, Timeline, is_id_name
 from pveforensics.sources.readings import NodeNames
 from pveforensics.timebase import SECOND, Instant, merge_spans
@@ -506,7 +507,7 @@ def index_timeline(
     """Build the index of a timeline."""
     chosen = cluster or Cluster()
     logs: dict[str, NodeEvents] = defaultdict(NodeEvents)
-    for event in timeline.events:
+    for event in with_failed_backups(timeline.events):
         logs[event.node].add(event)
     seen = {*logs, *(c.node for c in timeline.coverage), *(s.node for s in timeline.snapshots)} - {""}
     return TimelineIndex(

@@ -20,6 +20,7 @@ from pveforensics.incidents.earlier_failures import (
 from pveforensics.incidents.linking import KnownLinks
 from pveforensics.incidents.unexplained_outages import report_unexplained_outages
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.wrapped_errors import with_failed_backups
 from pveforensics.model import Facts, History, Timeline, Verdicts
 from pveforensics.outages.fold import with_findings
 from pveforensics.resources import rules_folder
@@ -64,7 +65,7 @@ def explain(given: DatedInput, observed: Observed, earlier: Iterable[EarlierColl
 def facts_of(names: NodeNames, timeline: Timeline, history: History, signatures: Sequence[Signature] = ()) -> Facts:
     """Return everything that rules can examine."""
     return Facts(
-        events=add_shadowed_events(timeline.events, signatures),
+        events=tuple(with_failed_backups(add_shadowed_events(timeline.events, signatures))),
         history=history,
         coverage=timeline.coverage,
         snapshots=timeline.snapshots,
