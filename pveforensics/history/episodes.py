@@ -18,7 +18,7 @@ _SECONDS_OF = {"min": 60, "h": 3600, "day": 86_400, "week": 7 * 86_400, "month":
 _AGE = LazyPattern(rf"(\d{{1,3}}) ?({'|'.join(_SECONDS_OF)})")
 
 _HUNG_TASK_REPORTS = 10
-_HUNG_TASK_CHECK_US = 125 * SECOND
+HUNG_TASK_CHECK_US = 125 * SECOND
 """By default, the kernel looks for hung tasks about every two minutes, and reports ten of them in one boot."""
 
 _BEFORE_REQUEST_US = 30 * SECOND
@@ -166,7 +166,7 @@ def _time_of_status(view: TimelineIndex, node: str, row: Mapping[str, str]) -> I
 def _are_hung_tasks_muted(view: TimelineIndex, node: str, last: Instant) -> bool:
     """Return whether the kernel had used up its reports of hung tasks by its next check. Older kernels do not say so."""
     boot = view.boot_at(node, last)
-    span = boot.start.us if boot and boot.start else 0, last.us + _HUNG_TASK_CHECK_US
+    span = boot.start.us if boot and boot.start else 0, last.us + HUNG_TASK_CHECK_US
     reports = view.events_between(node, *span, "hung_task")[-_HUNG_TASK_REPORTS:]
     is_announced = bool(view.events_between(node, *span, "kernel.hung_task_limit"))
     return is_announced or sum(event.count for _, event in reports) >= _HUNG_TASK_REPORTS

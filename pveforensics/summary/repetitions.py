@@ -25,6 +25,9 @@ def total_duration(periods: Sequence[FailurePeriod]) -> str:
     if len(spans) < len(periods) or min(seconds) < 1:
         return ""
     bounds = {bound_of_span(start, end) for start, end in spans} - {"exact"} or {"exact"}
+    # A period that was only last seen can have been far longer, so a sum with upper bounds would be no estimate.
+    if len(bounds) > 1 and any(end.meaning.is_earliest for _, end in spans):
+        return ""
     return bounded_duration(sum(seconds), bounds.pop() if len(bounds) == 1 else "about")
 
 

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from case_facts import leading_incident, leading_rows, missing_from, time_of_day
+from case_facts import fields_of, leading_incident, leading_rows, missing_from, rules_of, time_of_day
 from invariants import find_contradictions
 from shared_cases import shared_case
 
@@ -100,5 +100,23 @@ def test_a_guest_that_a_repair_left_off_is_still_down_and_does_not_displace_the_
     assert [row.ongoing for row in rows_of("damaged-inode", "ct:122")] == [True]
 
 
+def test_an_incident_lasts_while_its_repair_has_left_a_guest_off():
+    case = case_of("damaged-inode")
+    assert (leading_incident(case).status, case.summary.status) == ("ongoing", "ongoing")
+    assert rules_of(case, case.at_end.ongoing) == {"guest-stayed-off"}
+
+
+def test_emergency_mode_keeps_down_only_the_services_that_would_run():
+    (blocked,) = fields_of(case_of("emergency-mode-during"), "services_blocked")
+    units = set(blocked["units"].split())
+    assert {"pveproxy", "pve-guests"} <= units
+    assert units.isdisjoint({"ntpsec", "iscsid", "corosync"})
+
+
 def test_a_restart_in_the_afternoon_does_not_hide_a_disk_that_stalls_at_night():
     assert time_of_day(leading_incident(case_of("disk-stalls")).start) > "07:26:52"
+
+
+def test_a_stalled_disk_blocks_the_guest_on_its_storage():
+    periods = [(row.subject, time_of_day(row.start)) for row in leading_rows(case_of("disk-stalls"))]
+    assert periods == [(subject, at) for at in ("07:28:57", "08:15:57") for subject in ("storage:bulk@kauri", "vm:111")]

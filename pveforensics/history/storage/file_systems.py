@@ -9,7 +9,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import NodeEpisodes, events_of_kinds
 from pveforensics.history.storage.damaged_data import is_damage_of_all_copies
 from pveforensics.history.storage.mount_history import FileSystemId, MountChange, mount_history
-from pveforensics.history.storage.signs_of_use import first_start
+from pveforensics.history.storage.signs_of_use import SignOfUse, first_start
 from pveforensics.index.by_node import boot_end_after, for_every_node
 from pveforensics.index.meanings import meaning_of
 from pveforensics.index.timeline_index import TimelineIndex
@@ -54,7 +54,7 @@ def _find_faults(view: TimelineIndex, node: str, skipped: set[int]) -> list[Inte
         episode = episodes.add(at, event, *key, {"dev": device, "how": how})
         fields = episode.fields
         if "mount" not in fields:
-            fields.update(_describe_place(view, node, device, at))
+            fields.update(describe_place(view, node, device, at))
         fields["how"] = min(fields["how"], how, key=_WORST_FIRST.index)
         fields["condition"] = fields["how"]  # A rule words the event and the lasting state separately.
         if fields["how"] in UNWRITABLE and fields["place"]:
@@ -85,7 +85,7 @@ def _end_if_unmounted(episodes: NodeEpisodes, key: tuple[str, ...], before_us: i
         episodes.end(key, change.at, ClosedBy.STOPPED)
 
 
-def _describe_place(view: TimelineIndex, node: str, device: str, at: Instant | None) -> dict[str, str]:
+def describe_place(view: TimelineIndex, node: str, device: str, at: Instant | None) -> dict[str, str]:
     """Return the guest that is the `owner` of a file system, or its `mount` and the `ids` of the storages on it."""
     mounts, setup = mount_history(view, node), setup_of(view)
     identity = mounts.identify(device, at) if at else FileSystemId()
@@ -152,13 +152,31 @@ def _with_recovery(view: TimelineIndex, fault: Interval) -> Interval:
 
 
 def _with_repair(view: TimelineIndex, fault: Interval, mounts: Sequence[MountChange]) -> Interval:
-    """End the errors that ext4 records. It warns of them at each mount until a check has repaired them."""
+    """End errors with their repair. ext4 warns at each mount of those that it records, but not of failed writes."""
     is_recorded = fault.fields["how"] == "unrepaired" or any("EXT4-fs error" in line.text for line in fault.evidence)
     clean = next((mount for mount in mounts if not _reminders(view, fault.node, mount)), None)
-    if not is_recorded or clean is None:
+    proof = clean if is_recorded else _return_of_thin_pool(view, fault)
+    if proof is None:
         return fault
-    errors = view.events_between(fault.node, clean.at.us, fault.end.us if fault.end else FOREVER_US, *_KINDS)
+    errors = view.events_between(fault.node, proof.at.us, fault.end.us if fault.end else FOREVER_US, *_KINDS)
     if any(event.fields.get("dev") == fault.fields["dev"] for _, event in errors):
         return fault
-    fields = {**fault.fields, "closed_by": ClosedBy.BACK}
-    return replace(fault, end=clean.at, fields=fields, evidence=(*fault.evidence, *clean.evidence))
+    fields = {name: value for name, value in fault.fields.items() if name != LAPSED_AT}
+    fields["closed_by"] = ClosedBy.BACK
+    return replace(fault, end=proof.at, fields=fields, evidence=(*fault.evidence, *proof.evidence))
+
+
+def _return_of_thin_pool(view: TimelineIndex, fault: Interval) -> SignOfUse | None:
+    """Return when a thin pool accepted writes again, if the disk of a guest began to fail while it rejected them."""
+    if fault.start is None or not fault.fields["dev"].startswith("dm-") or fault.fields["mount"]:
+        return None
+    boot = view.boot_at(fault.node, fault.start)
+    booted_us = boot.start.us if boot and boot.start else 0
+    of_pools = view.events_between(fault.node, booted_us, FOREVER_US, "storage.thin_full")
+    switches = [(at, event) for at, event in of_pools if event.fields.get("mode")]
+    earlier = [event for at, event in switches if at <= fault.start]
+    if not earlier or earlier[-1].fields["mode"] == "write":
+        return None
+    of_same_pool = ((at, event) for at, event in switches if event.fields.get("dev") == earlier[-1].fields.get("dev"))
+    returns = ((at, event) for at, event in of_same_pool if at > fault.start and event.fields["mode"] == "write")
+    return next((SignOfUse(at, event.evidence[:1]) for at, event in returns), None)

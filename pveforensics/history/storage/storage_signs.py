@@ -27,7 +27,7 @@ class StorageSign(NamedTuple):
     `how` refines the state: `suspended` or `missing` for a pool, `disk` if a single disk slows it, or the reason why a
     server refuses access. `devices` are the failed or slow devices of a pool. `unusable` names the failed or missing
     devices of a pool that is suspended or faulted. `how` is `device_event` if zed reports a device fault, which leaves
-    the state of the pool open.
+    the state of the pool open, and `stalled` if the journal of the storage's file system hangs.
     """
 
     name: str = ""
@@ -42,6 +42,8 @@ class StorageSign(NamedTuple):
     """The message with which a server refused access."""
     export: str = ""
     """The NFS export that could not be mounted. The other exports of its server may work."""
+    journal_of: str = ""
+    """The device whose file system could not write its journal."""
 
 
 WINDOWS_SHARE = "a Windows share"
@@ -68,6 +70,7 @@ _PATH_ON_STORAGE = LazyPattern(r"/mnt/pve/(?P<id>[A-Za-z][\w.-]*)")
 _UNREACHABLE = LazyPattern(r"connect|timed? ?out|unreachable|refused|no route", re.IGNORECASE)
 _NO_POOL = LazyPattern(r"cannot (?:open|import) '(?P<pool>[^'/\s]+)[^']*'")
 _THIN_POOL = LazyPattern(r"(?P<vg>(?:[^-]|--)+)-(?P<lv>(?:[^-]|--)+)(?:-tpool)?")
+_JOURNAL_THREAD = LazyPattern(r"jbd2/(?P<ext4>\S+)-\d+|xfsaild/(?P<xfs>\S+)")
 _NOT_ONLINE = LazyPattern(r"storage '(?P<id>[^']+)' is not online")
 
 
@@ -185,11 +188,14 @@ def _read_command_timeout(event: Event) -> StorageSign | None:
 
 def _read_hung_task(event: Event) -> StorageSign | None:
     """Return a type of storage as slow if the kernel reports one of its threads as hung."""
-    kind = meaning_of("task", event.fields.get("comm", ""))
+    thread = event.fields.get("comm", "")
+    kind = meaning_of("task", thread)
     if not kind:
         return None
     name = {"dir": "local disks", "nfs": "network storage"}.get(kind, kind)
-    return StorageSign(name=name, by="tool", kind=kind, state="slow", source="kernel")
+    journal = _JOURNAL_THREAD.fullmatch(thread)
+    device = (journal["ext4"] or journal["xfs"]) if journal else ""
+    return StorageSign(name=name, by="tool", kind=kind, state="slow", source="kernel", journal_of=device)
 
 
 def _read_zfs_error(event: Event) -> StorageSign | None:

@@ -239,6 +239,8 @@ def _without_writers(
 def _io_on_storage(outage: Interval) -> str:
     """Return what an outage does to the I/O of guests. A failed status check of pvestatd does not show that."""
     fields = outage.fields
+    if fields.get("how") == "stalled":
+        return "blocked"
     is_in_use = not fields.get("refused") and not fields.get("phase")
     if outage.state != "offline" or fields.get("source") not in SURE_SOURCES or not is_in_use:
         return ""

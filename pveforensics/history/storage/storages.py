@@ -19,6 +19,7 @@ from pveforensics.history.nodes.recorded_states import has_recorded_stale_handle
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
 from pveforensics.history.storage.signs_of_use import first_use_of_pool
+from pveforensics.history.storage.stalled_journals import end_stall, with_stalled_storage
 from pveforensics.history.storage.storage_signs import (
     REFUSALS,
     STORAGE_EVENTS,
@@ -191,6 +192,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         if sign is None or not sign.name:
             continue
         sign = _with_name_of_thin_pool(view, node, sign, at)
+        sign = with_stalled_storage(view, node, sign, at)
         sign = _with_smb_server(view, node, sign, at)
         sign = _with_recorded_fault(view, node, sign, at)
         fields = dict(describe(sign, setup_of(view).storages_since(at)))
@@ -216,7 +218,8 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     _end_outages_when_mounted(view, node, episodes)
     _note_lapsed_shares(view, node, episodes)
     _note_measured_storages(view, node, episodes)
-    troubles = _resolve_multipath_sessions(view, node, episodes.close())
+    troubles = [end_stall(view, trouble) for trouble in episodes.close()]
+    troubles = _resolve_multipath_sessions(view, node, troubles)
     return [_start_with_first_storage(each, troubles) for each in troubles]
 
 
@@ -254,8 +257,9 @@ def _with_smb_server(view: TimelineIndex, node: str, sign: StorageSign, at: Inst
 
 
 def _start_with_stated_silence(outage: Episode, event: Event) -> None:
-    """Move the start back if the SMB client states for how long the server has not responded."""
-    seconds = event.fields.get("seconds", "") if event.kind == "storage.cifs_down" else ""
+    """Move the start back if the kernel states for how long an SMB server or a journal has not responded."""
+    states_silence = event.kind == "storage.cifs_down" or outage.fields["how"] == "stalled"
+    seconds = event.fields.get("seconds", "") if states_silence else ""
     if not seconds.isdecimal() or event.at is None or outage.start is None:
         return
     silent_since = event.at.plus(-int(seconds))

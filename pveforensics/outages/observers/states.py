@@ -44,6 +44,7 @@ _LOSSES = {
     "service.blocked": _Loss(Aspect.PMXCFS, Effect.FAILING),
     "service.stopped": _Loss(Aspect.SERVICE, Effect.DOWN, name="pve-cluster"),
     "storage.offline": _Loss(Aspect.STORAGE, Effect.UNREACHABLE, "ids"),
+    "storage.slow": _Loss(Aspect.IO, Effect.HUNG, "ids", {"how": ("stalled",)}),
     "storage.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
 }
 _REJECTS_WRITES = _Loss(Aspect.IO, Effect.FAILING, "ids")

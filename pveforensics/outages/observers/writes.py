@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from pveforensics.history.episodes import HUNG_TASK_CHECK_US
 from pveforensics.history.storage.signs_of_use import first_use_of_pool, resumed_writes
 from pveforensics.index.command_outputs import mount_table, thin_pool_fault
 from pveforensics.index.evidence import line_of_field, lines_of_rows
@@ -9,22 +10,32 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Capability, Observation, SeenIn
-from pveforensics.outages.observers.states import capabilities_of_file_system, is_fault_of_pool
+from pveforensics.outages.observers.states import capabilities_of_file_system, is_fault_of_pool, worked
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.setup.dependencies.mounts import describe_mount, known_mounts
+from pveforensics.timebase import SECOND, Meaning
 
 
 def observe_writes(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
     """Yield the first use of each failed pool and file system after a boot, and what the collected state shows."""
     for fault in intervals:
-        if fault.state not in ("offline", "damaged") or fault.fields.get("closed_by") == ClosedBy.BACK:
+        if fault.state not in ("offline", "damaged", "slow") or fault.fields.get("closed_by") == ClosedBy.BACK:
             continue
-        if is_fault_of_pool(fault):
+        if fault.fields.get("how") == "stalled":
+            yield from _after_stall(fault)
+        elif is_fault_of_pool(fault):
             yield from _of_pool(view, fault)
         elif fault.is_about("filesystem"):
             for capability in capabilities_of_file_system(fault):
                 yield from _of_file_system(view, capability, fault)
+
+
+def _after_stall(stall: Interval) -> Iterator[Observation]:
+    """Yield the kernel's next check for hung tasks, if that would have reported a journal that still hung."""
+    if stall.end and stall.fields["closed_by"] == ClosedBy.QUIET:
+        next_check = stall.end.plus(HUNG_TASK_CHECK_US / SECOND).meant_as(Meaning.DETECTED)
+        yield worked(Capability(Aspect.IO, stall.subject_name, stall.node), next_check)
 
 
 def _of_pool(view: TimelineIndex, fault: Interval) -> Iterator[Observation]:

@@ -1,13 +1,14 @@
 """A device name holds only for one mount, and only a mount of the same file system ends its failure."""
 
 import pytest
-from case_facts import fields_of
+from case_facts import fields_of, time_of_day
 from pve import case
 
 from pveforensics.model.dependencies import Resource, ResourceKind
 
 DATA, OTHER = "0b1e6c52-7dc8-4e7f-8f2b-b81127a773bd", "4fc3185e-1f19-4cd3-acff-8ffc73698818"
 BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"
+UNRELATED = "CRON[2101]: (root) CMD (true)"
 DEVICES = (
     "dev=dm-8\tmapped=my--vg-vm--200--disk--0\tbelow=dm-4\n"
     "dev=loop0\tpath=/srv/files/images/201/vm-201-disk-0.raw\n"
@@ -141,3 +142,71 @@ def test_the_silence_after_the_tenth_hung_task_is_no_recovery(reports, closed_by
         f"kernel: INFO: task jbd2/sdb1-8:411 blocked for more than {120 * count} seconds." for count in range(1, 11)
     ]
     assert [fields["closed_by"] for fields in fields_of(analyzed(*hung[:reports]), "slow")] == [closed_by]
+
+
+def pool_mode(mode):
+    return f"kernel: device-mapper: thin: 252:5: switching pool to {mode} mode"
+
+
+FULL, WRITABLE = pool_mode("out-of-data-space (error IO)"), pool_mode("write")
+FAILED_WRITE = "kernel: JBD2: Detected IO errors while flushing file data on dm-8-8"
+
+
+@pytest.mark.parametrize(
+    ("lines", "has_recovered"),
+    [
+        ([FULL, FAILED_WRITE, WRITABLE], True),
+        ([FULL, FAILED_WRITE], False),
+        ([FULL, FAILED_WRITE, WRITABLE, FAILED_WRITE], False),
+        ([FULL, WRITABLE, FAILED_WRITE, FULL, WRITABLE], False),
+        ([FULL, read_only("dm-8"), WRITABLE], False),
+    ],
+    ids=["extended", "still full", "failing afterward", "failing without the pool", "read-only"],
+)
+def test_failed_writes_end_with_the_full_pool_that_rejected_them(lines, has_recovered):
+    assert is_over(analyzed(*lines), "filesystem-damaged") is has_recovered
+
+
+@pytest.mark.parametrize(
+    "reason",
+    [
+        "Cannot create new thin volume, free space in thin pool my-vg/data reached threshold.",
+        "cluster not ready - no quorum?",
+        "unable to open file '/mnt/pve/nas/dump/x.log' - Stale file handle",
+    ],
+)
+def test_a_backup_has_failed_also_if_its_reason_is_a_message_of_its_own(reason):
+    result = analyzed(f"pvescheduler[4751]: ERROR: Backup of VM 200 failed - {reason}")
+    assert [finding.guests for finding in result.findings if finding.rule == "guest-backup-failed"] == [("ct:200",)]
+
+
+@pytest.mark.parametrize(("vmid", "incidents"), [(200, 1), (201, 2)])
+def test_only_the_failed_backup_of_a_guest_on_a_full_pool_belongs_to_its_incident(vmid, incidents):
+    full = "dmeventd[370]: WARNING: Thin pool my--vg-data-tpool data is now 100.00% full."
+    result = analyzed(full, f"pvescheduler[4751]: ERROR: Backup of VM {vmid} failed - exit code 5", full)
+    assert len(result.incidents) == incidents
+
+
+def stalled(*later, is_muted=False):
+    """Analyze the hung journal of the file system with the storage `files`."""
+    mount = "systemd[1]: Mounted srv-files.mount - /srv/files."
+    hung = [f"kernel: INFO: task jbd2/sdb1-8:411 blocked for more than {120 * count} seconds." for count in (1, 2)]
+    limit = ["kernel: Future hung task reports are suppressed, see sysctl kernel.hung_task_warnings"] * is_muted
+    return analyzed(f"{mounted('sdb1', DATA)}\n2026-03-14T01:04:00+00:00 alpha {mount}", *hung, *limit, *later)
+
+
+def stall_row(result):
+    (row,) = (row for row in result.outages if row.subject == "storage:files@alpha")
+    return row.effect, time_of_day(row.start), time_of_day(row.end), row.end_bound
+
+
+def test_a_stalled_journal_began_before_its_report_and_was_over_by_the_next_check():
+    assert stall_row(stalled()) == ("hung", "01:04:00", "01:10:05", "latest")
+
+
+def test_a_stall_that_the_kernel_no_longer_reports_lasts_until_its_file_system_is_used():
+    assert stall_row(stalled(is_muted=True))[2:] == ("01:08:00", "earliest")
+    assert stall_row(stalled(*[UNRELATED] * 4, BOOT, mounted("sdb1", DATA), is_muted=True))[2:] == (
+        "01:22:00",
+        "latest",
+    )
