@@ -9,6 +9,7 @@ from pveforensics.incidents.action_results import ROUNDING_US, STOPS, JudgedActi
 from pveforensics.incidents.bearing import Bearing
 from pveforensics.incidents.comebacks import Comeback
 from pveforensics.incidents.disruptions import Disruption
+from pveforensics.incidents.impact.downtime import RESTART_US
 from pveforensics.incidents.response import IncidentResponse, UnloggedRepair, has_changed_something
 from pveforensics.incidents.unlogged_changes import Difference, UnloggedChange
 from pveforensics.model import IncidentSummary, join_names
@@ -132,7 +133,7 @@ def _halves_of_restarts(actions: Sequence[JudgedAction]) -> Iterator[Action]:
     """Yield each stop of a guest with the start that a person made right after it, if together they were a repair."""
     for first, second in pairwise(actions):
         stop, start = first.action, second.action
-        is_pair = stop.verb in STOPS and start.verb is Verb.START and start.at.us - stop.last_us <= MINUTE
+        is_pair = stop.verb in STOPS and start.verb is Verb.START and start.at.us - stop.last_us <= RESTART_US
         is_same_work = (stop.guest, stop.node, stop.actor) == (start.guest, start.node, start.actor)
         has_helped = first.result.is_credited and second.result.is_credited
         if is_pair and is_same_work and has_helped and stop.guest and second.is_by_person:
