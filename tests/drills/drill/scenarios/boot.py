@@ -113,7 +113,8 @@ def node_renamed(episode: Episode) -> None:
     episode.begin_fault(node, "an admin renames the node")
     episode.admin.run(node, rf"sed -i 's/\b{node}\b/{new_name}/g' {files}")
     _reboot_innocently(episode, node, *set(subjects_of_node(episode, node)).difference(guests))
-    episode.wait_for(f"web:{node}")
+    episode.wait_until(lambda: episode.hardware.peek(node, "systemctl is-active pve-guests").ok, 300, step_s=5)
+    episode.logbook.require(episode.symptoms() == set(guests), "a guest started under the new name")
     episode.endure()
     episode.begin_repair(
         lambda: episode.admin.restart(node, "pvestatd"), lambda: episode.admin.run(node, "pvenode startall")

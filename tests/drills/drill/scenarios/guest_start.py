@@ -165,7 +165,7 @@ def id_map_not_allowed(episode: Episode) -> None:
     _label(
         episode,
         guest,
-        "its new lxc.idmap lines used the host's ID 1000, which /etc/subuid and /etc/subgid do not allow",
+        "its new lxc.idmap lines used host IDs that /etc/subuid and /etc/subgid do not allow",
         r"id.?map|sub[ug]id|[ug]id range",
     )
     ranges = ("0 100000 1000", "1000 1000 1", "1001 101001 64535")

@@ -113,7 +113,7 @@ def subscription_patch_breaks_page(episode: Episode) -> None:
         r"(modified|changed|edited|patched) .*file",
     )
     episode.begin_fault(node, "an admin applies an outdated patch against the subscription notice")
-    patched = episode.admin.run(node, f"sed -i.bak '/data.status.toLowerCase/d' {script}")
+    patched = episode.admin.run(node, f"sed -i.bak -e '/data.status.toLowerCase/d' -e '$a // NoMoreNagging' {script}")
     episode.logbook.require(patched.ok, "the script was not patched")
     # The probe runs no JavaScript.
     page_is_back = episode.logbook.infer(f"web:{node}", "failing")
