@@ -104,8 +104,9 @@ def monitor(tmp_path_factory, monkeypatch):
         with server.accept()[0] as client, client.makefile("rw") as stream:
             print(json.dumps({"QMP": {}}), file=stream, flush=True)
             for answer in answers:
-                stream.readline()
-                print(json.dumps({"event": "RTC_CHANGE"}), json.dumps({"return": answer}), sep="\n", file=stream)
+                reply = {"return": answer, "id": json.loads(stream.readline())["id"]}
+                abandoned = {"return": {}, "id": "1234:5"}
+                print(*map(json.dumps, ({"event": "RTC_CHANGE"}, abandoned, reply)), sep="\n", file=stream)
                 stream.flush()
 
     with socket.socket(socket.AF_UNIX) as server:

@@ -100,9 +100,11 @@ class VmCheck:
 
 
 def _execute(stream: TextIO, command: str) -> Any:
-    stream.write(json.dumps({"execute": command}) + "\n")
+    """Return the answer to a command. Events can precede it, and so can answers that an earlier client gave up on."""
+    request_id = f"sampler-{command}"
+    stream.write(json.dumps({"execute": command, "id": request_id}) + "\n")
     stream.flush()
-    while "event" in (answer := json.loads(stream.readline())):
+    while (answer := json.loads(stream.readline())).get("id") != request_id:
         continue
     return answer["return"]
 
