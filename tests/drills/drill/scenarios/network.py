@@ -206,7 +206,8 @@ def bridge_port_wrong(episode: Episode) -> None:
     episode.begin_fault(node, "an admin copies the name of the bridge port from a guide")
     set_port(wrong, on_console=False)
     episode.continue_innocently()
-    with episode.logbook.planned(*subjects_of_node(episode, node)):
+    guests = {guest.subject for guest in episode.site.guests}
+    with episode.logbook.planned(*set(subjects_of_node(episode, node)) - guests):
         episode.admin.shut_down(node, "reboot")
     episode.logbook.require(episode.wait_for(f"node:{node}", "unreachable", 180), f"{node} had a network")
     episode.endure(node, on_console=True, seconds=(10, 25))
