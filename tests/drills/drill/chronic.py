@@ -74,6 +74,8 @@ def _vm_oversized(episode: Episode) -> ChronicProblem:
 
 def _job_of_deleted_guest(episode: Episode) -> ChronicProblem:
     node, vmid = episode.pick_node(), episode.random.randrange(940, 960)
+    # The scheduler starts after the guests, and creates the directory in which a new job is locked.
+    episode.wait_until(lambda: episode.hardware.peek(node, "systemctl is-active pvescheduler").ok, 120)
     schedule = episode.hardware.peek(node, "date -d '+90 seconds' +%H:%M").text
     job = {"vmid": vmid, "node": node, "schedule": schedule, "storage": episode.guests.backup_share()}
     episode.admin.request(node, "POST /cluster/backup", {**job, "repeat-missed": 1})
