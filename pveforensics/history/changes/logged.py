@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.cluster import find_maintenance
 from pveforensics.history.actions.resources import actor_of
+from pveforensics.history.episodes import is_starting
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.jobs.tasks import CHANGES, NodeTask, tasks_of_node
 from pveforensics.index.evidence import lines_of_rows
@@ -130,11 +131,21 @@ def _network_restarts(view: TimelineIndex, node: str) -> Iterator[Change]:
     """
     reported_us = 0
     for at, event in view.dated_events(node, "service.started", "time.source"):
-        is_restart = event.fields.get("unit") == "networking" or event.fields.get("state") == "offline"
+        is_start = event.fields.get("unit") == "networking"
+        is_restart = not _is_start_of_boot(view, node, at) if is_start else event.fields.get("state") == "offline"
         if is_restart and at.us - reported_us > MINUTE and _was_in_service(view, node, at):
             reported_us = at.us
             what = "the network was stopped or restarted (which can disconnect running guests)"
             yield Change(at, node, what, "task", event.evidence[:1], subject="service:networking")
+
+
+def _is_start_of_boot(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether the network came up for the first time in a boot. A slow one can be later than the first task."""
+    boot = view.boot_at(node, at)
+    if boot is None or boot.start is None or not is_starting(view, node, at):
+        return False
+    earlier = view.events_between(node, boot.start.us, at.us - 1, "service.started")
+    return all(event.fields.get("unit") != "networking" for _, event in earlier)
 
 
 def _was_in_service(view: TimelineIndex, node: str, at: Instant) -> bool:
