@@ -120,3 +120,7 @@ def test_a_restart_in_the_afternoon_does_not_hide_a_disk_that_stalls_at_night():
 def test_a_stalled_disk_blocks_the_guest_on_its_storage():
     periods = [(row.subject, time_of_day(row.start)) for row in leading_rows(case_of("disk-stalls"))]
     assert periods == [(subject, at) for at in ("07:28:57", "08:15:57") for subject in ("storage:bulk@kauri", "vm:111")]
+
+
+def test_the_boot_before_a_refused_export_did_not_restart_the_network():
+    assert "service:networking" not in {change.subject for change in case_of("nas-export-denied").history.changes}
