@@ -97,12 +97,16 @@ def _last_end_of_guest(index: CaseIndex, guest: str, open_incidents: set[str]) -
         return naming[-1:]
     outage = outages[-1]
     if outage.is_forgotten:
-        return [stop for stop in filter(is_lasting_stop, index.case.findings) if guest in stop.guests]
+        return _lasting_stops_of(index, guest)
     # The failures of its earlier outages are closed.
     current = [failure for failure in naming if failure.id in (outage.caused_by, *outage.ended_by, *outage.obstacles)]
     if current or outage.caused_by is None or outage.incident in open_incidents:
         return current[-1:]
     return [cause for cause in index.look_up([outage.caused_by]) if is_failure(cause) and cause.course is Course.EVENT]
+
+
+def _lasting_stops_of(index: CaseIndex, guest: str) -> list[Finding]:
+    return [stop for stop in filter(is_lasting_stop, index.case.findings) if guest in stop.guests]
 
 
 def _last_failed_start(index: CaseIndex, guest: str) -> list[Finding]:

@@ -170,13 +170,18 @@ def _return_of_thin_pool(view: TimelineIndex, fault: Interval) -> SignOfUse | No
     """Return when a thin pool accepted writes again, if the disk of a guest began to fail while it rejected them."""
     if fault.start is None or not fault.fields["dev"].startswith("dm-") or fault.fields["mount"]:
         return None
-    boot = view.boot_at(fault.node, fault.start)
-    booted_us = boot.start.us if boot and boot.start else 0
-    of_pools = view.events_between(fault.node, booted_us, FOREVER_US, "storage.thin_full")
-    switches = [(at, event) for at, event in of_pools if event.fields.get("mode")]
-    earlier = [event for at, event in switches if at <= fault.start]
-    if not earlier or earlier[-1].fields["mode"] == "write":
+    failure = _last_switch_of_pool(view, fault.node, fault.start)
+    if failure is None or failure.fields["mode"] == "write":
         return None
-    of_same_pool = ((at, event) for at, event in switches if event.fields.get("dev") == earlier[-1].fields.get("dev"))
-    returns = ((at, event) for at, event in of_same_pool if at > fault.start and event.fields["mode"] == "write")
-    return next((SignOfUse(at, event.evidence[:1]) for at, event in returns), None)
+    for at, event in view.events_between(fault.node, fault.start.us + 1, FOREVER_US, "storage.thin_full"):
+        if event.fields.get("mode") == "write" and event.fields.get("dev") == failure.fields.get("dev"):
+            return SignOfUse(at, event.evidence[:1])
+    return None
+
+
+def _last_switch_of_pool(view: TimelineIndex, node: str, before: Instant) -> Event | None:
+    """Return the kernel's last change to the mode of a thin pool in the same boot."""
+    boot = view.boot_at(node, before)
+    booted_us = boot.start.us if boot and boot.start else 0
+    earlier = view.events_between(node, booted_us, before.us, "storage.thin_full")
+    return next((event for _, event in reversed(earlier) if event.fields.get("mode")), None)
