@@ -247,6 +247,19 @@ def test_journals_are_taken_that_were_written_in_the_window(make_node):
     ]
 
 
+@pytest.mark.parametrize(("first_day", "is_taken"), [("2025-06-02", True), ("2026-03-15", False)])
+def test_journals_are_taken_that_a_wrong_clock_has_made_old(make_node, first_day, is_taken):
+    boots = (
+        f"-1 {'a' * 32} Mon 2025-05-05 08:00:00 CEST Sun 2026-03-15 07:00:00 CET",
+        f" 0 {'b' * 32} Mon {first_day} 08:00:00 CEST Sun 2026-03-15 10:00:00 CET",
+    )
+    path = "var/log/journal/0123/system@1.journal~"
+    node = make_node(files={path: "x"}, stubs={**QUIET, "journalctl": "\n".join(f"echo '{boot}'" for boot in boots)})
+    second_of_june = 1748844000
+    os.utime(node.root / path, (second_of_june, second_of_june))
+    assert (f"alpha/{path}" in members(node.bundle("alpha.tgz"))) is is_taken
+
+
 def test_logs_beyond_the_size_limit_stay_and_are_named(make_node):
     node = make_node(files={"var/log/syslog.1": b"x" * 3_000_000}, stubs={"pvesr": None, "pvecm": None})
     files = members(node.bundle("alpha.tgz", "--max-size=1"))

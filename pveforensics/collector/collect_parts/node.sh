@@ -571,6 +571,21 @@ choose() {
     done <"$work/sorted"
 }
 
+# Print the first day of each boot whose clock began on an earlier day than the boot before it had reached.
+days_of_misdated_boots() {
+    awk '$1 ~ /^-?[0-9]+$/ && $4 ~ /^[0-9]+-[0-9]+-[0-9]+$/ {
+        if ($4 < reached && !seen[$4]++) print $4
+        if ($(NF - 2) > reached) reached = $(NF - 2)
+    }' "$gathered/commands/journal-boots.txt" 2>/dev/null
+}
+
+# With a dead clock battery, a boot gives an old time to its own journals and to the one that a power cut had left open.
+misdated_journals() {
+    for day in $(days_of_misdated_boots | tail -n 3); do
+        choose var/log/journal -name 'system*.journal*' -newermt "$day" ! -newermt "$day +7 days" ! -newermt "@$since"
+    done
+}
+
 logs() {
     : >"$work/logs"
     choose sys/fs/pstore var/lib/systemd/pstore -size -1024k
@@ -586,6 +601,7 @@ logs() {
     choose var/log/vzdump -name '*.log' -newermt "@$since"
     choose var/crash -name 'dmesg.*' -size -10240k
     choose run/log/journal var/log/journal \( -name '*.journal' -o -name '*.journal~' \) ! -name system.journal -newermt "@$since"
+    misdated_journals
     choose var/log -maxdepth 1 \( -name 'syslog*' -o -name 'messages*' -o -name 'daemon.log*' -o -name 'kern.log*' \
         -o -name 'user.log*' -o -name 'pve-firewall.log*' \) -newermt "@$since"
     # Ceph monitors log health changes here, not in the journal. ceph.audit.log stays on the node, because it can contain keys.
