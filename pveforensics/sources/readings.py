@@ -72,6 +72,16 @@ class CoveredStretch(Struct, frozen=True):
     newest_text: str = ""
 
 
+class BootPart(Struct, frozen=True):
+    """The entries of one boot in one binary journal: the wall clock and the monotonic clock of the first and the last."""
+
+    boot_id: str
+    first_us: int
+    first_uptime_us: int
+    last_us: int
+    last_uptime_us: int
+
+
 class TimeHint(Struct, frozen=True, gc=False):
     """A line that states one time in two ways, or that states the year which the lines around it lack.
 
@@ -165,6 +175,7 @@ class ScannedLog(Struct, frozen=True):
     """The lines with a shell prompt in a saved terminal session. Each begins an excerpt with its own order of time."""
     has_only_errors: bool = False
     """True if the typed command selected errors, so that the log cannot show a recovery."""
+    boot_parts: tuple[BootPart, ...] = ()
     network_restart_line: int = 0
     """The last line in which a restart of the network was typed, if any."""
     has_skipped_alike: bool = False

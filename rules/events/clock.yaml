@@ -27,6 +27,20 @@
         seconds: '3601.482913'
   not:
     - 'Mar 14 02:21:41 alpha chronyd[1102]: System clock was stepped by 3601.482913 seconds'
+- id: systemd.clock_behind
+  kind: time.lost_at_boot
+  says: The hardware clock was earlier than the build date of systemd, so systemd set the system clock to that date.
+  program: [systemd]
+  pid: '1'
+  match: '^System time (?:before build time, advancing clock|advanced to built-in epoch)'
+  versions: the second text since systemd 257
+  source: 'systemd/systemd:src/core/main.c, src/core/clock-warp.c'
+  severity: warning
+  samples:
+    - line: 'Mar 14 02:20:43 alpha systemd[1]: System time before build time, advancing clock.'
+    - line: 'Mar 14 02:20:43 alpha systemd[1]: System time advanced to built-in epoch: Sat 2026-03-14 02:20:43 UTC'
+  not:
+    - 'Mar 14 02:20:43 alpha systemd[1]: System time advanced to timestamp on /var/lib/systemd/timesync/clock: Sat 2026-03-14 02:20:43 UTC'
 - id: timesyncd.sync
   kind: clock_synchronized
   says: The systemd-timesyncd service reached its NTP server and set or confirmed the system time.

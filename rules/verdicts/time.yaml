@@ -11,6 +11,10 @@
   verdict: trouble
   diagnose: [time, time-sources]
   rules: [clock-stepped]
+- kinds: [time.lost_at_boot]
+  verdict: trouble
+  diagnose: [time]
+  rules: [clock-lost-at-boot]
 - kinds: [time.unsynchronised]
   verdict: depends
   when: It is harmless at boot or if a time source is selected soon afterward. Otherwise, the clock of the node drifts.

@@ -4,6 +4,8 @@ journald begins a new file when the clock jumps, so only the boot ID connects th
 """
 
 from collections.abc import Container, Iterator, Mapping, Sequence
+from itertools import pairwise
+from typing import NamedTuple
 
 from pveforensics.clocks.dating.boot_clocks import LONGEST_WRONG_CLOCK_US, WrongBootClock, clock_us
 from pveforensics.clocks.dating.file_stamps import local_us_in_year
@@ -17,19 +19,43 @@ _STEPS = frozenset({"clock_stepped", "journal_clock_step"})
 _LARGEST_STEP_S = 1e10
 
 
+class _Step(NamedTuple):
+    """A clock that was set forward by `size_us`, so that it showed `at_us`."""
+
+    path: str
+    boot_id: str
+    at_us: int
+    size_us: int
+
+
 def find_misdated_boots(scans: Sequence[ScannedLog], node_of_path: Mapping[str, str]) -> dict[str, list[MisdatedBoot]]:
     """Return the boots of each node whose clock was corrected by more than a day in their first hour, newest first."""
     starts_us = {record.boot_id: at_us for scan in scans for at_us, record in _records_of_boots(scan, {"boot_started"})}
     found: dict[str, tuple[str, MisdatedBoot]] = {}
+    for step in (*_logged_steps(scans), *_steps_between_files(scans)):
+        start_us = starts_us.get(step.boot_id)
+        if start_us is None or abs(step.size_us) <= DAY:
+            continue
+        wrong_us = step.at_us - step.size_us
+        if 0 <= wrong_us - start_us <= LONGEST_WRONG_CLOCK_US:
+            boot = MisdatedBoot(step.boot_id, start_us, wrong_us, step.size_us)
+            found.setdefault(step.boot_id, (node_of_path.get(step.path, ""), boot))
+    return dict(group_by_key(sorted(found.values(), key=lambda pair: -(pair[1].first_us + pair[1].step_us))))
+
+
+def _logged_steps(scans: Sequence[ScannedLog]) -> Iterator[_Step]:
     for scan in scans:
         for at_us, record in _records_of_boots(scan, _STEPS):
-            start_us, step_us = starts_us.get(record.boot_id), _step_us(record)
-            if start_us is None or abs(step_us) <= DAY:
-                continue
-            if 0 <= at_us - step_us - start_us <= LONGEST_WRONG_CLOCK_US:
-                boot = MisdatedBoot(record.boot_id, start_us, at_us - step_us, step_us)
-                found.setdefault(record.boot_id, (node_of_path.get(scan.path, ""), boot))
-    return dict(group_by_key(sorted(found.values(), key=lambda pair: -(pair[1].first_us + pair[1].step_us))))
+            yield _Step(scan.path, record.boot_id, at_us, _step_us(record))
+
+
+def _steps_between_files(scans: Sequence[ScannedLog]) -> Iterator[_Step]:
+    """Yield how the wall clock moved against the monotonic clock from one journal to the next. `date -s` logs no size."""
+    by_boot = group_by_key((part.boot_id, (scan.path, part)) for scan in scans for part in scan.boot_parts)
+    for parts in by_boot.values():
+        for (_, before), (path, after) in pairwise(sorted(parts, key=lambda pair: pair[1].first_uptime_us)):
+            elapsed_us = after.first_uptime_us - before.last_uptime_us
+            yield _Step(path, after.boot_id, after.first_us, after.first_us - before.last_us - elapsed_us)
 
 
 def _records_of_boots(scan: ScannedLog, kinds: Container[str]) -> Iterator[tuple[int, MatchedLine]]:

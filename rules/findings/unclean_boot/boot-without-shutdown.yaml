@@ -31,6 +31,7 @@ find:
     any:
       - {event: [clock_stepped, clock_wrong], where: {seconds: {above: 86400}}, on: same, between: [end.end, end.end + 10m]}
       - {event: [clock_stepped, clock_wrong], where: {seconds: {below: -86400}}, on: same, between: [end.end, end.end + 10m]}
+      - {event: time.lost_at_boot, on: same, between: [end.end, end.end + 10m]}
     optional: true
 start: member.end
 proof: [end, bmc]

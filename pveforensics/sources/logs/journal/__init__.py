@@ -10,14 +10,20 @@ from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.formats.recognize import FileKind
 from pveforensics.sources.logs.journal.buffer import JournalBuffer
 from pveforensics.sources.logs.journal.carve import COMPACT, REGULAR, JournalObjects, as_words, best_layout
-from pveforensics.sources.logs.journal.entries import EntryColumns, JournalClockStep, read_columns, repair_times
+from pveforensics.sources.logs.journal.entries import (
+    EntryColumns,
+    JournalClockStep,
+    find_boot_parts,
+    read_columns,
+    repair_times,
+)
 from pveforensics.sources.logs.journal.fields import JournalFields
 from pveforensics.sources.logs.journal.header import JournalHeader, read_header
 from pveforensics.sources.logs.journal.lines import write_lines
 from pveforensics.sources.logs.journal.origins import find_origins
 from pveforensics.sources.logs.journal.payload import FieldUnpacker
 from pveforensics.sources.logs.scan import scan_log
-from pveforensics.sources.readings import MatchedLine, ScannedLog, WrittenStamp
+from pveforensics.sources.readings import BootPart, MatchedLine, ScannedLog, WrittenStamp
 
 MOST = 1 << 30
 """The entries in this many bytes at the end of a journal are read. By default, journald starts a new file earlier."""
@@ -44,6 +50,7 @@ def scan_journal(path: str, chunks: Iterable[bytes], index: SignatureIndex, **ho
         else []
     )
     derived: Iterable[MatchedLine] = ()
+    parts: tuple[BootPart, ...] = ()
     if len(cells) > _LEAST:
         stated_layout = None
         if header is not None:
@@ -61,11 +68,12 @@ def scan_journal(path: str, chunks: Iterable[bytes], index: SignatureIndex, **ho
         if len(stepped) > MOST_CLOCK_STEPS:
             problems.append(f"limit: only the newest {MOST_CLOCK_STEPS} of {len(stepped):,} clock steps were examined")
         derived = [*_clock_step_records(entries, fields, stepped[-MOST_CLOCK_STEPS:]), *find_origins(entries, fields)]
+        parts = tuple(find_boot_parts(entries))
         lines = write_lines(entries, fields)
     name = f"journal-binary {header.features}".rstrip() if header is not None else "journal-binary"
     scan = scan_log(path, lines, index, recognition=FileKind((name,), 1.0, "journal"), **how)
     records = tuple(sorted((*derived, *scan.records), key=lambda record: record.line))
-    return replace(scan, format=name, records=records, problems=(*problems, *scan.problems))
+    return replace(scan, format=name, records=records, boot_parts=parts, problems=(*problems, *scan.problems))
 
 
 def _with_newest_entries(found: JournalObjects) -> JournalObjects:

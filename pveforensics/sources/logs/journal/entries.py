@@ -1,6 +1,7 @@
 """Reads the times, boots and fields of journal entries into columns, repairs damaged times, and finds clock steps."""
 
 from collections import Counter
+from collections.abc import Iterator
 from typing import NamedTuple
 
 import numpy as np
@@ -8,6 +9,7 @@ import numpy as np
 from pveforensics.sources.logs.journal.carve import JournalObjects
 from pveforensics.sources.logs.journal.fields import JournalFields
 from pveforensics.sources.logs.scan.log_page import Indexes
+from pveforensics.sources.readings import BootPart
 from pveforensics.timebase import DAY, SECOND
 
 _APART_US = SECOND
@@ -99,3 +101,12 @@ def repair_times(rows: EntryColumns) -> tuple[EntryColumns, tuple[JournalClockSt
     )
     found = (JournalClockStep(int(order[index + 1]), int(moved[index]) / SECOND) for index in steps.tolist())
     return rows._replace(at=repaired, monotonic=elapsed), tuple(found)
+
+
+def find_boot_parts(rows: EntryColumns) -> Iterator[BootPart]:
+    """Yield both clocks at the first and the last entry of each boot."""
+    numbers, firsts = np.unique(rows.boot, return_index=True)
+    lasts = len(rows.boot) - 1 - np.unique(rows.boot[::-1], return_index=True)[1]
+    for number, first, last in zip(numbers.tolist(), firsts.tolist(), lasts.tolist(), strict=True):
+        clocks = (int(column[row]) for row in (first, last) for column in (rows.at, rows.monotonic))
+        yield BootPart(rows.boots[number], *clocks)
