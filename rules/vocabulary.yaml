@@ -221,6 +221,8 @@ states:
     running: {fields: node basis, seen_by: any}
     outbound_only: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
     disconnected: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
+    disk_was_full: {fields: guest percent lasted closed_by, shown_by: metrics}
+    reconnected: {fields: guest how option bridge closed_by}
     idle: {fields: node, seen_by: any}
     not_started: {fields: node, seen_by: any}
     exited: {fields: guest type managed closed_by}
@@ -231,7 +233,7 @@ states:
     resumed: {fields: guest actor why paused_by storage closed_by}
     left_stopped: {fields: guest actor managed}
     started_again: {fields: guest actor requester managed why closed_by}
-    missed: {fields: guest managed why actor usual closed_by}
+    missed: {fields: guest managed why actor usual former actual closed_by}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
     listed: {fields: node status, seen_by: any}

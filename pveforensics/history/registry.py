@@ -54,7 +54,15 @@ from pveforensics.history.nodes import (
     statistics,
 )
 from pveforensics.history.nodes.promised_memory import find_memory_limits
-from pveforensics.history.storage import ceph, ceph_settings, damaged_data, disks, file_systems, storages
+from pveforensics.history.storage import (
+    ceph,
+    ceph_settings,
+    container_disks,
+    damaged_data,
+    disks,
+    file_systems,
+    storages,
+)
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
 from pveforensics.history.storage.thin_provisioning import find_overcommitted_pools
 from pveforensics.index.timeline_index import TimelineIndex
@@ -94,6 +102,7 @@ TRACKERS = (
     disks.track,
     damaged_data.track,
     file_systems.track,
+    container_disks.track,
     devices.track,
     failed_tasks.track,
     unfinished_tasks.track,

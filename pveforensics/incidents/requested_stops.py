@@ -203,7 +203,9 @@ def _outage_until_start(stop: GuestOutage, naming: SpanIndex[Finding]) -> Findin
 def _has_kept_down(failure: Finding, stop: GuestOutage) -> bool:
     """Return whether a failure says that a guest was down until the very start that ended a stop."""
     is_downtime = failure.course is Course.OUTAGE and failure.impact.effect == "down"
-    return is_downtime and stop.down_to is not None and failure.end == stop.down_to
+    # A failure of several guests ends with the last of them, but its facts have the end for each.
+    own_ends = (match.first.end for match in failure.facts if match.first.fields.get("guest") == stop.guest)
+    return is_downtime and stop.down_to is not None and stop.down_to in (failure.end, *own_ends)
 
 
 def _types_of_tasks(failure: Finding) -> set[str]:

@@ -2,7 +2,7 @@
 
 import functools
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from ipaddress import ip_address
 from itertools import chain, groupby, pairwise
@@ -65,7 +65,7 @@ def find_former_names(scan: ScannedLog) -> dict[str, str]:
     records = [record for record in scan.records if record.host and record.stamp is not None]
     first = {record.host: index for index, record in reversed([*enumerate(records)])}
     last = {record.host: index for index, record in enumerate(records)}
-    return {
+    return _find_reverted_names(records) | {
         one.host: other.host
         for index, (one, other) in enumerate(pairwise(records))
         if (last[one.host], first[other.host]) == (index, index + 1)
@@ -74,6 +74,20 @@ def find_former_names(scan: ScannedLog) -> dict[str, str]:
             or _sets_host_name(other, other.host)
             or _restarts_as(records[first[one.host] : index + 1], other)
         )
+    }
+
+
+def _find_reverted_names(records: Sequence[MatchedLine]) -> dict[str, str]:
+    """Map each name that a machine had only from one restart to another to the name that it had before and after."""
+    turns = [list(own) for _, own in groupby(records, key=lambda record: record.host)]
+    counts = Counter(turn[0].host for turn in turns)
+    return {
+        during[0].host: before[0].host
+        for before, during, after in zip(turns, turns[1:], turns[2:], strict=False)
+        if counts[during[0].host] == 1
+        and before[0].host == after[0].host
+        and _restarts_as(before, during[0])
+        and _restarts_as(during, after[0])
     }
 
 
@@ -120,14 +134,11 @@ def _restarts_as(before: Sequence[MatchedLine], other: MatchedLine) -> bool:
 def find_machines(scan: ScannedLog) -> set[str]:
     """Return the hosts whose cluster daemons alternate in the log, however few lines they have.
 
-    Alternation proves that they are different machines, because a renamed machine never returns to its old name.
+    Alternation proves that they are different machines, unless a rename was reverted.
     """
-    turns = [
-        host
-        for host, _ in groupby(
-            record.host for record in scan.records if record.program in _CLUSTER_DAEMONS and record.host
-        )
-    ]
+    reverted = _find_reverted_names([record for record in scan.records if record.host and record.stamp is not None])
+    writers = (record.host for record in scan.records if record.program in _CLUSTER_DAEMONS and record.host)
+    turns = [host for host, _ in groupby(reverted.get(writer, writer) for writer in writers)]
     return set(turns) if len(turns) > len(set(turns)) else set()
 
 

@@ -50,6 +50,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     cut_off_guests.track,
     network_restarts.track,
     disconnected_guests.track,
+    disconnected_guests.track_undone,
     backup_freezes.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,

@@ -49,7 +49,8 @@ _ZFS_SETTINGS = ("zfs set", "zfs inherit", "zfs rename", "zpool set")
 """These commands are listed as changes, with their values."""
 _SUFFIX_OF_COPY = LazyPattern(r"(?:\.~\d+)?~$|[._-](?:bak|backup|old|orig|save)(?:[._-]?\d[\d._-]*)?$")
 _SAVED_GUEST_FILE = LazyPattern(r"/root/\d+\.conf")
-_GUEST_UPDATE = LazyPattern(r"update (?P<type>VM|CT) (?P<vmid>\d+):")
+_GUEST_UPDATE = LazyPattern(r"update (?P<type>VM|CT) (?P<vmid>\d+):(?! (?:resize|move) )")
+"""The resize and the move of a disk log such a line too, but they are tasks."""
 _HA_GUEST = r"cluster/ha/resources/((?:vm|ct):\d+)"
 _REQUESTS = (
     (rf"DELETE {_HA_GUEST}", Verb.REMOVE, ResourceKind.GUEST, "from HA"),

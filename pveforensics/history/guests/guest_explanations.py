@@ -19,6 +19,7 @@ from pveforensics.history.guests.guest_requests import (
 )
 from pveforensics.history.guests.missed_guests import (
     find_missed_boot,
+    find_renamed_boot,
     find_stalled_start,
     find_undone_deletion,
     is_id_reused,
@@ -328,6 +329,8 @@ def _as_missed(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Interv
     """Return the part of a planned downtime that nobody can have meant, with the reason in `why`."""
     if not down.is_planned:
         return None
+    if setup.starts_at_boot and not setup.has_ha and (renamed := find_renamed_boot(view, down)):
+        return renamed
     if _why_started_again(view, down, setup) == "no_onboot":
         return find_missed_boot(view, down)
     return (find_undone_deletion(view, down) if setup.should_run else None) or find_stalled_start(view, down)

@@ -8,10 +8,11 @@ from pveforensics.history.guests.guest_requests import GuestRequest, requester_o
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Evidence, Interval, Snapshot
+from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot
 from pveforensics.sources.task_types import REMOVING_TASKS, REPLACING_TASKS, STARTING_TASKS
-from pveforensics.timebase import MINUTE, Instant, duration_words
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant, duration_words
 
 _CORRECTION_S = 86_400.0
 """A setting that is changed on the day of a manual start belongs to the repair. A later one is a new decision."""
@@ -31,6 +32,32 @@ def find_missed_boot(view: TimelineIndex, down: Interval) -> Interval | None:
         return None
     is_corrected = starts_at_boot(view, down.subject_name, node, down.end.plus(_CORRECTION_S))
     return _missed_since(down, boot, (), why="no_onboot") if is_corrected else None
+
+
+def find_renamed_boot(view: TimelineIndex, down: Interval) -> Interval | None:
+    """Return the time since a boot that did not find a guest, because its node had come up under another name."""
+    if down.start is None or down.end is None or down.fields.get("request") != "node_shutdown":
+        return None
+    node = down.fields["node_before"]
+    names = _names_of_pmxcfs(view, node)
+    before, after = names.last_until(down.start.us), names.first_from(down.start.us)
+    if before is None or after is None or after.at is None or before.fields["node"] == after.fields["node"]:
+        return None
+    boot = view.boot_at(node, after.at)
+    if boot is None or boot.start is None or not down.start < boot.start < down.end:
+        return None
+    in_boot = requests_between(view, down.subject_name, boot.start.us, boot.end.us if boot.end else FOREVER_US)
+    if any(task.program == "pve-guests" and task.type in STARTING_TASKS for task in in_boot):
+        return None  # The configuration had been moved before the reboot.
+    names_of_node = {"former": before.fields["node"], "actual": after.fields["node"]}
+    return _missed_since(down, boot.start, after.evidence[:1], why="renamed", **names_of_node)
+
+
+@remembered
+def _names_of_pmxcfs(view: TimelineIndex, node: str) -> TimeSequence[Event]:
+    """Return the starts of pmxcfs that state the name under which it looks for the guests."""
+    starts = (start for start in view.events_of(node, "pmxcfs_started") if start.fields.get("node"))
+    return TimeSequence(starts, lambda start: start.at)
 
 
 def find_undone_deletion(view: TimelineIndex, down: Interval) -> Interval | None:

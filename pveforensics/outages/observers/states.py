@@ -37,6 +37,7 @@ _LOSSES = {
     "ceph.stalled": _Loss(Aspect.IO, Effect.HUNG, "ids"),
     "filesystem.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
     "guest.frozen_by_backup": _Loss(Aspect.UNPAUSED, Effect.PAUSED, "guest"),
+    "guest.reconnected": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest"),
     "guest.unresponsive": _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest", {"sporadic": _NO}),
     "lock.held": _Loss(Aspect.UNLOCKED, Effect.FAILING, "guest"),
     "qdevice.lost": _Loss(Aspect.QDEVICE, Effect.UNREACHABLE, where={"at_start": _NO}),

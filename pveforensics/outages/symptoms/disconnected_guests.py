@@ -5,15 +5,20 @@ A setting that isolates a guest can be deliberate, so it counts only if it is re
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 from typing import NamedTuple
+
+from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.changes.edits import find_edits
+from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, whole_number
+from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Change, Evidence, Interval
+from pveforensics.model import Change, ClosedBy, Evidence, History, Interval
 from pveforensics.outages.symptoms.guest_firewalls import OUTBOUND_ONLY, find_firewall_block, times_of_enabling
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
@@ -25,9 +30,11 @@ from pveforensics.setup.dependencies.node_defects import listed_status
 from pveforensics.setup.parts import Guest, bridge_of, is_set
 from pveforensics.setup.references import parse_properties
 from pveforensics.setup.versions.baselines import time_of_collection
-from pveforensics.timebase import DAY, MINUTE, Instant
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
 _RECENT_US = 2 * DAY
+_SHORTEST_US = 30 * SECOND
+"""A device that is connected again sooner was only replugged."""
 _NETWORK_COMES_UP_S = 45
 _DEVICE_ADDRESS = LazyPattern(r"\bip=[\d.]+|(?:\w\w:){5}\w\w")
 
@@ -51,9 +58,61 @@ def track(view: TimelineIndex, configuration: Configuration, _intervals: Sequenc
             continue
         if any(unmet.key in keys for unmet in dependencies.unmet(dependencies.guest(guest.sid))):
             continue  # The network of the node has its own finding.
-        is_needed = is_set(guest.options, "onboot") or guest.sid in configuration.sids_to_keep_running
-        if fault := _find_fault(view, guest, keys, is_needed=is_needed):
+        if fault := _find_fault(view, guest, keys, is_needed=_is_needed(configuration, guest)):
             yield _as_state(view, guest, fault)
+
+
+def track_undone(
+    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<n>` reconnected, from an edit that isolated a running guest to the one that undid it."""
+    isolations = list(_find_undone_isolations(view, configuration))
+    records = guest_records(History(view.cluster, tuple(intervals))) if isolations else {}
+    for isolation in isolations:
+        if _was_running(records.get(isolation.fields["guest"]), isolation.start):
+            yield isolation
+
+
+def _was_running(record: GuestRecord | None, at: Instant | None) -> bool:
+    return record is not None and at is not None and bool(record.was_running_at(at))
+
+
+def _is_needed(configuration: Configuration, guest: Guest) -> bool:
+    return is_set(guest.options, "onboot") or guest.sid in configuration.sids_to_keep_running
+
+
+def _find_undone_isolations(view: TimelineIndex, configuration: Configuration) -> Iterator[Interval]:
+    end = end_of_logs(view)
+    for (sid, key), edits in _device_edits(view).items():
+        guest = configuration.guests.get(sid)
+        if end is None or guest is None or list(network_devices(guest)) != [key]:
+            continue
+        if not _is_needed(configuration, guest) or _is_copy(view, guest, key):
+            continue
+        for edit, undoing in pairwise(edits):
+            if undoing.at and end.us - undoing.at.us < _RECENT_US:
+                yield from _isolation_between(view, guest, edit, undoing)
+
+
+def _isolation_between(view: TimelineIndex, guest: Guest, edit: Change, undoing: Change) -> Iterator[Interval]:
+    """Yield the time between two edits of a network device, if only the first of them isolated it."""
+    if edit.at is None or undoing.at is None or undoing.at.us - edit.at.us < _SHORTEST_US:
+        return
+    if not all(_is_well_dated(change) and bridge_of(change.new) for change in (edit, undoing)):
+        return
+    edited, restored = (replace(guest, options={**guest.options, edit.key: change.new}) for change in (edit, undoing))
+    fault = _find_dead_end(view, edited, edit.key)
+    if fault is None or _find_dead_end(view, restored, edit.key):
+        return
+    fields = {"guest": guest.sid, "how": fault.how, "option": edit.key, "bridge": bridge_of(edit.new)}
+    fields["closed_by"] = ClosedBy.BACK
+    lines = distinct_lines(*edit.evidence[:1], *fault.evidence, *undoing.evidence[:1])
+    yield Interval(f"guest:{guest.sid}@{edit.node or guest.node}", "reconnected", edit.at, undoing.at, fields, lines)
+
+
+def _is_well_dated(edit: Change) -> bool:
+    """Return whether the time of an edit was logged, or is known within seconds as from the recorder."""
+    return edit.is_time_exact or bool(edit.at and edit.after and edit.at.us - edit.after.us < _SHORTEST_US)
 
 
 def _find_fault(view: TimelineIndex, guest: Guest, keys: Sequence[str], *, is_needed: bool) -> _Disconnection | None:
@@ -82,16 +141,24 @@ def _invalid_device(view: TimelineIndex, guest: Guest, keys: Sequence[str]) -> _
 
 def _find_isolation(view: TimelineIndex, guest: Guest, key: str) -> _Disconnection | None:
     """Return the setting that keeps a network device from all other machines."""
+    dead_end = _find_dead_end(view, guest, key)
+    if dead_end and dead_end.how == "link_down":
+        return dead_end
+    block = find_firewall_block(view, guest, key)
+    return _Disconnection(key, block.how, block.evidence) if block else dead_end
+
+
+def _find_dead_end(view: TimelineIndex, guest: Guest, key: str) -> _Disconnection | None:
+    """Return why a network device is connected to nothing: it is unplugged, or alone on a bridge without an uplink."""
     device = parse_properties(guest.options[key])
     if is_set(device, "link_down"):
         return _Disconnection(key, "link_down", corrected={"link_down": ""})
-    if block := find_firewall_block(view, guest, key):
-        return _Disconnection(key, block.how, block.evidence)
     network = network_of(view, guest.node)
     bridge = network.stanzas.get(device["bridge"])
     if bridge is None or bridge.is_addressed or not network.is_internal_bridge(bridge.name):
         return None
-    if network.live_ports(bridge.name) or _guests_on_bridges(view)[guest.node, bridge.name] > 1:
+    has_neighbor = any(sid != guest.sid for sid in _guests_on_bridges(view).get((guest.node, bridge.name), ()))
+    if network.live_ports(bridge.name) or has_neighbor:
         return None
     proper = _bridge_for(network, device.get("gw", ""))
     has_gateway_elsewhere = proper is not None and "gw" in device
@@ -109,9 +176,9 @@ def _device_edits(view: TimelineIndex) -> Mapping[tuple[str, str], Sequence[Chan
 
 
 @remembered
-def _guests_on_bridges(view: TimelineIndex) -> Counter[tuple[str, str]]:
+def _guests_on_bridges(view: TimelineIndex) -> Mapping[tuple[str, str], Sequence[str]]:
     guests = configuration_of_view(view).guests.values()
-    return Counter((guest.node, bridge) for guest in guests for bridge in guest.bridges)
+    return group_by_key(((guest.node, bridge), guest.sid) for guest in guests for bridge in guest.bridges)
 
 
 def _is_copy(view: TimelineIndex, guest: Guest, key: str) -> bool:
