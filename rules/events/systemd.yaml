@@ -554,10 +554,10 @@
     - 'Mar  4 02:14:31 alpha systemd[1]: Started session-12.scope - Session 12 of User root.'
 - id: sd-finished
   kind: service.started
-  says: A service that sets up the network or a storage has completed its start.
+  says: A service that sets up the network or a storage, or that starts the guests, has completed its start.
   program: [systemd]
   pid: '1'
-  match: '^Finished (?:(?P<unit>networking|zfs-mount|zfs-import-cache|zfs-import-scan|open-iscsi|lvm2-monitor)\.service - |(?P<desc>Network initialization|Raise network interfaces|Mount ZFS filesystems)\.)'
+  match: '^Finished (?:(?P<unit>networking|zfs-mount|zfs-import-cache|zfs-import-scan|open-iscsi|lvm2-monitor|pve-guests)\.service - |(?P<desc>Network initialization|Raise network interfaces|Mount ZFS filesystems|PVE guests)\.)'
   versions: systemd 245 and later
   source: 'systemd/systemd:src/core/job.c'
   severity: info

@@ -184,12 +184,11 @@ def _with_further_reason(outage: Interval) -> Interval:
 
 def _broken_modules(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the Proxmox VE programs that cannot load their Perl modules, as after an unfinished upgrade."""
-    # After an hour without the error, the program either works or was not started again.
+    # After an hour without the error, a command either works or was not started again.
     episodes = NodeEpisodes(view, node, HOUR)
     for at, event in events_of_kinds(view, node, "service.module_broken", "service.daemon_start"):
         if event.kind == "service.daemon_start":
-            # Only a new start proves a repair. After a failed reload, the unit stays active with its old modules.
-            episodes.recover((f"modules:{event.program.lower()}@{node}", "broken"), event)
+            _end_broken_modules(episodes, event)
             continue
         # A line without its syslog header may still name the program, as the file that failed to compile.
         named = _PROGRAM.match(event.fields.get("file", ""))
@@ -197,7 +196,21 @@ def _broken_modules(view: TimelineIndex, node: str) -> list[Interval]:
         fields = {"program": name, "file": event.fields.get("file", ""), "why": ""}
         episode = episodes.add(at, event, f"modules:{name or 'program'}@{node}", "broken", fields)
         episode.fields["why"] = episode.fields["why"] or event.fields.get("missing", "")
+        if name in PROXMOX_UNITS:
+            episode.quiet_us = FOREVER_US  # A service logs its next start.
     return episodes.leave_open()
+
+
+def _end_broken_modules(episodes: NodeEpisodes, start: Event) -> None:
+    """End the error of a program that has started, and those of the others that had missed the same module.
+
+    Only a new start proves a repair. After a failed reload, a unit stays active with its old modules.
+    """
+    own = (f"modules:{start.program.lower()}@{episodes.node}", "broken")
+    missing = episodes.going_on[own].fields["why"] if own in episodes.going_on else ""
+    alike = [key for key, episode in episodes.going_on.items() if missing and episode.fields["why"] == missing]
+    for key in (own, *alike):
+        episodes.recover(key, start)
 
 
 def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:

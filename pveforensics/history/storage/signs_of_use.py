@@ -101,7 +101,12 @@ def _uses_of_storage(
     elif fault["how"] == "suspended":
         yield from resumed_writes(view, node, storage, after)
     elif _is_inactive_thin_pool(view, node, fault, after):
-        for guest in setup_of(view).guests_on([storage], after):
-            start = first_start(view, node, [guest], after)
-            if start and storage in _storages_of(view, guest, start.at):
-                yield start._replace(at=start.at.meant_as(Meaning.DETECTED))
+        yield from starts_from_storage(view, node, storage, after)
+
+
+def starts_from_storage(view: TimelineIndex, node: str, storage: str, after: Instant) -> Iterator[SignOfUse]:
+    """Yield the next start of each guest that has a disk on a storage. A start fails unless its storages are active."""
+    for guest in setup_of(view).guests_on([storage], after):
+        start = first_start(view, node, [guest], after)
+        if start and storage in _storages_of(view, guest, start.at):
+            yield start._replace(at=start.at.meant_as(Meaning.DETECTED))

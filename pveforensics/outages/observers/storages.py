@@ -10,6 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.jobs.good_backups import find_good_backups
 from pveforensics.history.storage.named_storages import storages_mounted_by
+from pveforensics.history.storage.signs_of_use import starts_from_storage
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
@@ -39,6 +40,7 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
         for outage in outages:
             if outage.end and _has_lasted_until_boot_end(view, outage, outage.end):
                 yield from _after_boot(view, storage, outage.end, outages)
+                yield from _starts_from(view, storage, outage)
             elif last_error := _last_failed_poll(outage):
                 # A sample has the time at which its poll began, and that poll may still have waited for the storage.
                 yield from islice(_samples(view, storage, last_error), 1, 2)
@@ -147,6 +149,13 @@ def _after_boot(
     signs = signs or list(first_silent_poll(view, storage, boot.plus(1), relapse.us))
     if all(sign.at < relapse for sign in signs):
         yield from signs
+
+
+def _starts_from(view: TimelineIndex, storage: Capability, outage: Interval) -> Iterator[Observation]:
+    """Yield the next start of each guest that has a disk on a share."""
+    if outage.end and outage.fields["kind"] in _MOUNTED_BY_PROXMOX:
+        starts = starts_from_storage(view, storage.node, storage.name, outage.end)
+        yield from (Observation(storage, start.at, None, start.evidence) for start in starts)
 
 
 def _samples(view: TimelineIndex, storage: Capability, since: Instant) -> Iterator[Observation]:

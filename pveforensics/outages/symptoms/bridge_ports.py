@@ -73,9 +73,26 @@ def _logged_losses(view: TimelineIndex, node: str) -> list[Interval]:
             episodes.recover((f"bridge:{event.fields['bridge']}@{node}", _STATE), event)
         elif event.fields.get("port") and not _has_other_uplink(view, event):
             bridge = event.fields["iface"]
+            _end_at_clean_boot(view, episodes, (f"bridge:{bridge}@{node}", _STATE), event.at.us if event.at else 0)
             fields = {"bridge": bridge, "port": event.fields["port"], "how": "absent"}
             episodes.add(event.at, event, f"bridge:{bridge}@{node}", _STATE, fields)
+    # A listing of the interfaces says more about the last loss than the lack of an error does.
+    if network_of(view, node).listing is None:
+        for key in list(episodes.going_on):
+            _end_at_clean_boot(view, episodes, key, FOREVER_US)
     return episodes.leave_open()
+
+
+def _end_at_clean_boot(view: TimelineIndex, episodes: NodeEpisodes, key: tuple[str, ...], until_us: int) -> None:
+    """End a loss if a boot between its last error and a time set up the network without that error."""
+    loss = episodes.going_on.get(key)
+    if loss is None or loss.last is None:
+        return
+    for at, lines in _starts_in_later_boots(view, episodes.node, loss.last.us):
+        if at.us + _SETUP_US < until_us:
+            loss.evidence[4:] = lines[:1]
+            episodes.end(key, at.meant_as(Meaning.DETECTED), ClosedBy.BACK)
+            return
 
 
 def _is_uplink_forwarding(event: Event) -> bool:
@@ -125,6 +142,10 @@ def _later_setups(view: TimelineIndex, node: str, error_us: int) -> Iterator[_Si
     """Yield the reloads and boots after the last error about a port. Each of them would have repeated that error."""
     reloads = view.events_with(node, "tid", NETWORKING, "task.end")
     yield from ((at, task.evidence) for at, task in reloads if at.us > error_us and task.fields["status"] == "OK")
+    yield from _starts_in_later_boots(view, node, error_us)
+
+
+def _starts_in_later_boots(view: TimelineIndex, node: str, error_us: int) -> Iterator[_SignOfUplink]:
     if boot := view.starts_of_boots(node).after(error_us):
         starts = view.events_with(node, "unit", NETWORKING, "service.started")
         yield from ((at, start.evidence) for at, start in starts if at.us >= boot.us)
