@@ -1,7 +1,7 @@
 """The outages and guest downtimes of an incident in the one form against which actions are judged."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain
+from itertools import chain, pairwise
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -72,14 +72,25 @@ def find_disruptions(
     reporters = {seen.capability: failure for failure in failures for seen in failure.observations}
     reported = (found for outage in outages for found in _of_outage(outage, reporters.get(outage.capability)))
     by_resource = group_by_key((found.resource, found) for found in reported)
-    downtimes = []
+    downtimes: list[Disruption] = []
     for downtime in _downtimes(impact, first_sign):
-        start_us = min(part.start_us for part in (downtime, *by_resource.pop(downtime.resource, ())))
-        downtimes.append(replace(downtime, start_us=start_us, last_failure_us=start_us))
+        downtimes += _periods_of(downtime, by_resource.pop(downtime.resource, ()))
     every = [*_join_alike(chain.from_iterable(by_resource.values())), *downtimes]
     if all(disruption.is_of_job for disruption in every):
         return every or list(_of_unknown_function(failures[0], first_sign))
     return [replace(disruption, is_side_effect=_follows_others(disruption, failures[0])) for disruption in every]
+
+
+def _periods_of(downtime: Disruption, parts: Sequence[Disruption]) -> Iterator[Disruption]:
+    """Yield the row of a guest from its first sign on. If it was cut off several times, each time had its own repair."""
+    start_us = min(part.start_us for part in (downtime, *parts))
+    rest = replace(downtime, start_us=start_us, last_failure_us=start_us)
+    losses = (part for part in parts if part.aspect is Aspect.REACHABLE) if downtime.is_cut_off else ()
+    for earlier, later in pairwise(losses):
+        if earlier.end_us < later.start_us:
+            yield replace(rest, end=earlier.end, is_watched=earlier.is_watched)
+            rest = replace(rest, start_us=later.start_us, last_failure_us=later.start_us, down_from_us=later.start_us)
+    yield rest
 
 
 def _follows_others(disruption: Disruption, first_fault: Finding) -> bool:

@@ -33,7 +33,7 @@ from pveforensics.incidents.unlogged_changes import (
     infer_change,
     met_config_lock,
 )
-from pveforensics.model import LIKELY, FailureHarm, Finding, GuestOutage, ImpactRow, Status
+from pveforensics.model import LIKELY, Ending, FailureHarm, Finding, GuestOutage, ImpactRow, Status
 from pveforensics.model.actions import (
     AUTOMATIC_ACTORS,
     START_AT_BOOT,
@@ -45,7 +45,7 @@ from pveforensics.model.actions import (
     Verb,
 )
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.model.outages import Aspect, Outage
+from pveforensics.model.outages import Aspect, Capability, Outage
 from pveforensics.model.response import ActionResult, ResponseMilestones
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
@@ -123,7 +123,8 @@ def find_response(
     has_read_logs = any(node.logs for node in index.case.nodes) or bool(index.case.history.actions)
     if first_sign is None or status is Status.NO_FAILURE or not has_read_logs:
         return None
-    disruptions = find_disruptions(failures, first_sign, _without_lost_data(outages, failures), impact)
+    outages = _with_repeated_losses(index, _without_lost_data(outages, failures), failures, impact)
+    disruptions = find_disruptions(failures, first_sign, outages, impact)
     disruptions = _one_for_each_downtime(disruptions, index.outages_in(view.incident.id))
     disruptions = _mark_double_runs(_mark_passing_errors(disruptions), failures)
     test = BearingTest(failures, index.case.history)
@@ -133,8 +134,7 @@ def find_response(
     every = chain.from_iterable(by_disruption.values())
     bound_us = _bound_of_recovery_us(failures, disruptions) if status is Status.RECOVERED else 0
     actions = _one_result_each([judged for judged in every if _is_worth_listing(judged, status, bound_us)])
-    actions = [judged for judged in actions if not _has_begun_downtime(judged, disruptions)]
-    actions = list(filterfalse(_is_stop_by_system, actions))
+    actions = [judged for judged in actions if _is_step_of_repair(judged, disruptions, view.group)]
     actions = _one_result_each(
         [*_with_unlocks(actions, failures), *_takeovers(index, failures, disruptions, first_sign)]
     )
@@ -176,6 +176,16 @@ def _without_lost_data(outages: Sequence[Outage], failures: Sequence[Finding]) -
     return [
         outage for outage in outages if outage.capability not in lost or outage.capability.aspect is not Aspect.OTHER
     ]
+
+
+def _with_repeated_losses(
+    index: CaseIndex, outages: Sequence[Outage], failures: Sequence[Finding], impact: Sequence[ImpactRow]
+) -> list[Outage]:
+    """Add the periods of each guest that was cut off several times, because its row has only their sum."""
+    repeated = {Capability(Aspect.REACHABLE, row.guest) for row in impact if row.outage_count > 1}
+    reported = (outage for failure in failures for outage in index.reported.of_finding(failure))
+    losses = (outage for outage in reported if outage.capability in repeated)
+    return sorted(dict.fromkeys((*outages, *losses)), key=lambda outage: outage.start_us)
 
 
 def _one_for_each_downtime(disruptions: Sequence[Disruption], downtimes: Sequence[GuestOutage]) -> list[Disruption]:
@@ -269,6 +279,25 @@ def _bound_of_recovery_us(failures: Sequence[Finding], disruptions: Sequence[Dis
         return 0
     ends = (failure.recovered_by or failure.end for failure in failures)
     return max((end.us for end in ends if end), default=0)
+
+
+def _is_step_of_repair(
+    judged: JudgedAction, disruptions: Sequence[Disruption], main_failures: Sequence[Finding]
+) -> bool:
+    """Return False for what belongs to the failure itself, to a shutdown, or to the time when everything worked."""
+    if _has_begun_downtime(judged, disruptions) or _is_stop_by_system(judged):
+        return False
+    return not _is_before_relapse(judged, main_failures)
+
+
+def _is_before_relapse(judged: JudgedAction, main_failures: Sequence[Finding]) -> bool:
+    """Return whether an action came between two periods of a failure, so that it was no attempt to repair that."""
+    if judged.result.is_credited or judged.action.guest:
+        return False
+    at = judged.action.at
+    begun = [failure for failure in main_failures if failure.start and failure.start <= at]
+    are_over = all(failure.ending is Ending.RECOVERY and failure.end and failure.end < at for failure in begun)
+    return are_over and 0 < len(begun) < len(main_failures)
 
 
 def _is_worth_listing(judged: JudgedAction, status: Status, bound_us: int) -> bool:
