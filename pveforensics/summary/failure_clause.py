@@ -57,7 +57,9 @@ def _state_relapses(
     by_subject = group_by_key((failure.subject, failure) for failure in view.group)
     equals = [own[0] for own in by_subject.values() if len(own) == len(by_subject[view.head.subject])]
     statement = Phrase(f"{describe(equals, logs)} {times_words(len(periods))}", strong=True)
-    when = times.between(first.start, last.end if total and last.end else last.start)
+    # A node can go down long after its last line, so that time cannot close the span.
+    needs_end = bool(total) or last.start.meaning.is_earliest
+    when = times.between(first.start, last.end if needs_end and last.end else last.start)
     length = (Phrase(f" for {total} in total", strong=True),) if total and with_duration else ()
     return HeadlinePart((statement, *when, *length))
 

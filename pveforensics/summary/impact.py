@@ -8,6 +8,7 @@ from pveforensics.incidents.failures import interrupts_web_interface, is_failure
 from pveforensics.incidents.impact.impact_rows import are_operations
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import FailureHarm, ImpactLevel, ImpactRow
+from pveforensics.model.actions import Verb
 from pveforensics.model.wording import count_words, list_guests, list_nodes
 
 _MOST_NAMES = 3
@@ -215,6 +216,15 @@ def describe_web_outage(incident: AssessedIncident) -> Iterator[str]:
     nodes = nodes_of(view.group)
     if incident.is_outage and incident.period and len(nodes) == 1 and interrupts_web_interface(view.head):
         yield f"The web interface on {nodes[0]} was unavailable for {incident.period.text}."
+
+
+def describe_unlisted_reboots(incident: AssessedIncident) -> Iterator[str]:
+    """Yield that the impact leaves out a reboot among the steps. It joins an incident only if more than a job failed."""
+    if incident.response is None or incident.view.shutdowns_during_repair or incident.is_outage:
+        return
+    actions = (judged.action for judged in incident.response.actions)
+    if nodes := {action.node for action in actions if action.verb is Verb.REBOOT and not action.guest}:
+        yield f"This does not count the downtime from the reboot of {list_nodes(nodes)}, which may have had another purpose."
 
 
 def describe_without_guests(incident: AssessedIncident) -> str:

@@ -17,6 +17,7 @@ from pveforensics.summary.impact import (
     describe_impact,
     describe_other_stops,
     describe_planned_downtime,
+    describe_unlisted_reboots,
     describe_unproven_effects,
     describe_web_outage,
     describe_without_guests,
@@ -109,4 +110,5 @@ def _summarize_impact(incident: AssessedIncident) -> str:
     sentences = describe_impact(rows)
     sentences += describe_other_stops(incident.planned_downtimes) if sentences else ()
     sentences += (*describe_unproven_effects(rows), *describe_backup_coverage(rows))
-    return " ".join(sentences or (*describe_web_outage(incident), describe_without_guests(incident)))
+    sentences = sentences or [*describe_web_outage(incident), describe_without_guests(incident)]
+    return " ".join((*sentences, *describe_unlisted_reboots(incident)))

@@ -215,7 +215,7 @@ def _rate_without_downtime(
             return ImpactRating(ImpactLevel.MINOR, f"{count_words(len(not_started), 'guest')} could not be started.")
         service = _interrupted_service(index, harmful)
         effect = f"The failure disrupted {service}." if service else "An operation failed."
-        return ImpactRating(ImpactLevel.MINOR, f"{effect} No guest downtime is logged for this incident.")
+        return ImpactRating(ImpactLevel.MINOR, f"{effect} No guest is known to have gone down because of this failure.")
     return ImpactRating(ImpactLevel.UNKNOWN, "The logs do not show the effect on guests.")
 
 
