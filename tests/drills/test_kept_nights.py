@@ -3,12 +3,12 @@
 from pathlib import Path
 
 import pytest
-from case_facts import fields_of, leading_incident, leading_rows, missing_from, rules_of, time_of_day
+from case_facts import fields_of, leading_incident, leading_rows, likeliest_cause, missing_from, rules_of, time_of_day
 from invariants import find_contradictions
 from shared_cases import shared_case
 
 from pveforensics.case.document import make_document
-from pveforensics.model import NarrativeTopic
+from pveforensics.model import NarrativeRole, NarrativeTopic
 from pveforensics.report.brief.html import brief_html
 
 FOLDER = Path(__file__).parents[1] / "fixtures" / "nights"
@@ -124,3 +124,67 @@ def test_a_stalled_disk_blocks_the_guest_on_its_storage():
 
 def test_the_boot_before_a_refused_export_did_not_restart_the_network():
     assert "service:networking" not in {change.subject for change in case_of("nas-export-denied").history.changes}
+
+
+def test_the_guests_that_a_renamed_node_did_not_start_were_not_down_as_planned():
+    rows = [row for row in leading_rows(case_of("node-renamed")) if not row.planned and not row.during_repair]
+    assert {row.subject for row in rows} == {"ct:1201", "ct:1202", "vm:1101", "vm:1102", "vm:1103"}
+    assert {(time_of_day(row.start)[:5], time_of_day(row.end)[:5]) for row in rows} == {("11:02", "11:12")}
+
+
+def test_a_fence_after_a_stop_of_corosync_has_no_open_question():
+    case = case_of("fenced-after-corosync-stop")
+    assert likeliest_cause(case) == "operator"
+    assert NarrativeRole.UNKNOWN not in {sentence.role for sentence in leading_incident(case).narrative}
+
+
+def test_a_share_from_which_a_guest_has_started_has_recovered():
+    assert leading_incident(case_of("nas-export-denied")).status == "recovered"
+
+
+@pytest.mark.parametrize(
+    ("name", "of_repair"),
+    [("pmxcfs-hosts-entry", [False, True, True, False, True]), ("bridge-port-wrong", [False, True, False, True])],
+)
+def test_the_reboot_that_brings_a_fault_back_is_no_part_of_the_repair(name, of_repair):
+    reboots = [row for row in case_of(name).outages if row.subject == "node:banyan" and row.incident]
+    assert [row.during_repair for row in reboots] == of_repair
+
+
+def test_a_boot_without_the_error_ends_the_loss_of_a_bridge_port():
+    losses = [finding for finding in case_of("bridge-port-wrong").findings if finding.rule == "bridge-without-port"]
+    assert [time_of_day(loss.end)[:5] for loss in losses] == ["10:47", "10:56"]
+
+
+def test_nothing_that_was_done_between_a_recovery_and_a_relapse_is_a_step_of_the_repair():
+    times = [time_of_day(step.at) for step in leading_incident(case_of("bridge-port-wrong")).response]
+    assert times
+    assert [at for at in times if "10:49:00" < at < "10:52:00"] == []
+
+
+def test_the_impact_of_a_failed_job_names_the_reboot_that_it_does_not_count():
+    assert missing_from(leading_incident(case_of("root-login-disabled")).impact, "sable") == []
+
+
+def test_a_repair_has_helped_although_the_guests_were_later_cut_off_again():
+    steps = leading_incident(case_of("bridge-port-wrong")).response
+    assert [step.result for step in steps if time_of_day(step.at) in ("10:43:38", "10:53:47")] == ["ended", "ended"]
+
+
+def test_a_boot_is_dated_by_a_clock_step_that_falls_between_two_journal_files():
+    case = case_of("clock-lost-in-power-cut")
+    assert [boot.start.iso()[:16] for boot in case.history.boots if boot.start][-2:] == [
+        "2026-12-25T08:45",
+        "2026-12-25T10:17",
+    ]
+    assert "clock-lost-at-boot" in {finding.rule for finding in case.findings}
+
+
+def test_a_service_that_starts_shows_that_a_module_is_back_for_all_that_had_missed_it():
+    case = case_of("upgrade-interrupted")
+    (broken,) = (finding for finding in case.findings if finding.rule == "perl-modules-broken")
+    assert (time_of_day(broken.end), leading_incident(case).status) == ("06:49:49", "recovered")
+
+
+def test_the_span_of_two_freezes_does_not_end_with_the_last_line_before_the_second():
+    assert missing_from(case_of("node-freezes").summary.headline, "08:10", "07:17") == ["07:17"]
