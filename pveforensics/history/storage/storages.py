@@ -18,7 +18,7 @@ from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.nodes.recorded_states import has_recorded_stale_handle, recorded_hangs
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
-from pveforensics.history.storage.signs_of_use import first_use_of_pool, starts_from_storage
+from pveforensics.history.storage.signs_of_use import first_use_of_pool
 from pveforensics.history.storage.stalled_journals import end_stall, with_stalled_storage
 from pveforensics.history.storage.storage_signs import (
     REFUSALS,
@@ -69,7 +69,6 @@ _NOT_MOUNTED = LazyPattern(
     r"|Host is down"
 )
 
-_SHARES = ("nfs", "cifs")
 _JOB_RUNNERS = ("pvescheduler", "vzdump", "pvesr")
 
 
@@ -217,7 +216,6 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     _end_outages_of_pools_in_use(view, node, episodes)
     _end_outages_when_responding(view, node, episodes)
     _end_outages_when_mounted(view, node, episodes)
-    _end_outages_of_shares_in_use(view, node, episodes)
     _note_lapsed_shares(view, node, episodes)
     _note_measured_storages(view, node, episodes)
     troubles = [end_stall(view, trouble) for trouble in episodes.close()]
@@ -247,19 +245,6 @@ def _end_outages_of_pools_in_use(view: TimelineIndex, node: str, episodes: NodeE
         if use and key in episodes.going_on:
             episode.evidence[4:] = use.evidence
             episodes.end(key, use.at, ClosedBy.BACK)
-
-
-def _end_outages_of_shares_in_use(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:
-    """End the outages of the shares from which a guest started, if the log ends too soon for their silence to count."""
-    for key, episode in list(episodes.going_on.items()):
-        if episode.state != "offline" or episode.last is None or episode.fields["kind"] not in _SHARES:
-            continue
-        episodes.close_if_over(key, view.last_sign(node))
-        starts = starts_from_storage(view, node, episode.fields["storage"], episode.last)
-        start = min(starts, key=lambda sign: sign.at.us, default=None)
-        if start and key in episodes.going_on:
-            episode.evidence[4:] = start.evidence
-            episodes.end(key, start.at, ClosedBy.BACK)
 
 
 def _with_smb_server(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> StorageSign:

@@ -38,9 +38,9 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
     for storage, outages in by_storage.items():
         yield from _without_graphs(view, storage, outages)
         for outage in outages:
+            yield from _starts_from(view, storage, outage)
             if outage.end and _has_lasted_until_boot_end(view, outage, outage.end):
                 yield from _after_boot(view, storage, outage.end, outages)
-                yield from _starts_from(view, storage, outage)
             elif last_error := _last_failed_poll(outage):
                 # A sample has the time at which its poll began, and that poll may still have waited for the storage.
                 yield from islice(_samples(view, storage, last_error), 1, 2)
@@ -152,9 +152,10 @@ def _after_boot(
 
 
 def _starts_from(view: TimelineIndex, storage: Capability, outage: Interval) -> Iterator[Observation]:
-    """Yield the next start of each guest that has a disk on a share."""
-    if outage.end and outage.fields["kind"] in _MOUNTED_BY_PROXMOX:
-        starts = starts_from_storage(view, storage.node, storage.name, outage.end)
+    """Yield the next start of each guest that has a disk on a share whose errors have stopped."""
+    last_error = Instant(int(outage.fields[LAPSED_AT])) if LAPSED_AT in outage.fields else outage.end
+    if last_error and outage.fields["kind"] in _MOUNTED_BY_PROXMOX:
+        starts = starts_from_storage(view, storage.node, storage.name, last_error)
         yield from (Observation(storage, start.at, None, start.evidence) for start in starts)
 
 
