@@ -44,6 +44,7 @@
   program: [pveupdate, pvedaemon]
   match:
     - '^update new package list: /var/lib/pve-manager/pkgupdates'
+    - '^error reading cached package status in \S+ - can.t open \S+ - No such file or directory$'
     - '^Custom certificate does not expire soon, skipping ACME renewal'
     - '^Custom certificate exists, but no ACME account'
     - '^ACME config found for node, but no custom certificate exists'

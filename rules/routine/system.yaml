@@ -57,6 +57,14 @@
   samples:
     - "Mar 14 02:20:00 alpha systemd[1411]: man-db.service: Consumed 1.204s CPU time."
 
+- id: routine.pid-file-late
+  program: systemd
+  match: '^\S+\.service: Can''t open PID file \S+ \(yet\?\) after [\w-]+: No such file or directory$'
+  says: A service had not yet written its PID file, so systemd waited for it. A start that fails is logged separately.
+  source: systemd, service.c
+  samples:
+    - "Mar 14 02:20:00 alpha systemd[1]: pvestatd.service: Can't open PID file '/run/pvestatd.pid' (yet?) after start: No such file or directory"
+
 - id: routine.rrd-journal
   program: rrdcached
   match: '^(?:flushing old values|rotating journals|(?:started new|removing old) journal \S+)$'

@@ -13,7 +13,7 @@ headline:
   now_many: "are in emergency mode"
   recovered: "completed a normal boot"
   because: "[[{mount.fields.desc} could not be mounted]][[{mount.fields.path} could not be mounted]]"
-  lead: "[[The boot required the disk {disk.fields.disk}, which was missing.]]"
+  lead: "[[The boot required {disk.fields.disk}, but no device appeared under that name.]]"
   consequence: "No guests start in this mode."
   reason: "the node[[ {elsewhere}]] booted into emergency mode"
 criticality: high
