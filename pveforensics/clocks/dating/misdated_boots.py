@@ -19,7 +19,7 @@ _STEPS = frozenset({"clock_stepped", "journal_clock_step"})
 _LARGEST_STEP_S = 1e10
 
 
-class _Step(NamedTuple):
+class _BootClockStep(NamedTuple):
     """A clock that was set forward by `size_us`, so that it showed `at_us`."""
 
     path: str
@@ -43,19 +43,19 @@ def find_misdated_boots(scans: Sequence[ScannedLog], node_of_path: Mapping[str, 
     return dict(group_by_key(sorted(found.values(), key=lambda pair: -(pair[1].first_us + pair[1].step_us))))
 
 
-def _logged_steps(scans: Sequence[ScannedLog]) -> Iterator[_Step]:
+def _logged_steps(scans: Sequence[ScannedLog]) -> Iterator[_BootClockStep]:
     for scan in scans:
         for at_us, record in _records_of_boots(scan, _STEPS):
-            yield _Step(scan.path, record.boot_id, at_us, _step_us(record))
+            yield _BootClockStep(scan.path, record.boot_id, at_us, _step_us(record))
 
 
-def _steps_between_files(scans: Sequence[ScannedLog]) -> Iterator[_Step]:
+def _steps_between_files(scans: Sequence[ScannedLog]) -> Iterator[_BootClockStep]:
     """Yield how the wall clock moved against the monotonic clock from one journal to the next. `date -s` logs no size."""
     by_boot = group_by_key((part.boot_id, (scan.path, part)) for scan in scans for part in scan.boot_parts)
     for parts in by_boot.values():
         for (_, before), (path, after) in pairwise(sorted(parts, key=lambda pair: pair[1].first_uptime_us)):
             elapsed_us = after.first_uptime_us - before.last_uptime_us
-            yield _Step(path, after.boot_id, after.first_us, after.first_us - before.last_us - elapsed_us)
+            yield _BootClockStep(path, after.boot_id, after.first_us, after.first_us - before.last_us - elapsed_us)
 
 
 def _records_of_boots(scan: ScannedLog, kinds: Container[str]) -> Iterator[tuple[int, MatchedLine]]:
