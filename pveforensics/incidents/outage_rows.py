@@ -103,8 +103,7 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
         if subject and (reporters or has_stopped_something(outage)):
             related = (*reporters, *of_group, *reported.mentions_of(outage))
             incident = next(filter(None, (owners.get(finding.id) for finding in related)), None)
-            is_ongoing = outage.worked_again is None and any(finding.id in index.ongoing for finding in reporters)
-            row = _row_of_outage(index, outage, subject, is_ongoing=is_ongoing)
+            row = _row_of_outage(index, outage, subject, is_ongoing=_is_ongoing(index, outage, reporters))
             row = replace(row, incident=incident, planned=reported.is_expected(outage) and not of_group)
             reports = reporters or [finding for finding in of_group if end_us(finding) >= outage.start_us]
             is_of_repair = any(finding.id in index.during_repair for finding in _first_reports(outage, reports))
@@ -112,6 +111,20 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
             if down := outage.time_down:
                 row = _row_of_outage(index, down, subject, is_ongoing=down.is_open)
                 yield replace(row, incident=incident, during_repair=is_of_repair)
+
+
+def _is_ongoing(index: CaseIndex, outage: Outage, reporters: Sequence[Finding]) -> bool:
+    """Return whether an outage lasts. That of a replication job is proven by its state file, not by its errors."""
+    if outage.worked_again is not None:
+        return False
+    if any(finding.id in index.ongoing for finding in reporters):
+        return True
+    job = outage.capability
+    last = index.outages.latest(job, FOREVER_US) if job.aspect is Aspect.JOB else None
+    if last is None or last.start_us > outage.last_sign_us:
+        return False
+    lasting = (failure for failure in index.look_up(index.case.at_end.ongoing) if job.name in failure.jobs)
+    return any(failure.class_ == "replication_failure" for failure in lasting)
 
 
 def _first_reports(outage: Outage, reporters: Sequence[Finding]) -> list[Finding]:

@@ -265,3 +265,8 @@ def test_what_fails_among_400_guests_joins_an_outage_only_through_a_dependency(a
         ("task_failure", ("vm:100",)),
     }
     assert {row.subject for row in case.outages if row.incident not in (None, case.summary.incident)} == {"vm:422"}
+
+
+def test_the_row_of_a_job_lasts_while_its_state_file_shows_a_failure():
+    case = shared_case(FIXTURES / "drills/scheduler-stopped.tar.xz")
+    assert [row.subject for row in case.outages if row.ongoing] == ["replication:202-0"]
