@@ -19,14 +19,13 @@ from pveforensics.model.actions import START_AT_BOOT, SYSTEMD, Action, ActionTra
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.resources import read_table
 from pveforensics.sources.task_types import ABORTED
-from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import DAY, SECOND, Instant
 
 _ABORT_TAKES_US = 30 * SECOND
 _BULK_COMMANDS = ("pvenode startall", "pvenode stopall")
 _COMMANDS_WITH_TASKS = tuple(
     f"{tool} {verb} " for tool in ("qm", "pct") for verb in ("start", "stop", "shutdown", "reboot", "resume")
 )
-_LONGEST_START_US = 5 * MINUTE
 _LAUNCH_US = 5 * SECOND
 
 
@@ -57,7 +56,6 @@ def find_tasks(view: TimelineIndex) -> Iterator[Action]:
         if form and form.kind is ResourceKind.GUEST and not _repeats_update(view, request):
             for guest in request.guest.split():
                 action = _action_of(request, _start_of(view, request), form, guest_resource(guest))
-                action = _with_bulk_failure(view, action)
                 yield replace(action, actor=_requester(view, request, form.verb))
     for task in all_tasks(view):
         form = _FORMS.get(task.type)
@@ -65,18 +63,6 @@ def find_tasks(view: TimelineIndex) -> Iterator[Action]:
             # The ID of a task on a volume is `VMID@STORAGE`.
             name = task.tid.rpartition("@")[2] if form.name is None else form.name
             yield _action_of(task, task.start, form, resource_on(task.node, form.kind, name))
-
-
-def _with_bulk_failure(view: TimelineIndex, start: Action) -> Action:
-    """Return a start without a result as failed, if the bulk action that ran it reported that before the next task."""
-    if start.verb is not Verb.START or start.has_succeeded is not None:
-        return start
-    following = view.times_of(start.node, "task.start").after(start.at.us + SECOND)
-    last_us = min(following.us if following else FOREVER_US, start.at.us + _LONGEST_START_US)
-    for at, failure in view.events_between(start.node, start.at.us, last_us, "task.guest_of_all"):
-        if failure.fields.get("vmid") == start.guest.partition(":")[2]:
-            return replace(start, end=at, has_succeeded=False)
-    return start
 
 
 def with_bulk_requesters(view: TimelineIndex, traces: list[Action]) -> list[Action]:

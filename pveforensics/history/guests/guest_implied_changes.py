@@ -155,11 +155,9 @@ def _has_started(view: TimelineIndex, request: GuestRequest) -> bool:
     """Return whether a start succeeded according to its result, or because `startall` ended without reporting it."""
     if request.status:
         return request.has_succeeded
-    failures = view.events_with(request.node, "vmid", request.guest.partition(":")[2], "task.guest_of_all")
     ends = view.events_with(request.node, "type", "startall", "task.end")
     until = _next_boot(view, request.node, request.at) or Instant(request.at.us + HOUR)
-    has_failed = any(request.at.us <= at.us <= until.us for at, _ in failures)
-    return not has_failed and any(request.at.us <= at.us <= until.us for at, _ in ends)
+    return any(request.at.us <= at.us <= until.us for at, _ in ends)
 
 
 def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:

@@ -127,6 +127,10 @@ def tasks_of_node(view: TimelineIndex, node: str) -> tuple[NodeTask, ...]:
             tasks[key].add(task)
         elif key not in tasks or mention.status:
             tasks[key] = task
+    for mention in _failed_bulk_starts(view, node):
+        task = task_of_mention(view, node, mention)
+        if task.upid not in tasks or not tasks[task.upid].status:
+            tasks[task.upid] = task
     return tuple(tasks.values())
 
 
@@ -318,6 +322,29 @@ def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Even
         if begun and begun.fields["upid"] not in ended:
             ended.add(begun.fields["upid"])
             yield begun, error
+
+
+def _failed_bulk_starts(view: TimelineIndex, node: str) -> Iterator[TaskMention]:
+    """Yield the starts that a bulk action reports as failed. The journal has no end for the tasks that it runs."""
+    for at, failure in view.dated_events(node, "task.guest_of_all"):
+        if failure.fields.get("action") != "Starting":
+            continue
+        if begun := _start_by_bulk_action(view, node, failure.fields["vmid"], at):
+            lines = (*failure.evidence[:1], *begun.evidence[:1])
+            yield TaskMention(begun.fields, failure.fields["error"], begun.at, at, lines)
+
+
+def _start_by_bulk_action(view: TimelineIndex, node: str, vmid: str, failed_at: Instant) -> Event | None:
+    """Return the task with which the current bulk action started a guest. A guest that it refused at once has none."""
+    boot = view.boot_at(node, failed_at)
+    first_us = max(failed_at.us - LONGEST_TASK_US, boot.start.us if boot and boot.start else 0)
+    for _, begun in reversed(view.events_between(node, first_us, failed_at.us, "task.start")):
+        task_type = begun.fields.get("type", "")
+        if task_type == "startall":
+            return None
+        if begun.fields.get("tid") == vmid and PURPOSES.get(task_type) == "start":
+            return begun
+    return None
 
 
 def _has_ended_task(error: Event, begun: Event) -> bool:

@@ -1,4 +1,5 @@
 id: guest-start-failed
+split_from: bulk-action-failed-for-guest
 class: task_failure
 title: "{guests} could not be started[[ on {node}]]"
 summary: "{guests} could not be started[[ on {node}]][[ at {task.end}]][[: “{task.fields.error}”]].[[ The log also states: “{task.fields.further_reason}”.]]"
