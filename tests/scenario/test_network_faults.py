@@ -176,3 +176,28 @@ def test_a_node_that_is_alone_now_leads_over_its_earlier_fence(tmp_path):
     report = report_of(simulation, tmp_path, without=THREE[:2])
     assert leading_incident(report).kind == "lost-quorum"
     assert rules_told_by_headline(report) == {"lost-quorum"}
+
+
+def fence_by_isolation(simulation, victims, at):
+    peers = tuple(node for node in THREE if node not in victims)
+    groups = tuple(filter(None, (*zip(victims), peers)))
+    formed = simulation.lose(groups, at, quorate=peers)
+    for node in victims:
+        simulation.expire(node, formed, at - 2)
+        simulation.boot(node, at + 200, dirty=True)
+        simulation.start_corosync(node, at + 214)
+        simulation.arm(node, at + 240)
+    joined = {node: tuple(peer for peer in THREE if peer not in group) for group in groups for node in group}
+    simulation.join(THREE, at + 220, joined=joined, gained=victims)
+    simulation.quiet(at + 300, at + 890, every=120)
+
+
+@pytest.mark.parametrize(("first_victims", "incidents"), [(("birch",), 1), (THREE, 2)])
+def test_the_fence_of_one_node_is_no_relapse_of_a_failure_of_the_whole_network(tmp_path, first_victims, incidents):
+    simulation = Simulation(*THREE)
+    simulation.start_all(ha=THREE, master="ash")
+    simulation.quiet(100, CUT - 5, every=120)
+    fence_by_isolation(simulation, first_victims, CUT)
+    fence_by_isolation(simulation, ("birch",), CUT + 900)
+    report = report_of(simulation, tmp_path)
+    assert sum(incident.category == "outage" for incident in report.summary.incidents) == incidents

@@ -23,6 +23,8 @@ class _EstablishedCause(NamedTuple):
     errors: set[str]
     classes: set[str]
     things: set[str]
+    extents: set[str]
+    """Whether it struck the whole cluster, like a switch, or only a part, like the cable of one node."""
     weighed: set[str]
 
     def contradicts(self, other: "_EstablishedCause") -> bool:
@@ -114,6 +116,7 @@ def _establish_cause(main: Sequence[Finding], roots: Sequence[Finding]) -> _Esta
         errors=set(filter(None, map(error_of, main))),
         classes={root.class_ for root in roots},
         things={root.subject for root in roots if not root.is_about("node")},
+        extents={"whole" if root.is_about("cluster") else "part" for root in roots},
         weighed=weighed - {"unknown"},
     )
 
