@@ -285,6 +285,9 @@ class NodeEpisodes(Struct):
         first, last = episode.start, episode.last
         if first is None or last is None or not is_starting(self.view, self.node, first):
             return False
+        boot_end = boot_end_after(self.view, self.node, last) if why is ClosedBy.QUIET else None
+        if boot_end and is_still_repeating(first, last, boot_end):
+            return False  # The errors stopped only because the node went down again.
         if why not in (ClosedBy.NOTHING, ClosedBy.BOOT_END):
             return is_starting(self.view, self.node, end or last)
         would_log_recovery = episode.quiet_us == FOREVER_US
