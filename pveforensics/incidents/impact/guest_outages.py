@@ -314,8 +314,11 @@ def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Findi
 
 
 def _has_recovered_from(end: Finding, previous: GuestOutage | None) -> bool:
-    """Return whether the end of a node explains the guest's previous outage, and was over when the guest restarted."""
-    if previous is None or previous.down_to is None or end.id not in previous.ended_by:
+    """Return whether the end of a node was over when the guest last started, so that it explains no further outage."""
+    if previous is None or previous.down_to is None:
+        return False
+    is_finished_reboot = end.class_ in _SHUTDOWNS and end.end is not None
+    if not is_finished_reboot and end.id not in previous.ended_by:
         return False
     return end.end.us <= previous.down_to.us if end.end else previous.node_after in end.nodes
 
