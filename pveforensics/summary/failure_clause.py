@@ -12,6 +12,7 @@ from pveforensics.incidents.failures import (
 )
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.outages import SAME_SPAN_US, OutagePeriod
+from pveforensics.incidents.periods import FailurePeriod
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import Course, Ending, Finding, Phrase
@@ -57,11 +58,18 @@ def _state_relapses(
     by_subject = group_by_key((failure.subject, failure) for failure in view.group)
     equals = [own[0] for own in by_subject.values() if len(own) == len(by_subject[view.head.subject])]
     statement = Phrase(f"{describe(equals, logs)} {times_words(len(periods))}", strong=True)
-    # A node can go down long after its last line, so that time cannot close the span.
-    needs_end = bool(total) or last.start.meaning.is_earliest
-    when = times.between(first.start, last.end if needs_end and last.end else last.start)
+    when = times.between(first.start, _end_of_relapses(view.group, last, has_total=bool(total)))
     length = (Phrase(f" for {total} in total", strong=True),) if total and with_duration else ()
     return HeadlinePart((statement, *when, *length))
+
+
+def _end_of_relapses(group: Sequence[Finding], last: FailurePeriod, *, has_total: bool) -> Instant:
+    """Return the time that closes the span of all periods. It must not come before the last known failure."""
+    # A node can go down long after its last line, so that time cannot close the span.
+    if last.end and (has_total or last.start.meaning.is_earliest):
+        return last.end
+    last_errors = (failure.end for failure in group if failure.end and last.is_row)
+    return max([last.start, *last_errors])
 
 
 def _during(failure: Finding, period: OutagePeriod, times: TimePhrases) -> Sentence:
