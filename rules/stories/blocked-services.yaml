@@ -18,7 +18,7 @@ sentences:
   - text: "{part.fields.cycle} wait for each other at boot, so systemd had to skip one of them."
   - text: "Line {part.fields.number} of {part.fields.file} adds the dependency on {part.fields.other}."
   - role: effect
-    text: "As a result, {part.words.units} {part.words.units:is|are} not running."
+    text: "The {part.words.units:service|services} {part.words.units} {part.words.units:is|are} not running."
     covers: [base-service-failed, daemon-crashed, daemon-start-limit, pmxcfs-not-running, guest-not-running]
   - role: effect
     text: "The web interface therefore shows question marks, although the guests keep running."
