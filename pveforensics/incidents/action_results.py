@@ -8,14 +8,14 @@ from collections.abc import Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.incidents.bearing import VERBS_OF_JOBS, Bearing, BearingTest
+from pveforensics.incidents.bearing import SAME_SITTING_US, VERBS_OF_JOBS, Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import LONGEST_RETRY_US, Aspect
 from pveforensics.model.response import ActionResult
-from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 ATTEMPTS = frozenset(
     {Verb.START, Verb.RESTART, Verb.RELOAD, Verb.REBOOT, Verb.RESET, Verb.RESUME, Verb.BOOT, Verb.FORCE, Verb.ATTACH}
@@ -32,8 +32,6 @@ _LONGEST_BOOT_US = 10 * MINUTE
 _LONGEST_RESTART_US = 15 * SECOND
 _LONGEST_REACTION_US = 2 * MINUTE
 """What is watched recovers within this time of its repair. NFS retries once a minute."""
-_SAME_SITTING_US = HOUR
-"""Actions that are further apart are not taken for one piece of work."""
 
 
 class JudgedAction(Struct, frozen=True):
@@ -101,7 +99,7 @@ class ActionJudge:
             ):
                 continue
             bearing = self._test.bearing_of(action, disruption)
-            is_in_sitting = min(action.at.us - first_us, observed_us - action.at.us) <= _SAME_SITTING_US
+            is_in_sitting = min(action.at.us - first_us, observed_us - action.at.us) <= SAME_SITTING_US
             if bearing >= Bearing.NEEDED or (bearing is Bearing.POSSIBLE and is_in_sitting):
                 during.append(JudgedAction(action, ActionResult.UNKNOWN, disruption, bearing))
         return during
@@ -158,7 +156,7 @@ class ActionJudge:
         if disruption.end and disruption.end.meaning is not Meaning.OUTPUT:
             last_us = disruption.end.us + disruption.end.error_us
         else:
-            reach_us = _LONGEST_REACTION_US if is_continual else _SAME_SITTING_US
+            reach_us = _LONGEST_REACTION_US if is_continual else SAME_SITTING_US
             last_us = min(disruption.end_us, disruption.last_failure_us + reach_us)
         if disruption.aspect is Aspect.JOB and disruption.end:
             # A replication that still failed would have logged its next retry.
@@ -204,7 +202,7 @@ def _result_before(
     # Forced votes are known only from their effect, so they always had one.
     if action.has_succeeded is False or (was_in_vain and action.verb is not Verb.FORCE):
         return ActionResult.NO_EFFECT
-    if can_prepare and ending and ending.at.us - action.last_us <= _SAME_SITTING_US:
+    if can_prepare and ending and ending.at.us - action.last_us <= SAME_SITTING_US:
         return ActionResult.PREPARED
     return ActionResult.UNKNOWN
 

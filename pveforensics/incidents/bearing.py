@@ -31,8 +31,10 @@ from pveforensics.model.actions import HA_STACK, QUORUM, START_AT_BOOT, Action, 
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.setup.service_table import SERVICES, ServiceRole
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND
 
+SAME_SITTING_US = HOUR
+"""Actions that are further apart are not taken for one piece of work."""
 VERBS_OF_JOBS = {
     Aspect.BACKUP: (Verb.BACK_UP,),
     Aspect.MIGRATION: (Verb.MIGRATE,),

@@ -13,6 +13,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure
 from pveforensics.incidents.impact.downtime import RESTART_US
 from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
+from pveforensics.incidents.trial_stops import TrialStops
 from pveforensics.model import Course, Finding, GuestOutage
 from pveforensics.model.outages import PREPARATION_US
 from pveforensics.outages.fold import RELAPSE_WINDOW_US
@@ -36,6 +37,7 @@ class RequestedStops:
         self._quorum_losses = quorum_losses
         failures = list(filter(is_failure, index.case.findings))
         self._failed_units = index_failures(index, filter(_prevents_start_at_boot, failures))
+        self._trials = TrialStops(index, failures)
 
     def reconsider(
         self, stop: GuestOutage, shutdown: Finding | None, naming: SpanIndex[Finding]
@@ -47,7 +49,7 @@ class RequestedStops:
             if failure := next(filter(None, (search(stop, naming) for search in searches)), None):
                 return unplanned, failure
             blocker = _late_failed_start(stop, naming) or self._quorum_lost_at_stop(stop)
-            repaired = _hang_before(self._index, stop, naming)
+            repaired = _hang_before(self._index, stop, naming) or self._trials.failure_behind(stop)
         else:
             blocker = self._blocker_after_boot(stop, shutdown, naming)
             repaired = self._failure_before_reboot(shutdown)

@@ -65,12 +65,12 @@ def stalled(start, seconds):
     ]
 
 
-def task(second, kind, vmid, result="OK"):
+def task(second, kind, vmid, result="OK", user="ops@pve"):
     started_s = int(BEGIN.timestamp()) + second
-    upid = f"UPID:alpha:{second + vmid:08X}:{second * 100 + 9000:08X}:{started_s:08X}:{kind}:{vmid}:ops@pve:"
+    upid = f"UPID:alpha:{second + vmid:08X}:{second * 100 + 9000:08X}:{started_s:08X}:{kind}:{vmid}:{user}:"
     return [
-        (second, f"pvedaemon[900]: <ops@pve> starting task {upid}"),
-        (second + 2, f"pvedaemon[900]: <ops@pve> end task {upid} {result}"),
+        (second, f"pvedaemon[900]: <{user}> starting task {upid}"),
+        (second + 2, f"pvedaemon[900]: <{user}> end task {upid} {result}"),
     ]
 
 
@@ -270,3 +270,36 @@ def test_what_fails_among_400_guests_joins_an_outage_only_through_a_dependency(a
 def test_the_row_of_a_job_lasts_while_its_state_file_shows_a_failure():
     case = shared_case(FIXTURES / "drills/scheduler-stopped.tar.xz")
     assert [row.subject for row in case.outages if row.ongoing] == ["replication:202-0"]
+
+
+@pytest.mark.parametrize(
+    ("user", "stopped", "started", "is_of_repair"),
+    [
+        pytest.param("ops@pve", 6 * HOUR + 300, 8 * HOUR, True, id="forgotten"),
+        pytest.param("dev@pve", 6 * HOUR + 300, 8 * HOUR, False, id="other account"),
+        pytest.param("ops@pve", 6 * HOUR + 300, 6 * HOUR + 500, False, id="back before the repair"),
+        pytest.param("ops@pve", 3 * HOUR, 8 * HOUR, False, id="hours before the work"),
+        pytest.param("ops@pve", 6 * HOUR + 1200, 8 * HOUR, False, id="after the repair"),
+        pytest.param("ops@pve", 6 * HOUR + 300, DAY, False, id="not needed that day"),
+    ],
+)
+@pytest.mark.parametrize("onboot", [0, 1])
+def test_a_guest_that_the_repairing_account_stopped_is_on_the_ticket(
+    analyze, user, stopped, started, is_of_repair, onboot
+):
+    error = "storage 'nas' does not support content-type 'images'"
+    fault = [*task(600, "qmstart", 100), *task(HOUR, "qmshutdown", 100), *task(HOUR + 30, "qmstart", 100, error)]
+    repair = [*task(6 * HOUR, "qmstart", 100, error), *task(6 * HOUR + 900, "qmstart", 100)]
+    other = [*task(700, "qmstart", 101), *task(stopped, "qmshutdown", 101, user=user), *task(started, "qmstart", 101)]
+    files = {"alpha/etc/pve/nodes/alpha/qemu-server/101.conf": f"onboot: {onboot}\n"}
+    case = analyze([*fault, *repair, *other], max(started, 8 * HOUR) + 600, more_files=files)
+    assert main_failure(case).guests == ("vm:100",)
+    assert [row.during_repair for row in leading_rows(case) if row.subject == "vm:101"] == [True] * is_of_repair
+
+
+@pytest.mark.parametrize(("has_task", "failed_at"), [(True, ["02:00:05"]), (False, [])])
+def test_the_error_of_a_bulk_start_is_the_result_of_its_own_task_alone(analyze, has_task, failed_at):
+    earlier = [task(HOUR, "startall", 0)[0], task(HOUR + 1, "qmstart", 100)[0]]
+    later = [task(2 * HOUR, "startall", 0)[0], *task(2 * HOUR + 1, "qmstart", 100)[:has_task]]
+    case = analyze([*earlier, *later, (2 * HOUR + 5, "pvesh[900]: Starting VM 100 failed: the disk is odd")], 3 * HOUR)
+    assert [time_of_day(start.end) for start in case.findings if start.rule == "guest-start-failed"] == failed_at
