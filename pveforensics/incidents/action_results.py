@@ -93,6 +93,7 @@ class ActionJudge:
             # The action that brought the failure to light is no response to it.
             if (
                 self._is_onset(action)
+                or _has_brought_back(action, disruption)
                 or is_first_failure(action, self._first_sign)
                 or self._is_boot_after_reset(action)
                 or self._is_of_other_node(action, disruption)
@@ -187,6 +188,11 @@ class ActionJudge:
             yield JudgedAction(start, ActionResult.ENDED, running)
         else:
             yield replace(ending, result=ActionResult.ENDED)
+
+
+def _has_brought_back(action: Action, disruption: Disruption) -> bool:
+    """Return whether a disruption began with an edit. For a relapse, that is long after the first sign."""
+    return action.change is not None and action.at.us == disruption.start_us
 
 
 def _result_before(

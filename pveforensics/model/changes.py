@@ -36,6 +36,10 @@ class ChangeRole(StrEnum):
     CANDIDATE = "candidate"
 
 
+_CLOSE_S = 10
+"""The recorder notices an edit within 5 seconds, and the time of the file can be one more poll later."""
+
+
 class Change(Struct, HasSubject, frozen=True):
     """What was changed on a node, and when. `kind` is package, kernel, config, task or login."""
 
@@ -75,6 +79,13 @@ class Change(Struct, HasSubject, frozen=True):
     def name(self) -> str:
         """The subject without its kind."""
         return self.subject.partition(":")[2]
+
+    @property
+    def is_closely_dated(self) -> bool:
+        """Whether its time was logged, or the recorder saw it within one poll."""
+        is_recorded = self.old_source is ValueSource.RECORDER
+        is_narrow = bool(self.at and self.after and self.at.seconds_since(self.after) <= _CLOSE_S)
+        return self.is_time_exact or (is_recorded and is_narrow)
 
 
 REWRITTEN_FILES = ("file:/etc/pve/ha/resources.cfg", "file:/etc/pve/replication.cfg")

@@ -135,7 +135,7 @@ def _is_only_trace(change: Change) -> bool:
     if change.is_about("dataset", "pool") and not change.key:
         return False  # The command says more.
     # Proxmox VE rewrites the file of a guest itself, so an edit may be much older than that file.
-    return not change.guest or (change.is_time_exact and not (change.key and change.actor))
+    return not change.guest or (change.is_closely_dated and not (change.key and change.actor))
 
 
 def _with_values(action: Action, change: Change) -> Action:
