@@ -16,6 +16,7 @@ from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, whole_number
+from pveforensics.index.recorded import recorded_edits
 from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, ClosedBy, Evidence, History, Interval
@@ -35,6 +36,9 @@ from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 _RECENT_US = 2 * DAY
 _SHORTEST_US = 30 * SECOND
 """A device that is connected again sooner was only replugged."""
+_LIVE_PROPERTIES = ("bridge", "tag", "trunks", "firewall", "rate", "link_down")
+"""A running VM applies these even without hotplug (`vmconfig_update_net` in qemu-server)."""
+_FEATURE_SEPARATOR = LazyPattern(r"[,; ]+")
 _NETWORK_COMES_UP_S = 45
 _DEVICE_ADDRESS = LazyPattern(r"\bip=[\d.]+|(?:\w\w:){5}\w\w")
 
@@ -98,11 +102,14 @@ def _isolation_between(view: TimelineIndex, guest: Guest, edit: Change, undoing:
     """Yield the time between two edits of a network device, if only the first of them isolated it."""
     if edit.at is None or undoing.at is None or undoing.at.us - edit.at.us < _SHORTEST_US:
         return
-    if not all(_is_well_dated(change) and bridge_of(change.new) for change in (edit, undoing)):
+    if not all(change.is_closely_dated and bridge_of(change.new) for change in (edit, undoing)):
+        return
+    if _may_have_been_pending(guest, edit, undoing):
         return
     edited, restored = (replace(guest, options={**guest.options, edit.key: change.new}) for change in (edit, undoing))
-    fault = _find_dead_end(view, edited, edit.key)
-    if fault is None or _find_dead_end(view, restored, edit.key):
+    fault = _find_dead_end(view, edited, edit.key) or _recorded_dead_end(view, edited, edit.key, edit.at)
+    remaining = _find_dead_end(view, restored, edit.key) or _recorded_dead_end(view, restored, edit.key, undoing.at)
+    if fault is None or remaining:
         return
     fields = {"guest": guest.sid, "how": fault.how, "option": edit.key, "bridge": bridge_of(edit.new)}
     fields["closed_by"] = ClosedBy.BACK
@@ -110,9 +117,28 @@ def _isolation_between(view: TimelineIndex, guest: Guest, edit: Change, undoing:
     yield Interval(f"guest:{guest.sid}@{edit.node or guest.node}", "reconnected", edit.at, undoing.at, fields, lines)
 
 
-def _is_well_dated(edit: Change) -> bool:
-    """Return whether the time of an edit was logged, or is known within seconds as from the recorder."""
-    return edit.is_time_exact or bool(edit.at and edit.after and edit.at.us - edit.after.us < _SHORTEST_US)
+def _may_have_been_pending(guest: Guest, edit: Change, undoing: Change) -> bool:
+    """Return whether two edits replaced the device of a VM without network hotplug, which takes a restart."""
+    features = _FEATURE_SEPARATOR.split(guest.options.get("hotplug", "1"))
+    if guest.is_container or "1" in features or "network" in features:
+        return False
+    differences = parse_properties(edit.new).items() ^ parse_properties(undoing.new).items()
+    return any(name not in _LIVE_PROPERTIES for name, _ in differences)
+
+
+def _recorded_dead_end(view: TimelineIndex, guest: Guest, key: str, at: Instant) -> _Disconnection | None:
+    """Return that a device was alone on a bridge without an uplink, if only the recorder shows that bridge."""
+    device = parse_properties(guest.options[key])
+    bridge = device["bridge"]
+    if "gw" not in device or bridge in network_of(view, guest.node).stanzas or _has_neighbor(view, guest, bridge):
+        return None
+    of_bridge = (line for line in recorded_edits(view, guest.node) if line.fields.get("section") == bridge)
+    lines = {line.fields.get("option"): line for line in of_bridge if line.at <= at}
+    values = {option: line.fields.get("new") for option, line in lines.items()}
+    # With an address on the bridge, the node itself can be the gateway.
+    if values.get("bridge-ports") != "none" or values.get("method") != "manual" or values.get("address"):
+        return None
+    return _Disconnection(key, "alone", lines["bridge-ports"].evidence)
 
 
 def _find_fault(view: TimelineIndex, guest: Guest, keys: Sequence[str], *, is_needed: bool) -> _Disconnection | None:
@@ -157,8 +183,7 @@ def _find_dead_end(view: TimelineIndex, guest: Guest, key: str) -> _Disconnectio
     bridge = network.stanzas.get(device["bridge"])
     if bridge is None or bridge.is_addressed or not network.is_internal_bridge(bridge.name):
         return None
-    has_neighbor = any(sid != guest.sid for sid in _guests_on_bridges(view).get((guest.node, bridge.name), ()))
-    if network.live_ports(bridge.name) or has_neighbor:
+    if network.live_ports(bridge.name) or _has_neighbor(view, guest, bridge.name):
         return None
     proper = _bridge_for(network, device.get("gw", ""))
     has_gateway_elsewhere = proper is not None and "gw" in device
@@ -173,6 +198,10 @@ def _find_dead_end(view: TimelineIndex, guest: Guest, key: str) -> _Disconnectio
 def _device_edits(view: TimelineIndex) -> Mapping[tuple[str, str], Sequence[Change]]:
     """Return the edits of network devices by guest and key."""
     return group_by_key(((edit.guest, edit.key), edit) for edit in find_edits(view) if edit.key.startswith("net"))
+
+
+def _has_neighbor(view: TimelineIndex, guest: Guest, bridge: str) -> bool:
+    return any(sid != guest.sid for sid in _guests_on_bridges(view).get((guest.node, bridge), ()))
 
 
 @remembered

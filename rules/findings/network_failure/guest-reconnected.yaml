@@ -44,6 +44,28 @@ examples:
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/103.conf: "net0: virtio=BC:24:11:00:00:01,bridge=vmbr0\nonboot: 1\n"
     expect: {fires: {nodes: [alpha], count: 1}}
+  - name: a disconnection applies without hotplug
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha pvedaemon[731]: <ops@pve> starting task UPID:alpha:0000138F:000BE618:69B4B310:qmstart:103:ops@pve:
+        Mar 14 01:00:04 alpha pvedaemon[731]: <ops@pve> end task UPID:alpha:0000138F:000BE618:69B4B310:qmstart:103:ops@pve: OK
+        Mar 14 02:00:01 alpha pvedaemon[731]: <ops@pve> update VM 103: -net0 virtio=BC:24:11:00:00:01,bridge=vmbr0,link_down=1
+        Mar 14 03:00:01 alpha pvedaemon[731]: <ops@pve> update VM 103: -net0 virtio=BC:24:11:00:00:01,bridge=vmbr0
+        Mar 14 03:17:01 alpha CRON[2302]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: "hotplug: disk,usb\nnet0: virtio=BC:24:11:00:00:01,bridge=vmbr0\nonboot: 1\n"
+    expect: {fires: {nodes: [alpha], count: 1}}
+  - name: a new model stays pending without hotplug
+    lines:
+      alpha: |
+        Mar 14 01:00:00 alpha pvedaemon[731]: <ops@pve> starting task UPID:alpha:0000138F:000BE618:69B4B310:qmstart:103:ops@pve:
+        Mar 14 01:00:04 alpha pvedaemon[731]: <ops@pve> end task UPID:alpha:0000138F:000BE618:69B4B310:qmstart:103:ops@pve: OK
+        Mar 14 02:00:01 alpha pvedaemon[731]: <ops@pve> update VM 103: -net0 e1000=BC:24:11:00:00:01,bridge=vmbr0,link_down=1
+        Mar 14 03:00:01 alpha pvedaemon[731]: <ops@pve> update VM 103: -net0 virtio=BC:24:11:00:00:01,bridge=vmbr0
+        Mar 14 03:17:01 alpha CRON[2302]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/103.conf: "hotplug: disk,usb\nnet0: virtio=BC:24:11:00:00:01,bridge=vmbr0\nonboot: 1\n"
+    expect: {fires: false}
   - name: the device is replugged
     lines:
       alpha: |
