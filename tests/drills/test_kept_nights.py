@@ -188,3 +188,40 @@ def test_a_service_that_starts_shows_that_a_module_is_back_for_all_that_had_miss
 
 def test_the_span_of_two_freezes_does_not_end_with_the_last_line_before_the_second():
     assert missing_from(case_of("node-freezes").summary.headline, "08:10", "07:17") == ["07:17"]
+
+
+def test_a_guest_is_not_down_as_planned_after_its_start_at_boot_has_failed():
+    rows = [row for row in rows_of("nas-export-denied", "vm:1101") if not row.planned]
+    assert [(time_of_day(row.start)[:5], time_of_day(row.end)) for row in rows] == [("11:03", "11:09:53")]
+
+
+def test_the_span_of_two_stalls_reaches_the_last_error():
+    assert missing_from(case_of("disk-stalls").summary.headline, "20:28", "21:20") == []
+
+
+def test_the_recorder_shows_an_isolated_bridge_without_the_network_configuration():
+    rows = rows_of("guest-on-isolated-bridge", "ct:1202")
+    periods = [(row.effect, time_of_day(row.start), time_of_day(row.end)) for row in rows]
+    assert periods == [("unreachable", "10:33:08", "10:35:14"), ("unreachable", "10:39:54", "10:41:31")]
+
+
+def test_the_recorded_edits_that_reconnect_a_guest_are_its_repair_and_the_one_between_them_is_not():
+    steps = leading_incident(case_of("guest-on-isolated-bridge")).response
+    assert [(time_of_day(step.at), step.result) for step in steps] == [
+        (at, "ended") for at in ("10:35:14", "10:37:15", "10:41:31")
+    ]
+
+
+def test_a_guest_that_root_shut_down_to_rule_it_out_is_part_of_the_repair():
+    rows = rows_of("guest-on-isolated-bridge", "ct:1210")
+    assert [(row.during_repair, time_of_day(row.end)) for row in rows] == [(True, "10:37:26")]
+
+
+def test_a_storage_that_fails_throughout_a_short_boot_was_not_merely_late():
+    rows = rows_of("bridge-port-wrong", "storage:filer@banyan")
+    assert [time_of_day(row.start) for row in rows] == ["10:42:15", "10:52:13"]
+
+
+def test_the_reboot_of_a_guest_soon_after_that_of_its_node_is_work_of_its_own():
+    rows = [row for row in rows_of("bridge-port-wrong", "vm:1101") if not row.planned]
+    assert [time_of_day(row.end) for row in rows] == ["10:48:52", "10:56:12"]
