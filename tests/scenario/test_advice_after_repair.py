@@ -2,7 +2,6 @@
 
 import os
 import re
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -10,6 +9,7 @@ from edited_node import EditedNode
 from invariants import find_contradictions
 from query_outputs import query_output
 from repaired_recordings import recorded_case
+from unpacking import unpack
 
 from pveforensics.case.document import make_document
 from pveforensics.pipeline import analyze
@@ -84,8 +84,7 @@ def with_stop_mode(_):
     ],
 )
 def test_a_measure_that_was_taken_before_the_collection_is_not_asked_for(tmp_path, drill, name, edit, done, advice):
-    with tarfile.open(DRILLS / f"{drill}.tar.xz") as archive:
-        archive.extractall(tmp_path, members=(member for member in archive if member.isfile()))
+    unpack(DRILLS / f"{drill}.tar.xz", tmp_path)
     edited = min(path.stat().st_mtime for path in tmp_path.rglob("processes.txt")) - 15
     for path in tmp_path.rglob(name):
         path.write_text(edit(path.read_text()))

@@ -1,12 +1,12 @@
 """Variations of a recording in which a share hangs during a backup, while the API lists it as available."""
 
 import re
-import tarfile
 
 import pytest
 from case_facts import main_failure
 from drill_recordings import archive_of
 from invariants import find_contradictions
+from unpacking import unpack
 
 from pveforensics.model import Options
 from pveforensics.model.scope import CheckedArea
@@ -29,9 +29,7 @@ def pack():
 
 @pytest.fixture
 def node(tmp_path):
-    with tarfile.open(archive_of("share-hangs-in-backup")) as archive:
-        archive.extractall(tmp_path, filter="data")
-    return tmp_path / "pve1"
+    return unpack(archive_of("share-hangs-in-backup"), tmp_path) / "pve1"
 
 
 def replace_in(path, pattern, new=""):

@@ -17,9 +17,9 @@ from outage_properties import (
     pack_without_faults,
     passing_messages,
     remove_lines,
-    unpack,
 )
 from shared_cases import shared_case
+from unpacking import unpack
 
 SEEDS = range(int(os.environ.get("OUTAGE_SEEDS", "4")))
 REPAIRED_DRILLS = [

@@ -10,8 +10,9 @@ from command_line import run
 from invariants import find_contradictions
 from journal_files import entry, export, written
 from measured_recordings import episode_archive
-from outage_properties import analyze_recording, unpack
+from outage_properties import analyze_recording
 from recorded_node import RecordedNode
+from unpacking import unpack
 
 from pveforensics import pipeline
 from pveforensics.incidents.case_index import CaseIndex

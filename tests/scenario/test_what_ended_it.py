@@ -1,6 +1,5 @@
 """A report credits only what ended an outage, says why it lasted, and counts what a takeover by hand lost."""
 
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -9,6 +8,7 @@ from pve import case
 from query_outputs import query_output
 from repair_logs import START, RepairLog, failed_start
 from shared_cases import shared_case
+from unpacking import unpack
 
 FIXTURES = Path(__file__).parents[1] / "fixtures"
 POWER_CUT = "overnight/power-cut-one-node-returns"
@@ -113,8 +113,7 @@ def test_a_time_after_the_collection_is_no_action(time, is_action):
 
 
 def test_a_shared_disk_of_a_guest_that_ran_twice_needs_a_check_although_its_replica_is_overwritten(tmp_path):
-    with tarfile.open(FIXTURES / f"{TAKEOVER}.tar.xz") as archive:
-        archive.extractall(tmp_path, [member for member in archive if not member.issym()], filter="data")
+    unpack(FIXTURES / f"{TAKEOVER}.tar.xz", tmp_path)
     for file in tmp_path.rglob("150.conf"):
         file.write_text("scsi5: truenas:150/vm-150-disk-7.raw,replicate=0,size=1G\n" + file.read_text())
     assert any("vm-150-disk-7.raw" in step.remedy.text for step in shared_case(tmp_path).steps)
