@@ -10,6 +10,11 @@ from repair_logs import START, RepairLog, failed_start
 from shared_cases import shared_case
 from unpacking import unpack
 
+from pveforensics.case.document import make_document
+from pveforensics.report.content import ReportContent
+from pveforensics.report.html import report_html
+from pveforensics.report.response import FIRST_SCREEN_STEPS
+
 FIXTURES = Path(__file__).parents[1] / "fixtures"
 POWER_CUT = "overnight/power-cut-one-node-returns"
 FROZEN_NAS = "overnight/nas-frozen-wrong-node-rebooted"
@@ -122,3 +127,15 @@ def test_a_shared_disk_of_a_guest_that_ran_twice_needs_a_check_although_its_repl
 def test_the_stop_of_a_restart_is_implied_by_its_start():
     steps = leading_incident(recorded("overnight/thin-pool-full")).response
     assert [(clock(step.at), step.routine) for step in steps[-2:]] == [("23:56:33", True), ("23:56:50", False)]
+
+
+def test_the_start_of_one_double_run_does_not_date_a_later_one():
+    (text,) = (sentence.text for sentence in recorded(TAKEOVER).summary.narrative if "23:08:11" in sentence.text)
+    assert text.startswith("Starting at")
+
+
+@pytest.mark.parametrize(("surplus", "is_folded"), [(1, False), (2, True)])
+def test_the_page_does_not_fold_a_single_step(surplus, is_folded):
+    report = ReportContent(make_document(recorded(TAKEOVER)))
+    del report.lead.response[FIRST_SCREEN_STEPS + surplus :]
+    assert (f"<summary>{surplus} more action" in report_html(report)) == is_folded

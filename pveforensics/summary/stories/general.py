@@ -103,7 +103,7 @@ class GeneralForm:
         lines = lines_of(group)
         if at is not None:
             lines = [*logs.lines_at(at, lines), *lines]
-            clause = f"{_period_of_stops(group) or opening_time(at)}, {in_mid_sentence(clause, logs.nodes)}"
+            clause = f"{_period_of_stops(group) or _opening_of(group, at)}, {in_mid_sentence(clause, logs.nodes)}"
         text = as_sentence(f"{clause}{reason}")
         headline = group[0].headline
         phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
@@ -185,6 +185,13 @@ def _period_of_stops(group: _Group) -> str:
     if len(starts) < len(group) or max(starts).us - min(starts).us <= _TOGETHER_US:
         return ""
     return f"Between {min(starts).utc_words()} and {max(starts).utc_words()}"
+
+
+def _opening_of(group: _Group, at: Instant) -> str:
+    """Return the words that date some findings. The time of the first guest is not that of one that followed later."""
+    first_guests = {guest for finding in group if start_us(finding) - at.us < MINUTE for guest in finding.guests}
+    has_later_guest = any(not first_guests.issuperset(finding.guests) for finding in group)
+    return f"Starting {sentence_time(at)}" if has_later_guest and at.meaning is Meaning.ITSELF else opening_time(at)
 
 
 def describe_own_reason(incident: AssessedIncident, group: _Group) -> str:
