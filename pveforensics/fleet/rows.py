@@ -13,6 +13,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.identity import ClusterIdentity
 from pveforensics.compare.reports import parse_spans
 from pveforensics.model import POSSIBLE, BootManner, Criticality, FindingKind, Outcome
+from pveforensics.model.outages import RELAPSE_US
 from pveforensics.report.phrases import time_us
 from pveforensics.timebase import HOUR, SECOND, merge_spans
 
@@ -51,9 +52,9 @@ class MainFailure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
 
 
 class FindingRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
-    """One finding. It is a `head` if its incident is counted by it, or if it belongs to no incident.
+    """One finding. It is a `head` if a period of its incident is counted by it, or if it belongs to no incident.
 
-    A head has the first `action` of its whole incident, and in `began_with` the title of the root cause, if that is
+    One head has the first `action` of its whole incident, and in `began_with` the title of the root cause, if that is
     another finding. An ongoing finding has that title too. The root cause, `incident_severity` and `recovered` are
     those of the report. `leads_report` marks the failure that its headline is about. `incident_rank` is that of the
     report, and `main` is None if the finding is the main failure itself.
@@ -237,6 +238,7 @@ def _finding_rows(document: schema.Document) -> Iterator[FindingRow]:
     actions = _first_actions(document, incident_facts)
     ongoing = set(document.at_end.ongoing)
     titles = {finding.id: finding.title for finding in document.findings}
+    other_periods = set(_other_periods_of_heads(document))
     leading = {summary.head for summary in document.summary.incidents if summary.incident == document.summary.incident}
     for finding in document.findings:
         facts = incident_facts.get(finding.id, _IncidentFacts(head_id=finding.id))
@@ -248,7 +250,7 @@ def _finding_rows(document: schema.Document) -> Iterator[FindingRow]:
             rule=finding.rule,
             rule_title=rule_titles.get(finding.rule, ""),
             incident_id=facts.incident_id,
-            head=is_head,
+            head=is_head or finding.id in other_periods,
             ongoing=finding.id in ongoing,
             class_=finding.class_,
             kind=finding.kind,
@@ -272,6 +274,27 @@ def _finding_rows(document: schema.Document) -> Iterator[FindingRow]:
             first_action_s=_seconds_between(milestones.first_sign, milestones.first_action),
             recovery_s=_seconds_between(milestones.first_sign, milestones.restored),
         )
+
+
+def _other_periods_of_heads(document: schema.Document) -> Iterator[str]:
+    """Yield the ids of the findings in which the main fault of an incident occurred at another time.
+
+    A known problem is one incident for all of its days. Counting it once would count the bundles, not the failures.
+    """
+    findings = {finding.id: finding for finding in document.findings}
+    for incident in document.incidents:
+        head = findings.get(incident.head or incident.root)
+        if head is None or head.start is None:
+            continue
+        for other in filter(None, map(findings.get, incident.findings)):
+            is_same_fault = (other.rule, other.subject) == (head.rule, head.subject)
+            if is_same_fault and _are_apart(head, other):
+                yield other.id
+
+
+def _are_apart(one: schema.Finding, other: schema.Finding) -> bool:
+    gaps_s = (_seconds_between(one.end, other.start), _seconds_between(other.end, one.start))
+    return any(gap_s is not None and gap_s * SECOND > RELAPSE_US for gap_s in gaps_s)
 
 
 def _seconds_between(start: str | None, end: str | None) -> float | None:

@@ -12,6 +12,7 @@ from shared_cases import shared_case
 from text_episodes import KERNEL_START
 
 from pveforensics.case.document import make_document
+from pveforensics.fleet.rows import rows_of_document
 from pveforensics.incidents.assess import assess_case, findings_of_outages
 from pveforensics.incidents.selection import find_incident_at
 from pveforensics.report.content import ReportContent
@@ -303,3 +304,10 @@ def test_the_error_of_a_bulk_start_is_the_result_of_its_own_task_alone(analyze, 
     later = [task(2 * HOUR, "startall", 0)[0], *task(2 * HOUR + 1, "qmstart", 100)[:has_task]]
     case = analyze([*earlier, *later, (2 * HOUR + 5, "pvesh[900]: Starting VM 100 failed: the disk is odd")], 3 * HOUR)
     assert [time_of_day(start.end) for start in case.findings if start.rule == "guest-start-failed"] == failed_at
+
+
+@pytest.mark.parametrize("pause_s", [2 * HOUR, DAY], ids=["relapse", "known problem"])
+def test_a_fleet_counts_each_period_of_one_incident(analyze, pause_s):
+    case = analyze([row for turn in range(3) for row in offline("vault", HOUR + turn * pause_s, 900)], 3 * pause_s)
+    faults = [row for row in rows_of_document(make_document(case)).findings if row.is_fault]
+    assert (len(faults), len({fault.incident_id for fault in faults})) == (3, 1)
