@@ -17,7 +17,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-fast check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-fast golden check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -46,6 +46,12 @@ test: system wheel
 # Run the unit tests that are not marked as slow, and list those that need the mark. This uses the checkout.
 test-fast: $(DEV)
 	@PYTHONPATH=$(CURDIR) $(BIN)/python -P -m pytest -q -n auto --dist worksteal -m 'not slow' --durations=10 --durations-min=1.5 tests/unit
+
+# Update the golden files, and list those that changed. Read their diff before you commit it. This uses the checkout.
+GOLDEN := tests/golden tests/unit/case/test_document.py tests/unit/advice/test_repair_trials.py
+golden: $(DEV)
+	@PYTHONPATH=$(CURDIR) UPDATE_GOLDEN=1 $(BIN)/python -P -m pytest -q -n auto --snapshot-update $(GOLDEN)
+	@git diff --stat -- tests
 
 check: lint types contracts rules
 
