@@ -4,10 +4,9 @@ from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Remedy
 from pveforensics.model.actions import Delivery
-from pveforensics.timebase import duration_words
 
 ALERTS = "alerts"
-_MONITOR = "Monitor for this failure"
+_MONITOR = "Check that monitoring raises an alert for this kind of failure"
 _ADD_TARGET = "Set up monitoring and a notification target"
 
 
@@ -24,6 +23,6 @@ def advise_on_alerts(lead: AssessedIncident | None) -> list[AdvisedStep]:
     delay_s = noticed.seconds_since(milestones.first_sign)
     if delay_s < LONG_OUTAGE_S:
         return []
-    reason = "the first logged repair attempt came after" if milestones.first_action else "no repair is logged for"
-    text = f"{_ADD_TARGET if has_no_target else _MONITOR}, because {reason} {duration_words(delay_s)}"
+    # The step is also in the brief. It omits the delay, because the logs do not have all that people did.
+    text = _ADD_TARGET if has_no_target else _MONITOR
     return [AdvisedStep(Remedy(text, "later", goal=ALERTS), "later", (lead.view.head.id,))]

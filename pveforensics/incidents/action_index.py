@@ -10,6 +10,7 @@ from pveforensics.model import History
 from pveforensics.model.actions import Action, Delivery, Verb
 from pveforensics.model.dependencies import Resource
 
+INTERRUPTIONS = (Verb.STOP, Verb.SHUT_DOWN, Verb.REBOOT, Verb.RESET)
 _MOST_AT_EACH_END = 100
 """In a very long outage, the response is among its first and its last actions."""
 
@@ -30,7 +31,14 @@ class ActionIndex:
 
     def on_resource(self, resource: Resource | None, first_us: int, last_us: int) -> Sequence[Action]:
         """Return the actions on a resource in a period, or for None those that can affect more than their own."""
-        actions = self._by_key.get(resource, ())
+        return self._between(resource, first_us, last_us)
+
+    def stops_of_guests(self, first_us: int, last_us: int) -> Sequence[Action]:
+        """Return the stops and reboots of any guest that people asked for in a period."""
+        return self._between(Verb.STOP, first_us, last_us)
+
+    def _between(self, key: Hashable, first_us: int, last_us: int) -> Sequence[Action]:
+        actions = self._by_key.get(key, ())
         begin = bisect_left(actions, first_us, key=lambda action: action.at.us)
         stop = bisect_right(actions, last_us, key=lambda action: action.at.us)
         if stop - begin <= 2 * _MOST_AT_EACH_END:
@@ -53,3 +61,5 @@ def _keys_of(action: Action) -> Iterator[Hashable]:
         yield action.resource
     if not action.is_of_system and (not action.guest or action.has_freed_space):
         yield None
+    if action.guest and action.author and action.verb in INTERRUPTIONS and not action.is_automatic:
+        yield Verb.STOP

@@ -1,7 +1,10 @@
 """Makes every decision about each incident, before any sentence is written."""
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 from typing import NamedTuple
+
+from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
@@ -27,9 +30,14 @@ from pveforensics.incidents.failures import (
     nodes_of,
 )
 from pveforensics.incidents.health import has_recovered
-from pveforensics.incidents.impact.downtime_rows import rows_of_other_stops, rows_of_planned_stops, rows_of_undone_stops
+from pveforensics.incidents.impact.downtime_rows import (
+    list_downtimes,
+    rows_of_other_stops,
+    rows_of_planned_stops,
+    rows_of_undone_stops,
+)
 from pveforensics.incidents.impact.exposed_guests import find_nodes_without_guests, find_storages_without_guests
-from pveforensics.incidents.impact.impact_level import rate_impact
+from pveforensics.incidents.impact.impact_level import outage_rows, rate_impact, rules_out_downtime
 from pveforensics.incidents.impact.impact_rows import find_impact
 from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
@@ -41,6 +49,7 @@ from pveforensics.incidents.notable import (
     view_undated_errors,
     view_undone_stop,
 )
+from pveforensics.incidents.outage_rows import OutageTable, tabulate_outages
 from pveforensics.incidents.outages import is_management_outage, is_outage, outages_of_incident, period_of_failure
 from pveforensics.incidents.periods import find_relapses
 from pveforensics.incidents.rank import rank_incidents
@@ -56,24 +65,46 @@ _ROLES_OF_CLASSES = {"planned_shutdown": "planned", "guest_stopped": "planned", 
 
 
 class Assessment(NamedTuple):
-    """The records of all incidents, and the indexed case from which they were made."""
+    """The records of all incidents, their rows, and the indexed case from which they were made."""
 
     counted: CaseIndex
     incidents: Sequence[AssessedIncident]
+    table: OutageTable
 
 
 def assess_case(case: Case) -> Assessment:
     """Return the ranked record of every incident. Those with a failure are in order of time."""
     index = CaseIndex(case)
-    views = [*view_incidents(index), *view_requested_stops(index), *view_undone_stop(index)]
-    incidents = [assess_incident(index, view) for view in views]
+    views = [*view_incidents(index), *view_requested_stops(index)]
+    impacts = {view: find_impact(index, view) for view in views}
+    table = tabulate_outages(index, views, list_downtimes(index, chain.from_iterable(impacts.values())))
+    views += view_undone_stop(index)
+    incidents = [assess_incident(index, view, table, impact=impacts.get(view)) for view in views]
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
     if is_uneventful and not case.unresolved_errors and (notable := view_notable_finding(index)):
-        incidents.append(assess_incident(index, notable))
+        incidents.append(assess_incident(index, notable, table))
     elif any(incident.has_failed for incident in incidents):
-        incidents += (assess_incident(index, view) for view in view_undated_errors(index, views))
-    incidents += (assess_incident(index, view) for view in view_planned_round(index))
-    return Assessment(index, rank_incidents(index, incidents))
+        incidents += (assess_incident(index, view, table) for view in view_undated_errors(index, views))
+    incidents += (assess_incident(index, view, table) for view in view_planned_round(index))
+    ranked = rank_incidents(index, incidents)
+    if any(incident.view not in impacts for incident in ranked):
+        table = _with_rows_of_work(index, table, ranked)
+    return Assessment(index, ranked, _mark_planned(table, ranked))
+
+
+def _with_rows_of_work(index: CaseIndex, table: OutageTable, incidents: Sequence[AssessedIncident]) -> OutageTable:
+    """Return the table in which planned work owns its rows. Such work is an incident only if it has a rank."""
+    work = [incident for incident in incidents if incident.is_routine_work]
+    claimed = {(row.guest, row.start): incident.id for incident in work for row in incident.planned_downtimes}
+    downtimes = (replace(row, incident=claimed.get((row.guest, row.start), row.incident)) for row in table.downtimes)
+    return tabulate_outages(index, [incident.view for incident in incidents], tuple(downtimes))
+
+
+def _mark_planned(table: OutageTable, incidents: Sequence[AssessedIncident]) -> OutageTable:
+    """Return the table in which the certain effects of planned work are planned too."""
+    planned = {incident.id for incident in incidents if incident.category is IncidentCategory.PLANNED}
+    rows = (replace(row, planned=True) if row.incident in planned else row for row in table.rows)
+    return OutageTable(table.downtimes, tuple(rows))
 
 
 def findings_of_outages(case: Case) -> set[str]:
@@ -102,7 +133,11 @@ def list_relevant_changes(
 
 
 def assess_incident(
-    index: CaseIndex, view: IncidentView, status: Status | None = None, impact: Sequence[ImpactRow] | None = None
+    index: CaseIndex,
+    view: IncidentView,
+    table: OutageTable,
+    status: Status | None = None,
+    impact: Sequence[ImpactRow] | None = None,
 ) -> AssessedIncident:
     """Return the record of one incident without its rank. A stored report already has its `status` and `impact`."""
     if impact is None:
@@ -117,7 +152,7 @@ def assess_incident(
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = period.start if period and period.is_of_one_outage else first_sign
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
-    response = find_response(index, view, outages, impact, status)
+    response = find_response(index, view, outages, table.rows_of(view.incident.id), status)
     candidates = index.changes.candidates_for(
         _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)
     )
@@ -130,6 +165,7 @@ def assess_incident(
         roles=assign_roles(view, cause.finding, risks),
         guests=tuple(index.outages_in(view.incident.id)),
         outages=outages,
+        is_without_downtime=not outage_rows(impact) and rules_out_downtime(index, view.findings, status, table),
         impact=impact,
         rating=rate_impact(index, view.findings, impact, status),
         at=failed_at or view.start or view.end,

@@ -96,8 +96,8 @@ def _last_end_of_guest(index: CaseIndex, guest: str, open_incidents: set[str]) -
     if not outages or outages[-1].down_to is not None:
         return naming[-1:]
     outage = outages[-1]
-    if outage.is_forgotten:
-        return _lasting_stops_of(index, guest)
+    if outage.is_left_off and (stops := _lasting_stops_of(index, guest)):
+        return stops
     # The failures of its earlier outages are closed.
     current = [failure for failure in naming if failure.id in (outage.caused_by, *outage.ended_by, *outage.obstacles)]
     if current or outage.caused_by is None or outage.incident in open_incidents:

@@ -31,10 +31,8 @@ from pveforensics.model.actions import HA_STACK, QUORUM, START_AT_BOOT, Action, 
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.setup.service_table import SERVICES, ServiceRole
-from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
-SAME_SITTING_US = HOUR
-"""Actions that are further apart are not taken for one piece of work."""
 VERBS_OF_JOBS = {
     Aspect.BACKUP: (Verb.BACK_UP,),
     Aspect.MIGRATION: (Verb.MIGRATE,),
@@ -71,9 +69,7 @@ _KNOWN_SETTINGS = (
 _WORDS_FOR_NO_SPACE = ("space", "nospace", "ENOSPC", "quota", "io-error")
 _WORDS_FOR_SNAPSHOTS = ("snapshot", "snapshot-delete", "snapshots")
 _ASPECTS_OF_CONNECTIONS = (Aspect.REACHABLE, Aspect.QUORUM, Aspect.MEMBER, Aspect.QDEVICE)
-_ASPECTS_OF_MOUNTS = (Aspect.STORAGE, Aspect.IO, Aspect.WRITABLE, Aspect.POOL)
 _RUNNERS_OF_JOBS = ("pvedaemon", "pvescheduler")
-_REMOUNT_US = 3 * MINUTE
 _LONGEST_PREPARATION_US = 10 * MINUTE
 
 
@@ -116,6 +112,14 @@ class BearingTest:
         return resource.name in self._quoted_names or (
             resource.kind in _KINDS_WITH_PATHS and self._is_quoted(resource.name)
         )
+
+    def addresses_error(self, action: Action) -> bool:
+        """Return whether an action changed or removed the very thing that the errors name."""
+        if action.verb is Verb.UNLOCK:
+            return self.says("locked") or any(failure.class_ == "stuck_lock" for failure in self._failures)
+        if action.guest:
+            return self.says(*action.options) or self.has_value_in_error(action) or self._is_needed(action, None)
+        return action.resource in self.failed or self.is_in_error(action) or any(map(self._is_quoted, action.operands))
 
     def has_deleted_named_volume(self, action: Action) -> bool:
         """Return whether an action deleted a guest, and with it a volume that the errors name."""
@@ -187,7 +191,7 @@ class BearingTest:
     def _is_needed(self, action: Action, disruption: Disruption | None) -> bool:
         """Return whether an action concerns something that the failures name or need, other than their guests."""
         if action.verb is Verb.BOOT and not (disruption and disruption.resource.kind is ResourceKind.NODE):
-            return disruption is not None and _has_remounted(disruption, action)
+            return disruption is not None and disruption.resource.node == action.node
         if action.guest:
             has_freed = action.has_freed_space and not self._full_storages.isdisjoint(self._storages_before(action))
             return has_freed or self.has_deleted_named_volume(action)
@@ -243,7 +247,7 @@ class BearingTest:
         """Return whether an action on an affected node may have to do with the failures, although nothing shows how."""
         if disruption is None:
             return _has_unknown_effect(action) and -SECOND <= self._onset_us - action.at.us <= MINUTE
-        if _is_restart_of_daemon(action):
+        if is_restart_of_daemon(action):
             is_runner = action.resource is not None and action.resource.name in _RUNNERS_OF_JOBS
             return not disruption.is_of_job or (is_runner and bool(action.author))
         # An edit can be made at any time between the last failure and the next attempt.
@@ -385,7 +389,7 @@ def _has_unknown_effect(action: Action) -> bool:
     return resource.kind is ResourceKind.FILE and not str(resource).startswith(_KNOWN_SETTINGS)
 
 
-def _is_restart_of_daemon(action: Action) -> bool:
+def is_restart_of_daemon(action: Action) -> bool:
     """Return whether a daemon of Proxmox VE was restarted. They report every failure, so people try them first."""
     return action.verb is Verb.RESTART and bool(_roles_of_service(action))
 
@@ -394,13 +398,6 @@ def _roles_of_service(action: Action) -> frozenset[ServiceRole]:
     resource = action.resource
     service = SERVICES.get(resource.name) if resource and resource.kind is ResourceKind.SERVICE else None
     return service.roles if service else frozenset()
-
-
-def _has_remounted(disruption: Disruption, boot: Action) -> bool:
-    """Return whether a boot mounted a failed storage again."""
-    is_of_node = disruption.aspect in _ASPECTS_OF_MOUNTS and disruption.resource.node == boot.node
-    is_after_errors = is_of_node and disruption.last_failure_us < boot.at.us
-    return is_after_errors and disruption.end_us - boot.at.us <= _REMOUNT_US
 
 
 def _belongs_to(part: ConfiguredPart, resource: Resource) -> bool:

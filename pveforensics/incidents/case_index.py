@@ -11,7 +11,7 @@ from typing import Self
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import SpanIndex, span_of_times
+from pveforensics.common.span_index import Span, SpanIndex, open_span, span_of_times
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.history.nodes.last_period import CURRENT_US
 from pveforensics.incidents.action_index import ActionIndex
@@ -24,6 +24,7 @@ from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSeries
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import Case, Ending, Event, Evidence, Finding, GuestOutage, Incident, Interval, working_things
+from pveforensics.model.dependencies import Resource
 from pveforensics.model.outages import Aspect, Capability, Outages, SeenIn
 from pveforensics.outages.fold import outages_of
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
@@ -35,6 +36,10 @@ _TASK_RECORDS = ("task_log", "task_list", "grepped_tasks", "clusterlog")
 
 def _locations_of(finding: Finding) -> list[tuple[str, int]]:
     return [(line.path, line.line) for line in (*finding.proof, *finding.evidence)]
+
+
+def _span_of_failure(failure: Finding) -> Span:
+    return open_span(failure.start, failure.recovered_by or failure.end)
 
 
 class CaseIndex:
@@ -57,6 +62,7 @@ class CaseIndex:
         self._node_series = {node.name: NodeSeries(node.boots, node.coverage) for node in case.nodes}
         self._interval_series: dict[tuple[str, str], IntervalSeries] = {}
         self._event_series: dict[tuple[str, str], EventSeries] = {}
+        self._downtimes: dict[str, SpanIndex[GuestOutage]] = {}
         self._returns: dict[str, SortedTimes] = {}
         self._joins: dict[str, SpanIndex[tuple[Instant, Evidence]]] = {}
 
@@ -154,6 +160,16 @@ class CaseIndex:
         failures = filter(is_failure, self.case.findings)
         return group_by_key((guest, failure) for failure in failures for guest in set(failure.guests))
 
+    def failures_of_resource(self, resource: Resource) -> SpanIndex[Finding]:
+        """Return the dated failures of a resource for lookups by time."""
+        return self._failures_by_resource.get(resource) or SpanIndex((), _span_of_failure)
+
+    @cached_property
+    def _failures_by_resource(self) -> Mapping[Resource, SpanIndex[Finding]]:
+        dated = (finding for finding in self.case.findings if finding.start and is_failure(finding))
+        keyed = ((seen.resource, failure) for failure in dated for seen in failure.observations if seen.effect)
+        return {resource: SpanIndex(own, _span_of_failure) for resource, own in group_by_key(keyed).items()}
+
     @cached_property
     def dated_findings(self) -> SpanIndex[Finding]:
         """The findings by their times. One that has only a start or an end is found at that time alone."""
@@ -191,6 +207,13 @@ class CaseIndex:
     @cached_property
     def _outages_by_guest(self) -> Mapping[str, Sequence[GuestOutage]]:
         return group_by_key((outage.guest, outage) for outage in self.case.guest_outages if not outage.kept_running)
+
+    def downtimes_of(self, guest: str) -> SpanIndex[GuestOutage]:
+        """Return those of the same periods that have a start, for lookups by time."""
+        if guest not in self._downtimes:
+            dated = (outage for outage in self.outages_of(guest) if outage.down_from)
+            self._downtimes[guest] = SpanIndex(dated, lambda outage: open_span(outage.down_from, outage.down_to))
+        return self._downtimes[guest]
 
     def outages_in(self, incident: str) -> Sequence[GuestOutage]:
         """Return the guest outages that the incident with this id owns, including requested stops."""

@@ -1,15 +1,18 @@
 """Finds the node, link or server whose return ended a disruption that no action ended."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from enum import Enum, auto
 
 from msgspec import Struct
 
+from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.model import Evidence, Interval
-from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.actions import Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Capability, Effect
+from pveforensics.model.response import ActionResult
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _NOTICED_US = 30 * SECOND
@@ -34,11 +37,12 @@ class ComebackKind(Enum):
     SERVER = auto()
     WRITES = auto()
     """A pool or a file system accepted I/O again."""
+    SPACE = auto()
 
     @property
     def is_of_storage(self) -> bool:
         """Whether its name is that of a storage, and not of a node."""
-        return self in (ComebackKind.SERVER, ComebackKind.WRITES)
+        return self in (ComebackKind.SERVER, ComebackKind.WRITES, ComebackKind.SPACE)
 
     @property
     def is_boot(self) -> bool:
@@ -46,7 +50,11 @@ class ComebackKind(Enum):
         return self in (ComebackKind.NODE, ComebackKind.SERVICES)
 
 
-_KINDS_OF_STORAGES = {Aspect.STORAGE: ComebackKind.SERVER, Aspect.IO: ComebackKind.WRITES}
+_KINDS_OF_STORAGES = {
+    Aspect.STORAGE: ComebackKind.SERVER,
+    Aspect.IO: ComebackKind.WRITES,
+    Aspect.SPACE: ComebackKind.SPACE,
+}
 
 
 class Comeback(Struct, frozen=True):
@@ -59,14 +67,39 @@ class Comeback(Struct, frozen=True):
     disruption: Disruption
 
 
-def find_comebacks(index: CaseIndex, disruptions: Iterable[Disruption], repairs_us: Iterable[int]) -> list[Comeback]:
-    """Return the comebacks in order of time. A share that follows one of them, or a repair, has none of its own."""
-    found = list(filter(None, (_find_comeback(index, disruption) for disruption in disruptions)))
-    others = [back for back in found if not back.kind.is_of_storage]
-    earlier_us = {*repairs_us, *(back.at.us for back in others if not back.kind.is_boot)}
-    servers = (back for back in found if back.kind.is_of_storage)
-    own = (back for back in servers if not any(-_NOTICED_US <= back.at.us - us <= _REMOUNT_US for us in earlier_us))
-    return sorted((*others, *own), key=lambda back: back.at.us)
+def find_comebacks(
+    index: CaseIndex, disruptions: Sequence[Disruption], steps: Sequence[JudgedAction]
+) -> list[Comeback]:
+    """Return the comebacks in order of time. A share that only hung behind the network of its node has none."""
+    ended = {step.disruption for step in steps if step.result is ActionResult.ENDED and _is_own_return(step)}
+    found = list(filter(None, (_find_comeback(index, one) for one in disruptions if one not in ended)))
+    links = [back.disruption for back in found if not (back.kind.is_of_storage or back.kind.is_boot)]
+    links += (disruption for disruption in disruptions if disruption.aspect is Aspect.REACHABLE)
+    reboots = [step for step in steps if step.action.verb in (Verb.BOOT, Verb.REBOOT) and not step.action.guest]
+    own = (back for back in found if not _was_behind(links, back) and not _only_ends_reboot(back, reboots))
+    return sorted(own, key=lambda back: back.at.us)
+
+
+def _was_behind(links: Sequence[Disruption], back: Comeback) -> bool:
+    """Return whether a share was out while the network was, and came back no later than its next retry after that."""
+    if back.kind is not ComebackKind.SERVER:
+        return False
+    return any(link.start_us <= back.at.us <= link.end_us + _REMOUNT_US for link in links)
+
+
+def _only_ends_reboot(back: Comeback, reboots: Sequence[JudgedAction]) -> bool:
+    """Return whether a node returned from a reboot or a reset that came when something else was already out."""
+    if back.kind is not ComebackKind.NODE:
+        return False
+    own = (step for step in reboots if step.action.node == back.name and step.action.at <= back.at)
+    return any(step.disruption.start_us + _NOTICED_US < back.disruption.start_us for step in own)
+
+
+def _is_own_return(step: JudgedAction) -> bool:
+    """Return False for forced quorum if this node regained its own only later."""
+    action, disruption = step.action, step.disruption
+    is_at_once = disruption.end_us - action.at.us <= _SAME_RING_US
+    return action.verb is not Verb.FORCE or is_at_once
 
 
 def _find_comeback(index: CaseIndex, disruption: Disruption) -> Comeback | None:
@@ -88,7 +121,7 @@ def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator
     """Yield what can have given a node its quorum or its network back, the best explanation first."""
     node = disruption.resource.name
     for name in (node, *index.nodes):
-        if _boot_before(index, name, disruption, end):
+        if _boot_before(index, name, disruption, end) and not _was_rebooted_during(index, name, disruption):
             joins = index.joins_of(name).around(end, _NOTICED_US)
             yield from (Comeback(ComebackKind.NODE, name, at, (line,), disruption) for at, line in joins)
     yield from _of_outage(index, ComebackKind.UPLINK, Capability(Aspect.REACHABLE, node=node), disruption)
@@ -100,6 +133,12 @@ def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator
     joins = index.joins_of(node).around(end, _SAME_RING_US)
     yield from (Comeback(ComebackKind.LINK, node, at, (line,), disruption) for at, line in joins)
     yield from _of_qdevice(index, disruption, end)
+
+
+def _was_rebooted_during(index: CaseIndex, node: str, disruption: Disruption) -> bool:
+    """Return whether a node was only away because of a reboot, which was not how the disruption began."""
+    actions = index.actions.on_resource(Resource(ResourceKind.NODE, node), disruption.start_us, disruption.end_us)
+    return any(action.verb is Verb.REBOOT for action in actions[-1:])
 
 
 def _of_qdevice(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[Comeback]:
@@ -132,6 +171,8 @@ def _of_outage(
     if outage is None or outage.worked_again is None or outage.restored_at is None:
         return
     was_away = any(failure.effect in (Effect.UNREACHABLE, Effect.HUNG) for failure in outage.failures)
-    if (was_away or kind is ComebackKind.WRITES) and abs(disruption.end_us - outage.restored_at.us) <= _NOTICED_US:
+    if (was_away or kind in (ComebackKind.WRITES, ComebackKind.SPACE)) and abs(
+        disruption.end_us - outage.restored_at.us
+    ) <= _NOTICED_US:
         lines = outage.worked_again.evidence[:1]
         yield Comeback(kind, capability.name or capability.node, outage.restored_at, lines, disruption)

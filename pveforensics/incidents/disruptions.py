@@ -1,21 +1,27 @@
 """The outages and guest downtimes of an incident in the one form against which actions are judged."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain, pairwise
+from itertools import chain
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Finding, ImpactRow
+from pveforensics.common.span_index import SpanIndex
+from pveforensics.model import Finding, OutageRow
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Outage, SeenIn
 from pveforensics.setup.service_table import AUTOSTART
 from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
 
-_ASPECTS_OF_EFFECTS = {"down": Aspect.RUNNING, "hung": Aspect.UNPAUSED, "unreachable": Aspect.REACHABLE}
-_BETWEEN_TIMEOUTS_US = 30 * SECOND
-"""A hang can outlast its last timeout by this much, so whatever ended it may come after that line."""
+ROUNDING_US = 2 * SECOND
+"""Tasks are dated only to the second."""
+_ASPECTS_OF_EFFECTS = {
+    "down": Aspect.RUNNING,
+    "hung": Aspect.UNPAUSED,
+    "paused": Aspect.UNPAUSED,
+    "unreachable": Aspect.REACHABLE,
+}
 _ASPECTS_OF_JOBS = (Aspect.BACKUP, Aspect.BACKUPS, Aspect.JOB, Aspect.MIGRATION, Aspect.REPLICATION, Aspect.TASK)
 
 
@@ -36,8 +42,6 @@ class Disruption(Struct, frozen=True, eq=False):
     """Whether it is a state that can have lasted until `end` without any further error."""
     is_side_effect: bool = False
     """Whether it is a job or pve-guests that failed because something else was out."""
-    is_double_run: bool = False
-    """Whether a guest ran on two nodes, so that it ends with a stop."""
 
     @property
     def is_downtime(self) -> bool:
@@ -66,31 +70,71 @@ class Disruption(Struct, frozen=True, eq=False):
 
 
 def find_disruptions(
-    failures: Sequence[Finding], first_sign: Instant, outages: Sequence[Outage], impact: Sequence[ImpactRow]
+    failures: Sequence[Finding], first_sign: Instant, outages: Sequence[Outage], rows: Sequence[OutageRow]
 ) -> list[Disruption]:
-    """Return what was out in an incident. The downtime of a guest stands for its lock and its failed tasks."""
+    """Return what was out in an incident. The rows of a guest stand for its lock and its failed tasks."""
     reporters = {seen.capability: failure for failure in failures for seen in failure.observations}
-    reported = (found for outage in outages for found in _of_outage(outage, reporters.get(outage.capability)))
+    repairable = _without_lost_data(outages, failures)
+    reported = (found for outage in repairable for found in _of_outage(outage, reporters.get(outage.capability)))
     by_resource = group_by_key((found.resource, found) for found in reported)
+    of_guests = (row for row in rows if row.kind == "guest" and row.effect in _ASPECTS_OF_EFFECTS and not row.planned)
     downtimes: list[Disruption] = []
-    for downtime in _downtimes(impact, first_sign):
-        downtimes += _periods_of(downtime, by_resource.pop(downtime.resource, ()))
+    for own in group_by_key((row.subject, _of_row(row, first_sign)) for row in of_guests).values():
+        first, *later = _join_successive(own)
+        start_us = min(part.start_us for part in (first, *by_resource.pop(first.resource, ())))
+        downtimes += (
+            replace(first, start_us=start_us, last_failure_us=start_us if first.is_lasting else first.last_failure_us),
+            *later,
+        )
     every = [*_join_alike(chain.from_iterable(by_resource.values())), *downtimes]
     if all(disruption.is_of_job for disruption in every):
         return every or list(_of_unknown_function(failures[0], first_sign))
-    return [replace(disruption, is_side_effect=_follows_others(disruption, failures[0])) for disruption in every]
+    of_nodes = (one for one in every if one.resource.kind is ResourceKind.NODE and one.is_watched)
+    losses = SpanIndex(of_nodes, lambda loss: (loss.start_us - ROUNDING_US, max(loss.start_us, loss.end_us)))
+    return [
+        replace(one, is_side_effect=_follows_others(one, failures[0]) or _follows_node(one, losses)) for one in every
+    ]
 
 
-def _periods_of(downtime: Disruption, parts: Sequence[Disruption]) -> Iterator[Disruption]:
-    """Yield the row of a guest from its first sign on. If it was cut off several times, each time had its own repair."""
-    start_us = min(part.start_us for part in (downtime, *parts))
-    rest = replace(downtime, start_us=start_us, last_failure_us=start_us)
-    losses = (part for part in parts if part.aspect is Aspect.REACHABLE) if downtime.is_cut_off else ()
-    for earlier, later in pairwise(losses):
-        if earlier.end_us < later.start_us:
-            yield replace(rest, end=earlier.end, is_watched=earlier.is_watched)
-            rest = replace(rest, start_us=later.start_us, last_failure_us=later.start_us, down_from_us=later.start_us)
-    yield rest
+def _without_lost_data(outages: Sequence[Outage], failures: Sequence[Finding]) -> list[Outage]:
+    """Leave out the writes that a start on a replica lost. No later action fails because they stay lost."""
+    losses = (failure for failure in failures if failure.impact.effect == "data_lost" and failure.jobs)
+    of_failovers = (loss for loss in losses if loss.class_ == "ha_replication_mismatch")
+    lost = {seen.capability for loss in of_failovers for seen in loss.observations}
+    return [
+        outage for outage in outages if outage.capability not in lost or outage.capability.aspect is not Aspect.OTHER
+    ]
+
+
+def _of_row(row: OutageRow, first_sign: Instant) -> Disruption:
+    guest, start_us = Resource(ResourceKind.GUEST, row.subject), (row.start or first_sign).us
+    has_fallen_silent = row.effect != "down" and row.end_bound == "earliest"
+    if has_fallen_silent:
+        return Disruption(guest, _ASPECTS_OF_EFFECTS[row.effect], start_us, row.end_us, None, down_from_us=start_us)
+    is_watched = row.end is not None and row.end_bound != "latest"
+    aspect = _ASPECTS_OF_EFFECTS[row.effect]
+    return Disruption(guest, aspect, start_us, start_us, row.end, is_watched, down_from_us=start_us, is_lasting=True)
+
+
+def _join_successive(periods: Sequence[Disruption]) -> Iterator[Disruption]:
+    """Yield one disruption for a guest that went from one state directly into another. A stop is no recovery."""
+    current, *later = periods
+    for following in later:
+        if current.end and following.start_us - current.end.us <= SECOND:
+            since_us = current.start_us
+            current = replace(following, start_us=since_us, last_failure_us=since_us, down_from_us=since_us)
+        else:
+            yield current
+            current = following
+    yield current
+
+
+def _follows_node(disruption: Disruption, losses: SpanIndex[Disruption]) -> bool:
+    """Return whether a service only logged errors while a node was out."""
+    if disruption.resource.kind is not ResourceKind.SERVICE or disruption.is_lasting:
+        return False
+    at_start = losses.touching(disruption.start_us, disruption.start_us)
+    return any(disruption.last_failure_us <= loss.end_us for loss in at_start)
 
 
 def _follows_others(disruption: Disruption, first_fault: Finding) -> bool:
@@ -98,18 +142,6 @@ def _follows_others(disruption: Disruption, first_fault: Finding) -> bool:
     if disruption.aspect is Aspect.JOB and first_fault.class_ == "replication_divergence":
         return False  # A diverged replica never recovers together with something else.
     return disruption.is_of_job or (disruption.resource.name == AUTOSTART and disruption.end is not None)
-
-
-def _downtimes(impact: Sequence[ImpactRow], first_sign: Instant) -> Iterator[Disruption]:
-    for row in impact:
-        if aspect := _ASPECTS_OF_EFFECTS.get(row.effect):
-            guest = Resource(ResourceKind.GUEST, row.guest)
-            start_us = (row.unplanned_from or row.start or first_sign).us
-            end = None if row.ongoing else row.end
-            if end and row.effect == "hung" and row.end_bound == "earliest":
-                end = replace(end, error_us=max(end.error_us, _BETWEEN_TIMEOUTS_US))
-            is_watched = end is not None and row.end_bound != "latest"
-            yield Disruption(guest, aspect, start_us, start_us, end, is_watched, down_from_us=start_us, is_lasting=True)
 
 
 def _of_outage(outage: Outage, reporter: Finding | None) -> Iterator[Disruption]:

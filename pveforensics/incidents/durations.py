@@ -33,11 +33,18 @@ def bounded_duration(seconds: float, bound: str) -> str:
 
 def bound_of_span(start: Instant, end: Instant) -> str:
     """Return how the time between two edges is to be read: `exact`, `at_least`, `at_most` or `about`."""
-    may_be_longer = start.meaning.is_latest or end.meaning.is_earliest
-    may_be_shorter = start.meaning.is_earliest or end.meaning.is_latest
+    return bound_of_edges(bound_of(start.meaning), bound_of(end.meaning))
+
+
+def bound_of_edges(start_bound: str, end_bound: str) -> str:
+    """Return the same for edges with these bounds."""
+    may_be_longer = start_bound == "latest" or end_bound == "earliest"
+    may_be_shorter = start_bound == "earliest" or end_bound == "latest"
     if may_be_longer:
         return "about" if may_be_shorter else "at_least"
-    return "at_most" if may_be_shorter else "exact"
+    if may_be_shorter:
+        return "at_most"
+    return "about" if "about" in (start_bound, end_bound) else "exact"
 
 
 def duration_between(start: Instant, end: Instant) -> str:

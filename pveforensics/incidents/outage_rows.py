@@ -1,17 +1,19 @@
 """The table of what was unavailable: one row for each outage, including planned ones. It decides no time itself."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from itertools import groupby
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.close_bounds import is_noticed_at_once, mark_close_bounds
 from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span
 from pveforensics.incidents.failures import interrupts_web_interface
-from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     Case,
@@ -19,7 +21,6 @@ from pveforensics.model import (
     DowntimeRow,
     Finding,
     FindingKind,
-    IncidentCategory,
     NodePeriod,
     NodeState,
     OutageRow,
@@ -56,28 +57,41 @@ _RESTART_S = 5  # Corosync restarts within this time, which nothing notices.
 _PLANNED_SUBJECTS = {NodeState.SHUT_DOWN: "node", NodeState.CLUSTER_STOPPED: "quorum"}
 
 
-def add_outages(case: Case, incidents: Sequence[AssessedIncident], index: CaseIndex) -> Case:
-    """Return a case that has its downtimes with the rows of all outages."""
-    owners = _find_owners(case, incidents)
-    work = [incident for incident in incidents if incident.is_routine_work]
-    claimed = {(row.guest, row.start): incident.id for incident in work for row in incident.planned_downtimes}
-    downtimes = tuple(
-        replace(row, incident=claimed.get((row.guest, row.start), row.incident)) for row in case.downtimes
-    )
-    planned = {incident.id for incident in incidents if incident.category is IncidentCategory.PLANNED}
-    rows = (
-        replace(row, planned=True) if row.incident in planned else row for row in list_outages(index, downtimes, owners)
-    )
-    return replace(case, downtimes=downtimes, outages=tuple(rows))
+class OutageTable:
+    """The rows of all incidents, and of the planned work between them."""
+
+    def __init__(self, downtimes: tuple[DowntimeRow, ...], rows: tuple[OutageRow, ...]) -> None:
+        self.downtimes = downtimes
+        self.rows = rows
+        self._by_incident = group_by_key((row.incident, row) for row in rows)
+
+    def rows_of(self, incident: str) -> Sequence[OutageRow]:
+        """Return the rows of the incident with this ID in order of time."""
+        return self._by_incident.get(incident, ())
+
+    def may_have_downtime(self, first_us: int, last_us: int) -> bool:
+        """Return whether any guest was or may have been out in a period, for whatever reason."""
+        return bool(self._downtimes_by_time.touching(first_us, last_us))
+
+    @cached_property
+    def _downtimes_by_time(self) -> SpanIndex[DowntimeRow]:
+        return SpanIndex(self.downtimes, lambda row: (row.start_us, max(row.start_us, row.end_us)))
 
 
-def _find_owners(case: Case, incidents: Sequence[AssessedIncident]) -> dict[str, str]:
+def tabulate_outages(
+    index: CaseIndex, views: Sequence[IncidentView], downtimes: tuple[DowntimeRow, ...]
+) -> OutageTable:
+    """Return the table in which these incidents have their rows."""
+    return OutageTable(downtimes, list_outages(index, downtimes, _find_owners(index.case, views)))
+
+
+def _find_owners(case: Case, views: Sequence[IncidentView]) -> dict[str, str]:
     """Return the ID of the incident to which the rows of each finding belong."""
     owners = {key: incident.id for incident in case.incidents for key in incident.findings}
-    for incident in incidents:
+    for view in views:
         # Planned work that leads a report is an incident of its own.
-        owners |= {finding.id: incident.id for finding in incident.view.findings if finding.id not in owners}
-    earlier = (stop for each in incidents for stop in each.view.findings if each.view.is_earlier_shutdown(stop))
+        owners |= {finding.id: view.incident.id for finding in view.findings if finding.id not in owners}
+    earlier = (stop for view in views for stop in view.findings if view.is_earlier_shutdown(stop))
     for shutdown in earlier:
         owners.pop(shutdown.id, None)  # Only the boot after it has a part in its incident.
     return owners

@@ -21,7 +21,7 @@ from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutagePeriod
 from pveforensics.incidents.periods import FailurePeriod
-from pveforensics.incidents.response import IncidentResponse, has_changed_something
+from pveforensics.incidents.response import IncidentResponse
 from pveforensics.model import (
     Finding,
     FindingRole,
@@ -88,6 +88,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The failures that delayed the restart of its guests, also those of another incident."""
     outages: Sequence[Outage] = ()
     """What failed in it, each with its last success before and its first one after, in order of time."""
+    is_without_downtime: bool = False
+    """Whether complete logs show that no guest of any incident was out in its time."""
     response: IncidentResponse | None = None
     trigger: Trigger | None = None
     correction: Action | None = None
@@ -170,8 +172,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         """Whether it took more than another attempt to end it."""
         if self.correction or self.trigger or self.response is None:
             return bool(self.correction or self.trigger)
-        unlogged = self.response.unlogged
-        return bool(unlogged and unlogged.change) or any(map(has_changed_something, self.response.actions))
+        return any(judged.is_final_change for judged in self.response.actions)
 
     @property
     def is_outage(self) -> bool:

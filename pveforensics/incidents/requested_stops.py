@@ -1,4 +1,4 @@
-"""Finds the requested stops that were no planned work: the guest could not start again, or the stop was a repair."""
+"""Finds the requested stops that were no planned work: the guest could not start again, or it was failing."""
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
@@ -13,9 +13,8 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure
 from pveforensics.incidents.impact.downtime import RESTART_US
 from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
-from pveforensics.incidents.trial_stops import TrialStops
 from pveforensics.model import Course, Finding, GuestOutage
-from pveforensics.model.outages import PREPARATION_US
+from pveforensics.model.outages import PREPARATION_US, Aspect
 from pveforensics.outages.fold import RELAPSE_WINDOW_US
 from pveforensics.sources.task_types import REPLACING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
@@ -37,7 +36,6 @@ class RequestedStops:
         self._quorum_losses = quorum_losses
         failures = list(filter(is_failure, index.case.findings))
         self._failed_units = index_failures(index, filter(_prevents_start_at_boot, failures))
-        self._trials = TrialStops(index, failures)
 
     def reconsider(
         self, stop: GuestOutage, shutdown: Finding | None, naming: SpanIndex[Finding]
@@ -45,11 +43,13 @@ class RequestedStops:
         """Return a downtime and the failure that made it unplanned, if any. `naming` has the failures of its guest."""
         unplanned = replace(stop, planned=False)
         if shutdown is None:
+            repaired = _failure_at_stop(self._index, stop, naming)
+            if repaired and (stop.planned or stop.stays_down == "start_failed"):
+                return replace(unplanned, is_repair=True), repaired
             searches = (_failed_restart, _failed_move, _failed_backup, _failed_replacement)
             if failure := next(filter(None, (search(stop, naming) for search in searches)), None):
                 return unplanned, failure
             blocker = _late_failed_start(stop, naming) or self._quorum_lost_at_stop(stop)
-            repaired = _hang_before(self._index, stop, naming) or self._trials.failure_behind(stop)
         else:
             blocker = self._blocker_after_boot(stop, shutdown, naming)
             repaired = self._failure_before_reboot(shutdown)
@@ -165,19 +165,29 @@ def _was_delayed_by(unit: Finding, stop: GuestOutage) -> bool:
     return is_in_time and stop.node_after in ("", stop.node_before)
 
 
-def _hang_before(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
-    """Return the hang, the lost disk or the held lock that a restart of the guest was meant to end."""
-    if stop.down_from is None or stop.down_to is None:
+def _failure_at_stop(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the hang, the lost disk, the old data or the lock from which a guest suffered when it was stopped."""
+    if stop.down_from is None:
         return None
     if stop.interval.fields.get("request") not in ("stop", "reboot"):
         return None
     for failure in naming.touching(stop.down_from.us - MINUTE, stop.down_from.us):
-        has_lost_disk = bool(index.disk_losses(stop.guest, [failure]))
-        is_stuck = has_lost_disk or failure.class_ == "stuck_lock" or failure.impact.effect in ("hung", "unreachable")
+        if index.disk_losses(stop.guest, [failure]):
+            return failure
+        is_failing = failure.impact.effect in ("hung", "unreachable")
+        # A guest with a lock or with old data still works, so a stop that lasts may be meant to.
+        is_stuck = is_failing or (_hampers_guest(failure) and stop.down_to is not None)
         # A guest also misses some queries while it shuts down.
         if is_stuck and failure.start and stop.down_from.us - failure.start.us >= MINUTE:
             return failure
     return None
+
+
+def _hampers_guest(failure: Finding) -> bool:
+    """Return whether a guest was locked, did not react to a shutdown, or ran on old data until it was moved back."""
+    is_inoperable = any(seen.capability.aspect is Aspect.OPERABLE for seen in failure.observations)
+    had_old_data = failure.impact.effect == "data_lost" and failure.end is not None
+    return failure.class_ == "stuck_lock" or is_inoperable or had_old_data
 
 
 def _late_failed_start(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

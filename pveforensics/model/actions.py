@@ -37,6 +37,7 @@ class Verb(StrEnum):
     REBOOT = "reboot"
     RELOAD = "reload"
     REMOVE = "remove"
+    RENAME = "rename"
     RESET = "reset"
     RESIZE = "resize"
     RESTART = "restart"

@@ -9,7 +9,7 @@ from msgspec import Struct, field
 from pveforensics.model.basics import NO_FIELDS, content_id
 from pveforensics.model.evidence import Evidence, Interval
 from pveforensics.model.history import NodeState
-from pveforensics.timebase import Instant
+from pveforensics.timebase import FOREVER_US, Instant
 
 
 class Link(Struct, frozen=True, gc=False):
@@ -74,12 +74,12 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
     unplanned_from: Instant | None = None
     """When a planned downtime became an outage, because the guest could not start."""
     is_repair: bool = False
-    """True if the guest or its node was restarted in order to end the failure in `caused_by`."""
+    """True if the guest or its node was stopped on request during the failure in `caused_by`."""
 
     @property
-    def is_forgotten(self) -> bool:
-        """Whether the reboot of a repair has left the guest off, because it is not set to start at boot."""
-        return self.is_repair and self.stays_down == "no_onboot"
+    def is_left_off(self) -> bool:
+        """Whether the guest was stopped during an outage, and nothing has tried to start it since."""
+        return self.is_repair and self.stays_down in ("no_onboot", "stopped_on_request")
 
     @property
     def may_have_been_off(self) -> bool:
@@ -244,7 +244,7 @@ class ImpactRow(Struct, frozen=True):
     presumed: bool = False
     """True if its node was lost, and nothing shows that the node or the guest stopped."""
     lost_network_first: bool = False
-    """True if the row includes a time in which the guest was still running, but without a network."""
+    """True if the row includes a time in which the guest was still running, but hung or had no network."""
     stays_down: str = ""
     """Why nothing starts the guest again."""
     outage_count: int = 1
@@ -267,6 +267,16 @@ class ImpactRow(Struct, frozen=True):
     tags: tuple[str, ...] = ()
     unplanned_from: Instant | None = None
     """When a planned stop became an outage. The row begins then if it leaves that stop out, and otherwise earlier."""
+
+    @property
+    def start_us(self) -> int:
+        """The time of its start, or 0 if that is unknown."""
+        return self.start.us if self.start else 0
+
+    @property
+    def end_us(self) -> int:
+        """The time of its end, or FOREVER_US if it has none."""
+        return self.end.us if self.end else FOREVER_US
 
     @property
     def planned_s(self) -> float:
@@ -317,6 +327,22 @@ class OutageRow(Struct, frozen=True):
     start_close: bool = False
     end_close: bool = False
     """Whether a time that is only a bound is within a poll or a watchdog period of the true one."""
+
+    @property
+    def start_us(self) -> int:
+        """The time of its start, or 0 if that is unknown."""
+        return self.start.us if self.start else 0
+
+    @property
+    def end_us(self) -> int:
+        """The time of its end, or FOREVER_US if it has none."""
+        return self.end.us if self.end else FOREVER_US
+
+    @property
+    def kind(self) -> str:
+        """The kind of its subject, which is `guest` for both VMs and containers."""
+        kind = self.subject.partition(":")[0]
+        return "guest" if kind in ("vm", "ct") else kind
 
 
 class RequirementRow(Struct, frozen=True):

@@ -9,14 +9,15 @@ from pveforensics.timebase import Instant
 
 
 class ActionResult(StrEnum):
-    """What followed an action. It states an order of events, and no cause."""
+    """What a line shows about the outcome of an action."""
 
     UNKNOWN = "unknown"
     ENDED = "ended"
-    """It was the last one before what had failed worked again."""
+    """It was itself the return of its subject, such as a start that held."""
     PREPARED = "prepared"
-    """It came between the last attempt without effect and the action that ended the outage."""
+    """It changed the very thing that the error names, and the next use succeeded."""
     NO_EFFECT = "no_effect"
+    """Its own task failed, or it was a restart after which the error was logged again."""
 
     @property
     def is_credited(self) -> bool:

@@ -28,7 +28,7 @@ class ImpactOutcome(enum.Enum):
     WITH_NODE = ("Restarted with the node", "with node")
     RESTARTED = ("Restarted", "restarted")
     INTERRUPTED = ("Interrupted", "interrupted")
-    UNKNOWN = ("No downtime logged", "others")
+    UNKNOWN = ("Effect not determined", "others")
 
     def __init__(self, title: str, short: str) -> None:
         self.title = title

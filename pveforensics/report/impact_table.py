@@ -16,7 +16,7 @@ ONGOING = "Ongoing"
 _OBSERVATIONS = {
     "not_started": "Could not be started",
     "stopped": "Stopped at the end of the logs",
-    "spared": "No downtime logged",
+    "spared": "An operation failed",
     "on_storage": "Has a disk on the affected storage",
 }
 _BOUND_WORDS = {"about": "About", "detected": "About", "earliest": "Not before", "latest": "No later than"}

@@ -44,13 +44,19 @@ def response_section(incident: schema.IncidentSummary | None, most: int = FIRST_
         return None
     # The story already tells what HA did, so its steps are listed only among those of people.
     steps = incident.response if has_manual_steps else []
-    shown = sorted(steps, key=_importance)[:most]
+    shown = select_steps(steps, most)
     # The section begins with what ended the outage, and ends with how it was noticed.
     closing = incident.detection
     if omitted := len(steps) - len(shown):
         closing = f"{closing} The full report lists {count_words(omitted, 'more action')}.".lstrip()
-    title = "How it was repaired" if is_repaired else "Actions so far"
-    return ResponseSection(title, incident.resolution, [step for step in steps if step in shown], closing)
+    title = "What was done" if is_repaired else "Actions so far"
+    return ResponseSection(title, incident.resolution, shown, closing)
+
+
+def select_steps(steps: Sequence[schema.ResponseStep], most: int) -> list[schema.ResponseStep]:
+    """Return the most important steps in order of time."""
+    shown = sorted(steps, key=_importance)[:most]
+    return [step for step in steps if step in shown]
 
 
 def _is_repaired(incident: schema.IncidentSummary) -> bool:
@@ -63,8 +69,9 @@ def is_credited(step: schema.ResponseStep) -> bool:
     return step.result in (ActionResult.ENDED, ActionResult.PREPARED)
 
 
-def _importance(step: schema.ResponseStep) -> tuple[bool, bool, bool]:
-    return not is_credited(step), step.automatic, step.result not in (ActionResult.ENDED, ActionResult.NO_EFFECT)
+def _importance(step: schema.ResponseStep) -> tuple[bool, ...]:
+    """Return the key by which steps give way. One without a result can have been the repair, unlike a futile one."""
+    return step.routine, not is_credited(step), step.automatic, step.result == ActionResult.NO_EFFECT
 
 
 def step_text(step: schema.ResponseStep | schema.StoryRow) -> str:

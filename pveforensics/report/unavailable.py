@@ -354,7 +354,7 @@ def _describe_effect(outage: schema.OutageRow, intent: str) -> str:
     effect = _CONDITIONS.get(outage.condition) or _EFFECTS.get(kind_of(outage)) or outage.effect.capitalize()
     remarks = []
     if outage.during_repair:
-        effect += " during the repair"
+        effect += " during the outage"
     elif outage.planned:
         remarks.append(intent if outage.effect in ("down", "paused") else "expected")
     if outage.basis == "inferred":

@@ -7,8 +7,6 @@ from pveforensics.clocks import DatedEvents
 from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.assess import Assessment
-from pveforensics.incidents.impact.downtime_rows import add_downtimes
-from pveforensics.incidents.outage_rows import add_outages
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Case
@@ -26,6 +24,7 @@ from pveforensics.summary.stories.teller import Storyteller
 def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack) -> Case:
     """Return the case with its repairs and all of its sentences."""
     case, assessment = decided
+    case = replace(case, downtimes=assessment.table.downtimes, outages=assessment.table.rows)
     planner = RepairPlanner(pack.procedures, observed.view)
     teller = Storyteller(pack.stories, observed.view)
     if case.options.guest is not None:
@@ -33,9 +32,8 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
 
         case = _add_lead_ups(restrict_to_guest(case, assessment, case.options.guest, planner, teller))
     else:
-        case = add_downtimes(write_summary(case, assessment, choose_opening, planner, teller))
+        case = write_summary(case, assessment, choose_opening, planner, teller)
         case = _add_next_failure(_add_lead_ups(case), observed)
-    case = add_outages(case, assessment.incidents, assessment.counted)
     return _add_leads(case, assessment, ErrorMessages(given.alarms, case.benign, pack), observed.view)
 
 

@@ -107,7 +107,7 @@ def write_summary(
     teller: Storyteller | None = None,
 ) -> Case:
     """Return a case whose causes are settled with its summary, led by the opening that `choose` returns."""
-    index, incidents = assessment
+    index, incidents, _ = assessment
     times = TimePhrases(index.clock, index.start, index.end)
     if planner is not None:
         case = planner.add_repairs(case, index, incidents)
@@ -232,7 +232,9 @@ def _merge_timelines(index: CaseIndex, opening: Opening, incidents: Sequence[Ass
     """Return the rows of all incidents in order of time, with those of the headline that belong to no incident."""
     rows = list(opening.timeline)
     for incident in incidents:
-        rows += write_timeline(index, incident.view, incident.cause.finding, incident.milestones, incident.changes)
+        rows += write_timeline(
+            index, incident.view, incident.cause.finding, incident.milestones, incident.changes, incident.aggravations
+        )
     in_incidents = {finding.id for incident in incidents for finding in incident.view.findings}
     if loose := [finding for finding in opening.findings if finding.id not in in_incidents]:
         view = view_alone(loose)
@@ -263,7 +265,7 @@ def _summarize(
         severity=worst.criticality if worst else Criticality.INFO,
         severity_reason=name_guests(worst.severity_reason) if worst else "",
         impact_level=rating.level,
-        impact_reason=rating.reason,
+        impact_reason=by_id[lead.id].impact_reason if lead else rating.reason,
         status=status,
         findings=tuple(each.id for each in findings),
         at=_time_of_report(index, opening),

@@ -17,6 +17,7 @@ _CLAUSES = {
     ComebackKind.UPLINK: "the network connection of {names} came back",
     ComebackKind.QDEVICE: "{names} reached the QDevice again",
     ComebackKind.WRITES: "storage{s} {names} became usable again",
+    ComebackKind.SPACE: "storage{s} {names} had free space again",
     ComebackKind.SERVER: "storage{s} {names} came back online",
 }
 

@@ -105,7 +105,7 @@ def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: T
         return None
     first = Phrase(without_parentheses(describe(repaired, logs)), strong=True)
     second = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
-    both = HeadlinePart((first, *times.when(since), Phrase(f". During the repair, {second}.", strong=True)))
+    both = HeadlinePart((first, *times.when(since), Phrase(f". During the outage, {second}.", strong=True)))
     remarks = [*urgent_remarks(logs, incident), *remarks_on_guests(logs, incident), *downtime_in_brief(incident)]
     options = [both + remark for remark in remarks]
     if view.depth is Depth.DATA or not any(map(is_grave, incident.impact)):

@@ -4,14 +4,13 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import joint_data_age, joint_duration
-from pveforensics.incidents.failures import interrupts_web_interface, is_failure, nodes_of
-from pveforensics.incidents.impact.impact_rows import are_operations
+from pveforensics.incidents.failures import interrupts_web_interface, nodes_of
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import FailureHarm, ImpactLevel, ImpactRow
-from pveforensics.model.actions import Verb
+from pveforensics.model import ImpactLevel, ImpactRow
 from pveforensics.model.wording import count_words, list_guests, list_nodes
 
 _MOST_NAMES = 3
+NO_DOWNTIME = "No guest was down in that time."
 
 REASONS_TO_STAY_DOWN = {
     "no_onboot": ("it is not set to start at boot", "they are not set to start at boot"),
@@ -28,7 +27,6 @@ _UNPROVEN = {
         "{} is stopped, but nothing shows whether it was running before.",
         "{} are stopped, but nothing shows whether they were running before.",
     ),
-    "spared": ("No downtime is logged for {} in this incident.", "No downtime is logged for {} in this incident."),
     "on_storage": (
         "{} has a disk on the affected storage. Only the guest's own log would show the effect.",
         "{} have disks on the affected storage. Only the guests' own logs would show the effect.",
@@ -197,7 +195,7 @@ def _subject(rows: Sequence[ImpactRow]) -> str:
 
 def describe_unproven_effects(rows: Sequence[ImpactRow]) -> Iterator[str]:
     """Yield sentences on the guests whose rows have no effect. Doubt is left for failures that can stop a guest."""
-    unproven = (row for row in rows if not row.has_known_effect)
+    unproven = (row for row in rows if not row.has_known_effect and row.observed != "spared")
     by_outcome = group_by_key((_unproven_outcome(row), row.guest) for row in unproven)
     for outcome, (singular, plural) in _UNPROVEN.items():
         if named := by_outcome.get(outcome):
@@ -218,26 +216,17 @@ def describe_web_outage(incident: AssessedIncident) -> Iterator[str]:
         yield f"The web interface on {nodes[0]} was unavailable for {incident.period.text}."
 
 
-def describe_unlisted_reboots(incident: AssessedIncident) -> Iterator[str]:
-    """Yield that the impact leaves out a reboot among the steps. It joins an incident only if more than a job failed."""
-    if incident.response is None or incident.view.shutdowns_during_repair or incident.is_outage:
-        return
-    actions = (judged.action for judged in incident.response.actions)
-    if nodes := {action.node for action in actions if action.verb is Verb.REBOOT and not action.guest}:
-        yield f"This does not count the downtime from the reboot of {list_nodes(nodes)}, which may have had another purpose."
-
-
 def describe_without_guests(incident: AssessedIncident) -> str:
-    """Return the impact of an incident in which no guest is named or was down."""
-    failures = list(filter(is_failure, incident.view.findings))
-    are_services = {failure.class_ for failure in failures} == {"service_failure"}
-    if are_services and incident.view.head.traits.harm is FailureHarm.NONE:
-        return "This failure does not affect running guests."
-    # Without a row of a guest, a failure is rated as minor only if its effect is known.
-    if incident.rating.level is ImpactLevel.MINOR or (failures and are_operations(failures)):
-        return "No guest downtime is logged for this incident."
-    if empty_nodes := incident.nodes_without_guests:
-        return f"{list_nodes(empty_nodes)} hosted no guests, and no downtime is logged for the guests of other nodes."
-    if unused := " or ".join(incident.storages_without_guests):
-        return f"No guest has a disk on storage {unused}. Indirect use, such as a bind mount, was not checked."
-    return "The effect of this incident on guests is unknown."
+    """Return the impact of an incident in which no guest is known to have been out."""
+    if incident.rating.level not in (ImpactLevel.NONE, ImpactLevel.MINOR):
+        if empty_nodes := incident.nodes_without_guests:
+            return f"{list_nodes(empty_nodes)} hosted no guests."
+        if unused := " or ".join(incident.storages_without_guests):
+            return f"No guest has a disk on storage {unused}. Indirect use, such as a bind mount, was not checked."
+    return justify_rating(incident)
+
+
+def justify_rating(incident: AssessedIncident) -> str:
+    """Return the reason for the impact level, and that no guest was down if that has been checked."""
+    reason = incident.rating.reason
+    return f"{reason} {NO_DOWNTIME}" if incident.is_without_downtime else reason

@@ -17,10 +17,10 @@ from pveforensics.summary.impact import (
     describe_impact,
     describe_other_stops,
     describe_planned_downtime,
-    describe_unlisted_reboots,
     describe_unproven_effects,
     describe_web_outage,
     describe_without_guests,
+    justify_rating,
 )
 from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.response import add_response
@@ -60,7 +60,7 @@ def summarize_incident(
         roles=incident.roles,
         impact=_summarize_impact(incident),
         impact_level=incident.rating.level,
-        impact_reason=incident.rating.reason,
+        impact_reason=justify_rating(incident),
         chart_label=_chart_label(incident),
         narrative=narrative,
         headline=plain_text(finish_headline(logs, incident, write_own_headline(logs, incident, times).sentence)),
@@ -100,15 +100,12 @@ def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:
 
 def _summarize_impact(incident: AssessedIncident) -> str:
     """Return the impact in a few sentences. Silence does not prove that there was none, so that takes a rating."""
-    rows, rating = incident.impact, incident.rating
+    rows = incident.impact
     if is_orderly_shutdown(incident.view.head) and incident.planned_downtimes:
         return describe_planned_downtime(incident.planned_downtimes)
-    if not rows and rating.level is ImpactLevel.NONE:
-        return " ".join((*describe_web_outage(incident), rating.reason))
     if not rows and incident.planned_downtimes and incident.rating.level is ImpactLevel.MINOR:
-        return f"{describe_planned_downtime(incident.planned_downtimes)} No other guest downtime is logged."
+        return describe_planned_downtime(incident.planned_downtimes)
     sentences = describe_impact(rows)
     sentences += describe_other_stops(incident.planned_downtimes) if sentences else ()
     sentences += (*describe_unproven_effects(rows), *describe_backup_coverage(rows))
-    sentences = sentences or [*describe_web_outage(incident), describe_without_guests(incident)]
-    return " ".join((*sentences, *describe_unlisted_reboots(incident)))
+    return " ".join(sentences or [*describe_web_outage(incident), describe_without_guests(incident)])

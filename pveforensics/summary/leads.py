@@ -40,7 +40,7 @@ _WAITS = {
 
 def add_leads(case: Case, assessment: Assessment, messages: ErrorMessages, view: TimelineIndex) -> Case:
     """Return a summarized case with the leads of each incident that has a narrative, and with the related key facts."""
-    index, incidents = assessment
+    index, incidents, _ = assessment
     summary = case.summary
     finder = LeadFinder(index, messages)
     narrated = {entry.incident for entry in summary.incidents if entry.narrative}
@@ -67,7 +67,7 @@ def add_leads(case: Case, assessment: Assessment, messages: ErrorMessages, view:
 
 def _describe_later_work(case: Case, assessment: Assessment) -> Iterator[KeyFact]:
     """Yield the work on the network after the leading incident, unless a time or a guest was asked for."""
-    index, incidents = assessment
+    index, incidents, _ = assessment
     lead = next((incident for incident in incidents if incident.id == case.summary.incident), None)
     if lead is not None and not case.options.at and case.guest_story is None:
         yield from as_key_fact("later_work", word_leads(find_later_network_work(index, lead)))

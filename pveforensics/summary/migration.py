@@ -19,11 +19,11 @@ from pveforensics.history.nodes.node_periods import join_periods
 from pveforensics.incidents.assess import assess_incident
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.impact.downtime_rows import add_downtimes
+from pveforensics.incidents.impact.downtime_rows import list_downtimes
 from pveforensics.incidents.impact.guest_outages import restore_outages
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import view_alone, view_incidents
-from pveforensics.incidents.outage_rows import list_outages
+from pveforensics.incidents.outage_rows import OutageTable, list_outages, tabulate_outages
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import mark_stored_starts
@@ -130,9 +130,11 @@ def complete_downtimes(document: schema.Document) -> schema.Document:
         return document
     case = restore_summary(restore_case(document), document)
     intervals = tuple(map(_mark_downtime, case.history.intervals))
-    case = add_downtimes(restore_outages(replace(case, history=replace(case.history, intervals=intervals))))
+    case = restore_outages(replace(case, history=replace(case.history, intervals=intervals)))
     focus = document.guest_story
-    rows = tuple(row for row in case.downtimes if focus is None or row.guest == focus.guest)
+    rows = tuple(
+        row for row in list_downtimes(CaseIndex(case), case.impact) if focus is None or row.guest == focus.guest
+    )
     return replace_downtimes(document, replace(case, downtimes=rows))
 
 
@@ -369,6 +371,9 @@ def assess_stored_incidents(index: CaseIndex) -> list[AssessedIncident]:
     """Return the record of each listed incident, with its stored status and impact."""
     views = {view.incident.id: view for view in view_incidents(index)}
     impacts = group_by_key((row.incident, row) for row in index.case.impact)
+    table = OutageTable(index.case.downtimes, index.case.outages)
+    if not table.rows:
+        table = tabulate_outages(index, list(views.values()), list_downtimes(index, index.case.impact))
     incidents = []
     for stored in index.case.summary.incidents:
         view = views.get(stored.incident)
@@ -376,7 +381,7 @@ def assess_stored_incidents(index: CaseIndex) -> list[AssessedIncident]:
             view = view_alone([index.findings[stored.head]])
         if view is not None and view.incident.id == stored.incident:
             impact = impacts.get(stored.incident, [])
-            incident = assess_incident(index, view, stored.status, impact)
+            incident = assess_incident(index, view, table, stored.status, impact)
             category = stored.category if stored.category is IncidentCategory.PLANNED else incident.category
             incidents.append(replace(incident, category=category, long_standing=stored.long_standing))
     return rank_incidents(index, incidents)

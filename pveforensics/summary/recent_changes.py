@@ -13,8 +13,7 @@ from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.prerequisites import terms_in
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Case, Change, Finding, KeyFact, Phrase, join_names
-from pveforensics.model.action_wording import name_object
+from pveforensics.model import Case, Change, KeyFact, Phrase, join_names
 from pveforensics.model.change_wording import name_subject, word_edit
 from pveforensics.model.changes import REWRITTEN_FILES, SECTION_KEY, ChangeRole, ValueSource
 from pveforensics.model.wording import guest_label, list_nodes
@@ -147,27 +146,12 @@ def _describe_correction(incident: AssessedIncident) -> Iterator[str]:
 
 
 def name_revealed_cause(logs: LogContext, incident: AssessedIncident) -> str:
-    """Return a sentence on the change that caused the failure or that the repair points to, or an empty string."""
+    """Return a sentence on the change that caused the failure, or an empty string."""
     fix = incident.correction
     causes = [candidate.change for candidate in incident.changes if candidate.role is ChangeRole.CAUSE]
     if causes and (fix or incident.trigger or causes[0].actor):
         return name_candidate_cause(logs, incident)
-    if fix is None:
-        return ""
-    # The edit of a guest can also work around a cause that is known, such as a missing device.
-    # A file that was missing had no fault of its own.
-    headline = incident.cause.finding.headline
-    was_missing = fix.resource is not None and f"{fix.resource.name}: No such file" in headline.detail
-    if (fix.guest or was_missing or _is_about_renamed_nic(incident.cause.finding)) and headline.because:
-        return ""
-    change = fix.change
-    before = f" Its value had been {change.old}." if change and change.old else ""
-    return f"The fault was likely in {name_object(fix)}, which was changed just before the recovery.{before}"
-
-
-def _is_about_renamed_nic(fault: Finding) -> bool:
-    """Return whether a NIC got a new name, which needs an edit of a file that had been right."""
-    return fault.rule == "nic-name-changed" or any(match.first.fields.get("renamed_to") for match in fault.facts)
+    return ""
 
 
 def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
@@ -186,12 +170,12 @@ def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
 
 
 def name_cause_briefly(incident: AssessedIncident) -> str:
-    """Return the change that caused the first fault, or else what the repair changed, as a short sentence."""
+    """Return the change that caused the first fault as a short sentence."""
     for candidate in incident.changes:
         if candidate.failure.id == incident.cause.finding.id and candidate.role is ChangeRole.CAUSE:
             hedge = " (likely)" if _rests_on_order(incident) else ""
             return as_sentence(candidate.change.what + hedge)
-    return f"The fault was in {name_object(incident.correction)} (likely)." if incident.correction else ""
+    return ""
 
 
 def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterator[Sentence]:

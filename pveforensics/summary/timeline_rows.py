@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.failures import failure_time, is_risk, nodes_of
@@ -17,6 +18,7 @@ from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_sam
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import Course, Criticality, Ending, Evidence, Finding, StoryRow
+from pveforensics.model.action_wording import describe_actions
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.wording import (
     date_words,
@@ -84,12 +86,14 @@ def write_timeline(
     root: Finding,
     milestones: Iterable[Milestone],
     changes: Sequence[CandidateChange] = (),
+    aggravations: Sequence[Aggravation] = (),
 ) -> list[StoryRow]:
     """Return the rows of one incident in order of time. A row without a line behind it is left out."""
     milestones = list(milestones)
     entries = [entry for entry in _finding_entries(index, view, root) if not _was_logged_earlier(entry, milestones)]
     entries += _milestone_entries(index, milestones, entries)
     entries += _change_entries(changes)
+    entries += (_entry_of_aggravation(aggravation, root) for aggravation in aggravations)
     entries = list({(each.at, each.text): each for each in entries if each.evidence}.values())
     entries.sort(key=lambda each: (each.at.us, each.is_last))
     entries = list(_merge_repeats(index, _join_equal(entries)))
@@ -133,6 +137,13 @@ def _change_entries(changes: Sequence[CandidateChange]) -> Iterator[_Entry]:
             yield entry
         else:
             yield replace(entry, why=_RECORDED_TIME)
+
+
+def _entry_of_aggravation(aggravation: Aggravation, root: Finding) -> _Entry:
+    action = aggravation.action
+    why = "" if any(line.at == action.at for line in action.evidence) else _RECORDED_TIME
+    text = describe_actions([action])
+    return _Entry(action.at, text, root, action.evidence, _ROUTINE, guests=(aggravation.guest,), why=why)
 
 
 def _was_logged_earlier(entry: _Entry, milestones: Iterable[Milestone]) -> bool:

@@ -123,7 +123,7 @@ def test_the_first_screen_answers(open_report, name):
 
 def test_after_a_recovery_the_report_ends_with_what_is_left(open_report):
     headings = open_report(document.make_document(shared_case(archive_of("power-cut")))).locator("h2").all_inner_texts()
-    order = ("What happened", "Impact", "How it was repaired", "What to do")
+    order = ("What happened", "Impact", "What was done", "What to do")
     assert [title for heading in headings for title in order if heading.startswith(title)] == list(order)
 
 

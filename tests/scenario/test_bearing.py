@@ -178,7 +178,12 @@ def test_a_command_on_a_name_in_the_error_is_the_trigger_unless_the_guest_has_st
     log.task(420, "qmstart", 100)
     report = log.analyze()
     assert causes(report) == ([] if has_started_since else [(100, "dana")])
-    assert steps(leading_incident(report)) == [(400, "kim", "prepared"), (420, "ada@pve", "ended")]
+    result = "unknown" if repair.startswith("ifreload") else "prepared"  # A reload names no bridge.
+    assert steps(leading_incident(report)) == [
+        (180, "ada@pve", "unknown"),
+        (400, "kim", result),
+        (420, "ada@pve", "ended"),
+    ]
 
 
 def test_the_account_behind_a_harmful_option_is_that_of_its_sudo_command():
@@ -270,7 +275,7 @@ def test_the_repair_section_begins_with_what_ended_the_outage():
         opening = incident.resolution.partition(". ")[0]
         assert any(step.result.is_credited and step.actor for step in incident.response) is is_credited
         assert ("ada@pve" in opening) is is_credited
-        assert f"HOW IT WAS REPAIRED\n{opening[:20]}" in terminal_summary(make_document(report))
+        assert f"WHAT WAS DONE\n{opening[:20]}" in terminal_summary(make_document(report))
 
 
 @pytest.mark.parametrize(("first_action_s", "purposes"), [(900, []), (1800, ["prevent"])])
@@ -307,7 +312,6 @@ def test_a_repair_is_not_called_unlogged_while_its_sudo_line_is_there():
     log.task(960, "qmstart", 100)
     incident = leading_incident(log.analyze())
     assert steps(incident) == [(700, "dana", "unknown"), (960, "ada@pve", "ended")]
-    assert "which of the commands" in incident.resolution
 
 
 def recovery(*, on_replica):

@@ -71,7 +71,7 @@ def test_a_monitor_command_ends_the_pause_that_a_resume_on_the_full_storage_did_
     assert [(row.effect, row.duration_s) for row in case.downtimes] == [("hung", 555)]
     (incident,) = case.summary.incidents
     assert [(step.actor, step.result) for step in incident.response if step.actor] == [
-        ("root@pam", "no_effect"),
+        ("root@pam", "unknown"),
         ("ops@pve", "ended"),
     ]
     assert "ssd" in incident.cause.brief

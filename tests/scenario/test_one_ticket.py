@@ -116,14 +116,12 @@ def test_a_reboot_is_part_of_the_repair_only_during_the_outage():
     }
 
 
-def test_three_fences_are_one_incident_with_the_repair_that_did_not_hold():
+def test_three_fences_are_one_incident_with_the_restart_between_them():
     case = recorded("fenced-three-times")
     (incident,) = (incident for incident in assess_case(case).incidents if incident.rank == 1)
     assert [time_of_day(period.start) for period in incident.relapses] == ["23:23:34", "23:31:11", "23:37:22"]
-    assert [[repair.resource.name for repair in period.repairs] for period in incident.relapses] == [
-        [],
-        ["pve-ha-lrm"],
-        [],
+    assert [step.result for step in leading_incident(case).response if time_of_day(step.at) == "23:34:56"] == [
+        "unknown"
     ]
     assert [row.during_repair for row in leading_rows(case) if row.subject == "ct:430"] == [False, True] * 3
     assert missing_from(case.summary.headline, "three times", "00:23", "00:37") == []
@@ -134,7 +132,7 @@ def test_a_repair_that_causes_a_fence_is_told_after_the_first_failure():
     assert main_failure(case).class_ == "fencing"
     assert [row.subject for row in leading_rows(case) if not row.during_repair] == ["web:prox02"]
     failed = [step for step in leading_incident(case).response if step.result == "no_effect"]
-    assert [(time_of_day(step.at), bool(step.attempt)) for step in failed] == [("23:47:27", True), ("23:48:02", False)]
+    assert [(time_of_day(step.at), bool(step.attempt)) for step in failed] == [("23:47:27", True)]
     assert "23:39:55" in case.summary.narrative[0].text
 
 
@@ -274,19 +272,19 @@ def test_the_row_of_a_job_lasts_while_its_state_file_shows_a_failure():
 
 
 @pytest.mark.parametrize(
-    ("user", "stopped", "started", "is_of_repair"),
+    ("user", "stopped", "started", "is_listed"),
     [
         pytest.param("ops@pve", 6 * HOUR + 300, 8 * HOUR, True, id="forgotten"),
-        pytest.param("dev@pve", 6 * HOUR + 300, 8 * HOUR, False, id="other account"),
-        pytest.param("ops@pve", 6 * HOUR + 300, 6 * HOUR + 500, False, id="back before the repair"),
-        pytest.param("ops@pve", 3 * HOUR, 8 * HOUR, False, id="hours before the work"),
+        pytest.param("dev@pve", 6 * HOUR + 300, 8 * HOUR, True, id="other account"),
+        pytest.param("ops@pve", 6 * HOUR + 300, 6 * HOUR + 500, True, id="back before the repair"),
+        pytest.param("ops@pve", 3 * HOUR, 8 * HOUR, True, id="hours before the work"),
         pytest.param("ops@pve", 6 * HOUR + 1200, 8 * HOUR, False, id="after the repair"),
-        pytest.param("ops@pve", 6 * HOUR + 300, DAY, False, id="not needed that day"),
+        pytest.param("ci@pve!deploy", 6 * HOUR + 300, 8 * HOUR, False, id="script"),
     ],
 )
 @pytest.mark.parametrize("onboot", [0, 1])
-def test_a_guest_that_the_repairing_account_stopped_is_on_the_ticket(
-    analyze, user, stopped, started, is_of_repair, onboot
+def test_the_stop_of_a_healthy_guest_during_an_outage_is_listed_but_is_no_part_of_it(
+    analyze, user, stopped, started, is_listed, onboot
 ):
     error = "storage 'nas' does not support content-type 'images'"
     fault = [*task(600, "qmstart", 100), *task(HOUR, "qmshutdown", 100), *task(HOUR + 30, "qmstart", 100, error)]
@@ -295,7 +293,10 @@ def test_a_guest_that_the_repairing_account_stopped_is_on_the_ticket(
     files = {"alpha/etc/pve/nodes/alpha/qemu-server/101.conf": f"onboot: {onboot}\n"}
     case = analyze([*fault, *repair, *other], max(started, 8 * HOUR) + 600, more_files=files)
     assert main_failure(case).guests == ("vm:100",)
-    assert [row.during_repair for row in leading_rows(case) if row.subject == "vm:101"] == [True] * is_of_repair
+    assert "vm:101" not in {row.subject for row in leading_rows(case)}
+    assert [step.result for step in leading_incident(case).response if "VM 101" in step.text] == [
+        "unknown"
+    ] * 2 * is_listed
 
 
 @pytest.mark.parametrize(("has_task", "failed_at"), [(True, ["02:00:05"]), (False, [])])

@@ -7,11 +7,12 @@ import pytest
 from case_facts import fields_of, leading_incident, main_failure, missing_from
 from cluster_simulation import write_tree
 from command_line import run
-from repair_logs import START, TOO_MANY_CORES, UNEXPLAINED_RETRY, RepairLog, failed_start
+from repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
 from repaired_recordings import recorded_case
 
 from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
+from pveforensics.summary.response import UNKNOWN_FIX
 
 
 def results(incident):
@@ -37,20 +38,22 @@ def test_failed_attempts_and_unrelated_work_change_no_credit(seed):
     for second in (*chance.sample(range(205, 1100, 10), 6), *chance.sample(range(903, 958, 5), 3)):
         chance.choice(unrelated)(second)
     found = results(leading_incident(log.analyze()))
-    assert [(second, result) for second, result in found if result.is_credited] == [(900, "prepared"), (960, "ended")]
+    assert [(second, result) for second, result in found if result.is_credited] == [(960, "ended")]
+    assert (900, "unknown") in found
     assert {(second, "no_effect") for second in attempts} <= set(found)
 
 
-def test_an_edit_before_a_failed_attempt_had_no_effect_and_the_last_one_reveals_the_cause():
+def test_an_edit_is_never_futile_and_the_last_one_reveals_the_cause():
     log = failed_start()
     log.update(150, 100, "-memory 512", "cy@pve")
     log.update(400, 100, "-memory 1024")
     log.task(420, "qmstart", 100, status=TOO_MANY_CORES)
     case = log.analyze()
     assert results(leading_incident(case)) == [
-        (400, "no_effect"),
+        (180, "unknown"),
+        (400, "unknown"),
         (420, "no_effect"),
-        (900, "prepared"),
+        (900, "unknown"),
         (960, "ended"),
     ]
     assert [(change.key, change.actor) for change in case.history.changes if change.role] == [("cores", "bo@pve")]
@@ -79,23 +82,44 @@ def test_a_change_that_the_repair_reveals_is_also_the_brief_cause():
     assert "/etc/pve/nodes/alpha/pveproxy-ssl.key" in leading_incident(log.analyze()).cause.brief
 
 
-def test_nobody_had_to_act_if_systemd_restarted_the_service():
+def test_a_restart_by_systemd_is_no_action_of_a_person():
     log = RepairLog()
     log.say(700, "systemd[1]: pvestatd.service: Main process exited, code=killed, status=11/SEGV")
     log.say(700, "systemd[1]: pvestatd.service: Failed with result 'signal'.")
     log.say(700, "systemd[1]: pvestatd.service: Scheduled restart job, restart counter is at 1.")
     log.say(703, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")
     (incident,) = log.analyze().summary.incidents
-    assert incident.resolution.startswith("Nobody had to act, because systemd restarted pvestatd.")
+    assert [(step.actor, step.result) for step in incident.response] == [("systemd", "ended")]
+    assert UNKNOWN_FIX not in incident.resolution
     assert incident.milestones.first_action is None
 
 
-def test_a_restart_that_the_loss_of_quorum_outlasted_had_no_effect():
+@pytest.mark.parametrize("unit", ["pveproxy", "corosync", "networking"])
+@pytest.mark.parametrize("second", [700, 896])
+def test_a_restart_before_the_return_of_quorum_has_no_result(unit, second):
     log = RepairLog()
     log.say(600, "pmxcfs[900]: [status] notice: node lost quorum")
-    log.restart(700, "pveproxy")
+    log.sudo(second, f"systemctl restart {unit}")
     log.say(900, "pmxcfs[900]: [status] notice: node has quorum")
-    assert results(leading_incident(log.analyze())) == [(700, "no_effect")]
+    assert results(leading_incident(log.analyze())) == [(second, "unknown")]
+
+
+@pytest.mark.parametrize(("last_error", "result"), [(690, "unknown"), (900, "no_effect")])
+def test_a_restart_had_no_effect_only_if_the_error_was_logged_again(last_error, result):
+    log = RepairLog()
+    for second in range(500, last_error + 1, 10):
+        log.say(second, "pvestatd[900]: storage 'nas' is not online")
+    log.restart(695, "pvedaemon")
+    assert results(leading_incident(log.analyze()))[0] == (695, result)
+
+
+@pytest.mark.parametrize(("options", "result"), [("-delete vcpus", "prepared"), ("-memory 512", "unknown")])
+def test_an_edit_is_credited_only_if_the_error_names_its_option(options, result):
+    log = RepairLog()
+    log.task(200, "qmstart", 100, status=TOO_MANY_CORES)
+    log.update(900, 100, options)
+    log.task(960, "qmstart", 100)
+    assert results(leading_incident(log.analyze())) == [(900, result), (960, "ended")]
 
 
 SENT = "pvescheduler[800]: notified via target `mail-to-root`"
@@ -136,17 +160,17 @@ def test_the_starts_of_400_guests_are_one_step():
 @pytest.mark.parametrize(
     ("recording", "names", "result"),
     [
-        ("network-edit", ("jlee", "corosync", "pve-cluster"), "no_effect"),
+        ("network-edit", ("jlee", "corosync", "pve-cluster"), "unknown"),
         ("network-edit", ("pmx-a", "votes", "root"), "ended"),
         ("network-edit", ("jlee", "unlock", "CT 300"), "prepared"),
-        ("network-edit", ("CT 301", "moved", "pmx-b"), "prepared"),
+        ("network-edit", ("CT 301", "moved", "pmx-b"), "unknown"),
         ("network-edit", ("jlee", "/etc/pve/nodes/pmx-b/pveproxy-ssl.key"), "prepared"),
         ("network-edit", ("jlee", "pve-firewall"), "unknown"),
-        ("network-edit", ("jlee", "VM 110", "VM 120"), "ended"),
-        ("idmap-not-delegated", ("/etc/subuid",), "no_effect"),
-        ("idmap-not-delegated", ("configuration", "CT 201"), "prepared"),
-        ("shutdown-holds-lock", ("root@pam", "stopped", "VM 100"), "prepared"),
-        ("config-db-duplicate", ("pve1", "reboot"), "ended"),
+        ("network-edit", ("jlee", "started", "VM 110", "VM 120"), "ended"),
+        ("idmap-not-delegated", ("/etc/subuid",), "unknown"),
+        ("idmap-not-delegated", ("configuration", "CT 201"), "unknown"),
+        ("shutdown-holds-lock", ("root@pam", "stopped", "VM 100"), "unknown"),
+        ("config-db-duplicate", ("pve1", "reboot"), "unknown"),
     ],
 )
 def test_recorded_repairs(recording, names, result):
@@ -156,9 +180,9 @@ def test_recorded_repairs(recording, names, result):
 
 def test_a_repair_without_a_trace_is_not_invented():
     resolution = leading_incident(recorded_case("shutdown-holds-lock")).resolution
-    assert UNEXPLAINED_RETRY in resolution
+    assert UNKNOWN_FIX in resolution
     assert "10.170.0.1" not in resolution
-    assert UNEXPLAINED_RETRY in leading_incident(recorded_case("config-db-duplicate")).resolution
+    assert UNKNOWN_FIX in leading_incident(recorded_case("config-db-duplicate")).resolution
 
 
 def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
@@ -208,7 +232,7 @@ def test_systemd_is_not_credited_if_its_earlier_restarts_had_failed():
     log.say(764, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")
     incident = leading_incident(log.analyze())
     assert incident.response[-1].result == "ended"
-    assert "systemd" not in incident.resolution
+    assert UNKNOWN_FIX in incident.resolution
 
 
 def test_a_command_that_started_no_task_has_failed():
@@ -257,7 +281,7 @@ def test_the_deletion_of_the_guest_that_owned_a_missing_volume_is_the_trigger():
     assert [change.actor for change in log.analyze().history.changes if change.role == "cause"] == ["di@pve"]
 
 
-def test_the_shutdown_that_began_a_downtime_is_no_step_of_its_repair():
+def test_the_shutdown_that_began_a_downtime_is_listed_without_a_result():
     log = RepairLog()
     log.task(20, "vzstart", 200)
     backup = f"UPID:alpha:00002000:00002710:{START.us // 10**6 + 100:08X}:vzdump:200:ada@pve:"
@@ -269,9 +293,12 @@ def test_the_shutdown_that_began_a_downtime_is_no_step_of_its_repair():
     log.task(160, "vzstart", 200, status="CT is locked (backup)")
     log.sudo(300, "pct unlock 200")
     log.task(310, "vzstart", 200)
-    seconds = [second for second, _ in results(leading_incident(log.analyze()))]
-    assert 300 in seconds
-    assert 140 not in seconds
+    assert results(leading_incident(log.analyze())) == [
+        (140, "unknown"),
+        (160, "no_effect"),
+        (300, "prepared"),
+        (310, "ended"),
+    ]
 
 
 def test_of_jobs_that_fail_together_the_one_with_a_reason_leads():

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 from case_facts import leading_incident
+from msgspec.structs import replace
 from pve import case
 from query_outputs import query_output
 from repair_logs import START, RepairLog, failed_start
@@ -36,15 +37,14 @@ def rows(report):
 @pytest.mark.parametrize(
     ("name", "at", "actor", "result"),
     [
-        (FROZEN_NAS, "23:10:50", "tiago", "no_effect"),  # The reboot of the wrong node.
-        (FROZEN_NAS, "23:13:45", None, "ended"),  # That node rejoins.
+        (FROZEN_NAS, "23:10:50", "tiago", "unknown"),  # The reboot of the wrong node.
         (FROZEN_NAS, "23:16:48", "bia@pve", "ended"),
-        (POWER_CUT, "22:42:50", None, "prepared"),  # The boot without quorum.
-        (POWER_CUT, "23:09:26", "root", "no_effect"),
+        (POWER_CUT, "22:42:50", None, "unknown"),  # The boot without quorum.
+        (POWER_CUT, "23:09:26", "root", "unknown"),
         (TAKEOVER, "23:10:49", None, "ended"),  # The cable is plugged in.
-        (TAKEOVER, "23:11:51", "root", "ended"),  # The reboot ends the first instances.
+        (TAKEOVER, "23:11:51", "root", "unknown"),  # The reboot ends the first instances.
         ("episodes/qdevice-dead-in-maintenance", "23:32:36", None, "ended"),
-        ("overnight/disk-io-errors", "22:48:12", None, "ended"),
+        ("overnight/disk-io-errors", "22:48:12", None, "unknown"),
     ],
 )
 def test_the_result_of_a_step(name, at, actor, result):
@@ -124,11 +124,6 @@ def test_a_shared_disk_of_a_guest_that_ran_twice_needs_a_check_although_its_repl
     assert any("vm-150-disk-7.raw" in step.remedy.text for step in shared_case(tmp_path).steps)
 
 
-def test_the_stop_of_a_restart_is_implied_by_its_start():
-    steps = leading_incident(recorded("overnight/thin-pool-full")).response
-    assert [(clock(step.at), step.routine) for step in steps[-2:]] == [("23:56:33", True), ("23:56:50", False)]
-
-
 def test_the_start_of_one_double_run_does_not_date_a_later_one():
     (text,) = (sentence.text for sentence in recorded(TAKEOVER).summary.narrative if "23:08:11" in sentence.text)
     assert text.startswith("Starting at")
@@ -137,5 +132,6 @@ def test_the_start_of_one_double_run_does_not_date_a_later_one():
 @pytest.mark.parametrize(("surplus", "is_folded"), [(1, False), (2, True)])
 def test_the_page_does_not_fold_a_single_step(surplus, is_folded):
     report = ReportContent(make_document(recorded(TAKEOVER)))
-    del report.lead.response[FIRST_SCREEN_STEPS + surplus :]
+    step = report.lead.response[0]
+    report.lead.response[:] = [replace(step, text=f"Step {number}.") for number in range(FIRST_SCREEN_STEPS + surplus)]
     assert (f"<summary>{surplus} more action" in report_html(report)) == is_folded

@@ -79,15 +79,10 @@ def _misplacement(index: CaseIndex, failure: Finding) -> Iterator[Aggravation]:
         is_placement = action.resource is not None and action.resource.kind in _PLACEMENT_KINDS
         if is_placement and str(action.resource) in rules:
             yield Aggravation(action, AddedHarm.NO_NODE, guest)
-        elif is_placement and not rules and _can_govern(action, guest, failure.start.us):
+        elif is_placement and not rules and guest in action.operands:
             yield Aggravation(action, AddedHarm.WRONG_NODE, guest, node)
         elif action.verb is Verb.ADD and action.guest and not rules and not _is_replicated(index, guest):
             yield Aggravation(action, AddedHarm.NO_REPLICA, guest, node)
-
-
-def _can_govern(edit: Action, guest: str, failed_us: int) -> bool:
-    """Return whether the edit of an HA rule names a guest, or names none and came shortly before the failure."""
-    return guest in edit.operands or (not edit.operands and failed_us - edit.at.us <= DAY)
 
 
 def _is_replicated(index: CaseIndex, guest: str) -> bool:

@@ -18,7 +18,7 @@ _STARTUP_US = 2 * MINUTE
 
 
 class Holdup(NamedTuple):
-    """The failure because of which `guests` stayed down from the boot of their `node`, the last of them `until` a time."""
+    """The failure because of which `guests` stayed down from the boot of their `node`, each at least `until` a time."""
 
     obstacle: Finding
     node: str
@@ -37,8 +37,10 @@ def find_holdup(index: CaseIndex, view: IncidentView) -> Holdup | None:
     worst = max(alike.values(), key=lambda group: sum(one.until.us - one.booted.us for one in group), default=None)
     if worst is None:
         return None
-    guests = tuple(guest for one in worst for guest in one.guests)
-    return worst[0]._replace(guests=guests, until=max(one.until for one in worst))
+    # A guest that started much later than the first one was waiting for something else by then.
+    first = min(worst, key=lambda one: one.until)
+    prompt = (one for one in worst if one.until.us - first.until.us <= _STARTUP_US)
+    return first._replace(guests=tuple(guest for one in prompt for guest in one.guests))
 
 
 def with_risks_of_holdup(index: CaseIndex, holdup: Holdup | None, risks: Sequence[Finding]) -> list[Finding]:

@@ -205,9 +205,9 @@ class _TriggerSearch:
         return str(action.resource) == self._root.subject
 
     def find_correction(self, response: IncidentResponse | None) -> tuple[Action | None, list[Trigger]]:
-        """Return the edit that repaired the fault, and the earlier one that it undid. Of several, one must undo one."""
+        """Return the last edit before the recovery, and the earlier one that it undid. Of several, one must undo one."""
         steps = response.actions if response and self._root.start else ()
-        edits = (judged.action for judged in steps if judged.result.is_credited and _is_edit(judged.action))
+        edits = (judged.action for judged in steps if judged.is_final_change and _is_edit(judged.action))
         fixes = [edit for edit in edits if self._test.bearing_of(edit) >= Bearing.NEEDED and not edit.is_deletion]
         for fix in reversed(fixes):
             undone = self._find_undone(fix)

@@ -241,7 +241,7 @@ def _describe_effect(row: ImpactRow, outages: Sequence[GuestOutage], first: Gues
     if len(outages) > 1:
         effect = f"Down {len(outages)} times"
     elif first.is_repair:
-        effect = "Stopped for the repair"
+        effect = "Stopped during the outage"
     elif first.planned and first.state in ("stopped", "ended"):
         effect = f"Stopped by {first.actor}" if first.actor else "Stopped on request"
     else:

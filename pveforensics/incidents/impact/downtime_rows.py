@@ -1,6 +1,7 @@
 """One row for each downtime of a guest. The rows of a guest never overlap, so that their durations can be added."""
 
-from collections.abc import Iterator, Mapping, Sequence
+import copy
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import asdict, replace
@@ -9,12 +10,12 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import runs_twice
 from pveforensics.incidents.impact.downtime import row_of_outages
 from pveforensics.incidents.impact.exposed_guests import NodeOutage, find_node_outages
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
-from pveforensics.incidents.impact.impact_rows import complete_row, find_periods, row_of_findings
-from pveforensics.model import Case, DowntimeRow, Evidence, Finding, GuestOutage, GuestState, ImpactRow
+from pveforensics.incidents.impact.impact_rows import complete_row
+from pveforensics.incidents.impact.impairments import IMPAIRMENTS, find_impairments
+from pveforensics.model import DowntimeRow, Evidence, Finding, GuestOutage, GuestState, ImpactRow
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
@@ -37,10 +38,10 @@ class _Span(NamedTuple):
     end_bound: str
 
 
-def add_downtimes(case: Case) -> Case:
-    """Return a case that has its impact with the downtimes of all guests, sorted by guest and time."""
-    index = CaseIndex(case)
-    impact = group_by_key((row.guest, part) for row in case.impact for part in _with_hidden_outage(index, row))
+def list_downtimes(index: CaseIndex, of_incidents: Iterable[ImpactRow]) -> tuple[DowntimeRow, ...]:
+    """Return the downtimes of all guests, sorted by guest and time."""
+    index = copy.copy(index)
+    impact = group_by_key((row.guest, part) for row in of_incidents for part in _periods_of(index, row))
     pauses = group_by_key((pause.guest, pause) for pause in _requested_pauses(index))
     guests = sort_names({*impact, *pauses, *(guest for guest, record in index.guests.items() if record.downtimes)})
     # The state at the end of the logs is otherwise known only for the guests of an incident.
@@ -49,27 +50,16 @@ def add_downtimes(case: Case) -> Case:
     rows: list[DowntimeRow] = []
     for guest in guests:
         rows += _rows_of_guest(index, index.outages_of(guest), impact[guest], pauses[guest], node_outages)
-    return replace(case, downtimes=tuple(rows))
+    return tuple(rows)
 
 
-def _with_hidden_outage(index: CaseIndex, row: ImpactRow) -> Iterator[ImpactRow]:
-    """Yield each period of a row of the impact table, and the hang or lost network that its lost data has displaced."""
-    periods = find_periods(index, row, index.failures_in(row.incident, row.guest)) if row.outage_count > 1 else []
-    yield from [complete_row(index, replace(period, duration_s=None)) for period in periods] or [row]
-    failures = index.failures_in(row.incident, row.guest) if row.effect == "data_lost" else ()
-    if others := [failure for failure in failures if failure.impact.effect in _UNAVAILABLE]:
-        hidden = row_of_findings(index, row.incident, row.guest, others)
-        yield complete_row(index, _until_takeover(hidden, failures))
-
-
-def _until_takeover(row: ImpactRow, failures: Sequence[Finding]) -> ImpactRow:
-    """Return the row of a guest that was cut off with its node, up to the start of its second instance elsewhere."""
-    starts = (failure.start for failure in failures if runs_twice(failure) and failure.subject_name == row.guest)
-    takeover = min(filter(None, starts), default=None)
-    if row.effect != "unreachable" or row.start is None or takeover is None:
-        return row
-    is_within = row.start.us < takeover.us < (row.end.us if row.end else FOREVER_US)
-    return replace(row, end=takeover, end_bound="exact", ongoing=False) if is_within else row
+def _periods_of(index: CaseIndex, row: ImpactRow) -> Iterator[ImpactRow]:
+    """Yield each period in which the guest of a row was impaired, and the row itself unless it is their sum."""
+    periods = find_impairments(index, row.incident, row.guest, index.failures_in(row.incident, row.guest))
+    yield from (complete_row(index, period) for period in periods)
+    has_later_state = row.ongoing and not any(period.ongoing for period in periods)
+    if not periods or row.effect not in IMPAIRMENTS or has_later_state:
+        yield row
 
 
 def row_of_outage(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:

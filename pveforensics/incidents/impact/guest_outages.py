@@ -65,13 +65,13 @@ def add_guest_outages(case: Case) -> Case:
     backups = backups_by_guest(case.history.backups)
     losses = lasting_losses(case.history)
     incidents = []
-    forgotten = finder.find_forgotten(outages)
+    left_off = finder.find_left_off(outages)
     for incident in case.incidents:
-        stops = tuple(forgotten[incident.id])
+        stops = tuple(left_off[incident.id])
         with_guests = replace(
             incident,
             guests=tuple(owned[incident.id]),
-            findings=(*incident.findings, *stops),
+            findings=tuple(dict.fromkeys((*incident.findings, *stops))),
             during_repair=(*incident.during_repair, *stops),
         )
         incidents.append(replace(with_guests, backups=last_backups(with_guests, index.findings, backups, losses)))
@@ -163,11 +163,12 @@ class _OutageFinder:
         downtimes = [outage for guest in sorted(self._index.guests) for outage in self._of_guest(guest)]
         return tuple(with_moves_back(downtimes))
 
-    def find_forgotten(self, outages: Sequence[GuestOutage]) -> Mapping[str, Sequence[str]]:
-        """Return, by incident, the IDs of the findings about guests that the reboot of its repair has left off."""
-        left_off = (outage for outage in outages if outage.is_forgotten)
+    def find_left_off(self, outages: Sequence[GuestOutage]) -> Mapping[str, Sequence[str]]:
+        """Return, by incident, the IDs of the findings about guests that were stopped during it and left off."""
+        left_off = (outage for outage in outages if outage.is_left_off)
         stops = ((outage.incident, stop.id) for outage in left_off for stop in self._requested_stops[outage.guest])
-        return group_by_key((incident, stop) for incident, stop in stops if self._index.incident_of(stop) is None)
+        owned = ((incident, stop, self._index.incident_of(stop)) for incident, stop in stops)
+        return group_by_key((incident, stop) for incident, stop, owner in owned if not owner or owner.id == incident)
 
     def _of_guest(self, guest: str) -> Iterator[GuestOutage]:
         """Yield every downtime of a guest in order of time, including those that are planned or in no incident."""

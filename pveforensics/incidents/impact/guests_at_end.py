@@ -59,11 +59,11 @@ def _with_lost_disk(index: CaseIndex, state: GuestAtEnd, end: EndOfLogs, ongoing
 
 
 def _with_missing_return(index: CaseIndex, state: GuestAtEnd, losses: Collection[str]) -> GuestAtEnd:
-    """Return `down` for a guest that has waited for quorum since a reboot, or that the reboot of a repair left off."""
+    """Return `down` for a guest that has waited for quorum since a reboot, or that was left off in an outage."""
     last = index.outages_of(state.guest)[-1:]
     is_waiting = any(outage.down_to is None and outage.caused_by in losses for outage in last)
-    is_forgotten = any(outage.is_forgotten for outage in last)
-    is_missing = state.state is GuestState.STOPPED and (is_waiting or is_forgotten)
+    is_left_off = any(outage.is_left_off for outage in last)
+    is_missing = state.state is GuestState.STOPPED and (is_waiting or is_left_off)
     return replace(state, state=GuestState.DOWN) if is_missing else state
 
 

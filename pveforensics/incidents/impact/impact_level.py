@@ -7,14 +7,17 @@ from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import duration_of, joint_data_age, joint_duration
-from pveforensics.incidents.failures import is_failure, is_lasting_stop, is_risk, is_undone_stop
+from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_risk, is_undone_stop
 from pveforensics.incidents.health import has_recovered
+from pveforensics.incidents.outage_rows import OutageTable
 from pveforensics.model import Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
 from pveforensics.model.outages import Capability
 from pveforensics.model.wording import count_words
 from pveforensics.resources import read_table
+from pveforensics.timebase import Instant
 
 LONG_OUTAGE_S = 15 * 60
+UNKNOWN_EFFECT = "The effect on guests was not determined."
 _MANY_GUESTS = 5
 _STATES = {"down": "down", "hung": "not responding", "unreachable": "unreachable"}
 _WITHOUT_STORAGE = "without working storage"
@@ -199,7 +202,7 @@ def _rate_small_outage(outages: Sequence[ImpactRow], status: Status) -> ImpactRa
     endless = [row for row in outages if row.end is None and row.duration_s is None]
     if endless and status is not Status.RECOVERED:
         guests = _count_guests(endless, "was", "were")
-        return ImpactRating(ImpactLevel.UNKNOWN, f"{guests} unavailable, and the logs do not show for how long.")
+        return ImpactRating(ImpactLevel.UNKNOWN, f"{guests} unavailable for a time that was not determined.")
     return ImpactRating(ImpactLevel.MINOR, _describe_outages(outages))
 
 
@@ -209,14 +212,14 @@ def _rate_without_downtime(
     """Rate failures for which no downtime is logged. That proves nothing if they are of a kind that stops guests."""
     harmful = [failure for failure in failures if not _does_harm(failure, FailureHarm.NONE)]
     if failures and not harmful and status is Status.RECOVERED and _are_fully_logged(index, failures):
-        return ImpactRating(ImpactLevel.NONE, "The logs cover the failure and show no guest downtime.")
+        return ImpactRating(ImpactLevel.NONE, "This kind of failure does not affect running guests.")
     if _have_limited_effect(index, harmful, status):
         if not_started := {row.guest for row in rows if row.observed == "not_started"}:
             return ImpactRating(ImpactLevel.MINOR, f"{count_words(len(not_started), 'guest')} could not be started.")
         service = _interrupted_service(index, harmful)
         effect = f"The failure disrupted {service}." if service else "An operation failed."
-        return ImpactRating(ImpactLevel.MINOR, f"{effect} No guest is known to have gone down because of this failure.")
-    return ImpactRating(ImpactLevel.UNKNOWN, "The logs do not show the effect on guests.")
+        return ImpactRating(ImpactLevel.MINOR, effect)
+    return ImpactRating(ImpactLevel.UNKNOWN, UNKNOWN_EFFECT)
 
 
 def _have_limited_effect(index: CaseIndex, failures: Sequence[Finding], status: Status) -> bool:
@@ -239,8 +242,33 @@ def _are_fully_logged(index: CaseIndex, failures: Sequence[Finding]) -> bool:
 
     def is_covered(name: str, failure: Finding) -> bool:
         start, end = failure.start, failure.end or failure.start
-        if start is None or end is None:
-            return False
-        return any(first < start and end < last for first, last in index.node_series(name).coverage.around(start))
+        return start is not None and end is not None and _is_covered(index, name, start, end)
 
     return all(failure.nodes and all(is_covered(name, failure) for name in failure.nodes) for failure in failures)
+
+
+def rules_out_downtime(index: CaseIndex, findings: Sequence[Finding], status: Status, table: OutageTable) -> bool:
+    """Return whether a report may say that no guest was down during some failures. This is its only such denial.
+
+    They must be over and of a kind that stops no guest unseen. Each node needs a complete log for that time,
+    and no guest may have a row in it, whichever incident owns that.
+    """
+    failures = list(filter(is_failure, findings))
+    harmful = [failure for failure in failures if not _does_harm(failure, FailureHarm.NONE)]
+    edges = [edge for failure in failures for edge in (failure.start, failure.recovered_by or failure.end)]
+    if status is not Status.RECOVERED or not edges or not all(edges) or any(map(is_failed_start, failures)):
+        return False
+    if harmful and not _have_limited_effect(index, harmful, status):
+        return False
+    first, *_, last = sorted(filter(None, edges))
+    return _has_complete_logs(index, first, last) and not table.may_have_downtime(first.us, last.us)
+
+
+def _has_complete_logs(index: CaseIndex, first: Instant, last: Instant) -> bool:
+    """Return whether each node of the cluster has an unfiltered log for a period."""
+    logged = [node.name for node in index.nodes.values() if any(log.whole for log in node.logs)]
+    return len(logged) == index.count_nodes(first) > 0 and all(_is_covered(index, node, first, last) for node in logged)
+
+
+def _is_covered(index: CaseIndex, node: str, start: Instant, end: Instant) -> bool:
+    return any(first < start and end < last for first, last in index.node_series(node).coverage.around(start))

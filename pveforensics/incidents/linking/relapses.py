@@ -124,4 +124,6 @@ def _establish_cause(main: Sequence[Finding], roots: Sequence[Finding]) -> _Esta
 def _over_us(failure: Finding) -> int:
     """Return when a failure was over. Command output may show that only days later."""
     proof = failure.recovered_by
-    return proof.us if proof and proof.meaning is not Meaning.OUTPUT and failure.guests else end_us(failure)
+    # A guest stays down without a further line, whereas a storage is reported at each poll.
+    is_of_guests = bool(failure.guests) and not any(seen.capability.is_polled for seen in failure.observations)
+    return proof.us if proof and proof.meaning is not Meaning.OUTPUT and is_of_guests else end_us(failure)

@@ -13,12 +13,14 @@ from pveforensics.model import Course, Ending, Finding, History, Link
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import RELAPSE_US, Aspect, Depth, Outage
-from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND
 
 _BEFORE_SHUTDOWN_US = 3 * MINUTE
 """Trackers disregard the errors that precede a shutdown by up to this time."""
 _OWN_ERRORS_US = 30 * SECOND
 """What fails this shortly before a shutdown or a command is logged may be a first effect of the same work."""
+_LONGEST_POWER_OFF_US = HOUR
+"""By the definition of an incident, a longer power-off is work of its own."""
 _DISRUPTIVE_VERBS = (Verb.STOP, Verb.RESTART, Verb.RELOAD)
 _CLUSTER_UNITS = ("corosync", "pve-cluster", "networking")
 
@@ -153,7 +155,8 @@ def _interrupts_service(action: Action) -> bool:
 def _is_requested_restart(finding: Finding) -> bool:
     """Return whether somebody took a node or its corosync down and up again. A UPS has a reason of its own."""
     has_trigger = any(match.first.fields.get("trigger") for match in finding.facts)
-    return is_orderly_shutdown(finding) and finding.end is not None and not has_trigger
+    is_brief = finding.end is not None and finding.end.us - start_us(finding) < _LONGEST_POWER_OFF_US
+    return is_orderly_shutdown(finding) and is_brief and not has_trigger
 
 
 def _open_until_us(outage: Outage) -> int:

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from pveforensics.report.brief.content import BriefStep
 from pveforensics.report.brief.rows import BAR_STYLES, BriefRow
-from pveforensics.report.brief.steps import BriefStep
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.drawing.action_marks import ActionMark, spread_marks
 from pveforensics.report.drawing.canvas import NARROW, Canvas, plan_axis

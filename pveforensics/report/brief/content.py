@@ -11,22 +11,23 @@ from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
 from pveforensics.report.brief.log_lines import find_proofs, select_lines
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
 from pveforensics.report.brief.rows import select_rows
-from pveforensics.report.brief.steps import BriefStep, select_steps
 from pveforensics.report.brief.story import LOSS_SYNONYMS, RepeatFilter, select_causes, select_events, select_questions
 from pveforensics.report.clock import timestamp
 from pveforensics.report.completeness import may_lack_logs
 from pveforensics.report.content import ReportContent
 from pveforensics.report.data_loss import describe_data_loss, has_lost_data
+from pveforensics.report.drawing.action_marks import style_of
 from pveforensics.report.impact_table import duration_text, model_row, worst_first
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import time_us
-from pveforensics.report.response import quote_note, response_section
+from pveforensics.report.response import is_credited, quote_note, response_section, select_steps
 from pveforensics.summary.rounding import round_durations
 from pveforensics.timebase import SECOND
 
 _SHORT_OUTAGE_S = 120
 _MOST_NAMED_GUESTS = 6
 _MOST_NOTES = 20
+_MOST_STEPS = 12
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 _STATUS_NAMES = {**STATUSES, Status.UNKNOWN.value: "Recovery not confirmed"}
 
@@ -36,6 +37,15 @@ class LabeledText(NamedTuple):
 
     label: str
     text: str
+
+
+class BriefStep(NamedTuple):
+    """A step of the response. `style` is the CSS class of its result."""
+
+    at: str | None
+    text: str
+    style: str
+    is_credited: bool
 
 
 class Brief:
@@ -187,9 +197,7 @@ class Brief:
         """What is known about the guests, unless the table or an alert says that."""
         if not self._is_failure or any(row.cells.is_of_guests for row in self.rows) or any(self.alerts):
             return ""
-        sentences = self._texts(split_sentences(self._incident.impact_reason))
-        # The reason for a minor rating begins with what was disrupted, which the table shows.
-        return " ".join(sentences[-1:] if self.rows and self._incident.impact_level == "minor" else sentences)
+        return " ".join(self._texts(split_sentences(self._incident.impact_reason)))
 
     @property
     def stated_cause(self) -> str:
@@ -215,8 +223,13 @@ class Brief:
         """The actions that the logs show."""
         response = self._incident.response if self._response else ()
         own = [step for step in response if self._concerns_reader(step.text, step.evidence)]
-        steps = select_steps(own, self._recovery.us if self._recovery else None)
-        return [step._replace(text=self._private.prose(step.text)) for step in steps]
+        # The story has the retries of HA and systemd, and the table has the starts that follow from a boot.
+        deeds = [step for step in own if is_credited(step) or not step.automatic]
+        steps = select_steps([step for step in deeds if not step.routine or step is deeds[-1]], _MOST_STEPS)
+        return [
+            BriefStep(step.at, self._private.prose(step.short or step.text), style_of(step), is_credited(step))
+            for step in steps
+        ]
 
     @property
     def is_repair_unknown(self) -> bool:

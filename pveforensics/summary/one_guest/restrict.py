@@ -12,7 +12,6 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.downtime import row_of_outages
 from pveforensics.incidents.impact.downtime_rows import (
-    add_downtimes,
     order_of_time,
     rows_of_planned_stops,
     select_other_effects,
@@ -61,7 +60,7 @@ def restrict_to_guest(
     Raises UsageError unless `given` names exactly one guest.
     """
     guest = find_guest(advised, given)
-    counted, assessed = assessment
+    counted, assessed, table = assessment
     # The state at the end of the logs is otherwise known only for the guests of an incident.
     state = find_state_of_guest(counted, guest)
     index = CaseIndex(replace(advised, at_end=replace(advised.at_end, guests=(state,))))
@@ -76,7 +75,6 @@ def restrict_to_guest(
     if planner is not None:
         case = planner.add_repairs(case, counted, assessed)
     case = describe_incidents(case, counted, incidents, opening, teller)
-    downtimes = tuple(row for row in add_downtimes(case).downtimes if row.guest == guest)
     case = _with_impact_on_guest(write_first_screen(case, scope, incidents, opening), index, focus)
     detail = case.at_end.detail
     if 0 < len(case.at_end.nodes) < len(advised.at_end.nodes):
@@ -92,7 +90,8 @@ def restrict_to_guest(
         options=replace(case.options, guest=guest),  # Unlike a name, the ID needs no redaction.
         summary=summary,
         at_end=replace(advised.at_end, statement=case.at_end.statement, detail=detail, brief=""),
-        downtimes=downtimes,
+        downtimes=tuple(row for row in table.downtimes if row.guest == guest),
+        outages=tuple(row for row in table.rows if row.kind != "guest" or row.subject == guest),
         story=tuple(
             row for row in case.story if not row.guests or guest in row.guests or row.finding == summary.root_cause
         ),

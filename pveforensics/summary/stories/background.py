@@ -168,7 +168,7 @@ def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[State
 def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield what the logs leave open about the cause, and what would settle it."""
     root = incident.cause.finding
-    if root.headline.because or quoted_reason(root) or root.headline.known or incident.correction or incident.trigger:
+    if root.headline.because or quoted_reason(root) or root.headline.known or incident.trigger:
         return
     if (earlier := find_earlier_fault(incident)) and not earlier.headline.because:
         clause = in_mid_sentence(describe(with_equals(incident.view, earlier), logs), logs.nodes)
@@ -196,7 +196,7 @@ def tell_open_end(logs: LogContext, incident: AssessedIncident) -> Iterator[Stat
         state = f"/var/lib/pve-manager/pve-replication-state.json of {list_nodes(head.nodes)}"
         yield Statement(NarrativeRole.UNKNOWN, f"A recovery is not confirmed. The file {state} would show it.")
     elif is_lasting_failure and not is_settled and not recurs_until_end(logs, head):
-        yield Statement(NarrativeRole.UNKNOWN, "The logs do not show whether the problem is over.").as_detail()
+        yield Statement(NarrativeRole.UNKNOWN, "It was not determined whether the problem is over.").as_detail()
 
 
 def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:

@@ -2,12 +2,10 @@
 
 from collections.abc import Collection, Iterator
 
-from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failures import is_reboot
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import NarrativeRole, NarrativeTopic, join_names
-from pveforensics.model.action_wording import name_attempt
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
@@ -32,12 +30,12 @@ def tell_shutdowns(incident: AssessedIncident, covered: Collection[str]) -> Iter
     for shutdown in shutdowns[:_MOST_LISTED]:
         if at := shutdown.start:
             deed = "rebooted" if is_reboot(shutdown) else "shut down"
-            text = f"{opening_time(at)}, {shutdown.nodes[0]} was {deed} during the repair, which stopped its guests."
+            text = f"{opening_time(at)}, {shutdown.nodes[0]} was {deed} during the outage, which stopped its guests."
             yield Statement(NarrativeRole.EFFECT, text, lines_of([shutdown]), deed, at).as_detail()
 
 
 def tell_relapses(incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield when the main failure came back, and which repairs had not held."""
+    """Yield when the main failure came back."""
     later = incident.relapses[1:]
     if not later or incident.long_standing:
         return
@@ -48,9 +46,3 @@ def tell_relapses(incident: AssessedIncident) -> Iterator[Statement]:
     yield Statement(
         NarrativeRole.EFFECT, f"The same failure occurred again {when}.", lines, at=later[0].start
     ).as_detail()
-    if repairs := [repair for period in incident.relapses for repair in period.repairs]:
-        by_kind = group_by_key(((repair.verb, repair.resource), repair) for repair in repairs)
-        attempts = join_names([name_attempt(alike[:1]) for alike in by_kind.values()], _MOST_LISTED)
-        lines = [line for repair in repairs for line in repair.evidence[:1]]
-        text = f"{attempts[0].upper()}{attempts[1:]} did not prevent a relapse."
-        yield Statement(NarrativeRole.EFFECT, text, lines, topic=NarrativeTopic.EXPLANATION)

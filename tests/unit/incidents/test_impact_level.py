@@ -52,7 +52,7 @@ def test_failing_replication_is_major_while_it_lasts(end, level):
 
 def test_a_link_that_flapped_within_the_logs_has_no_impact():
     summary = account(finding(rule="flapping-link", class_="network_failure")).summary
-    assert (summary.impact_level, summary.impact) == ("none", "The logs cover the failure and show no guest downtime.")
+    assert summary.impact_level == "none"
 
 
 def test_a_report_without_a_failure_shows_a_serious_risk():

@@ -19,6 +19,7 @@ from small_cases import (
     reset,
 )
 
+from pveforensics.incidents.impact.impact_level import UNKNOWN_EFFECT
 from pveforensics.model import Benign, Boot, Change, Course, Criticality, Ending, Event, GuestEffect, Headline, Interval
 from pveforensics.timebase import Meaning
 
@@ -145,7 +146,7 @@ def test_a_guest_hangs_until_the_end_of_the_logs_if_its_finding_is_ongoing():
 def test_no_known_guest_is_not_reported_as_no_impact():
     summary = account(finding(class_="storage_failure")).summary
     assert summary.impact_level == "unknown"
-    assert "unknown" in summary.impact
+    assert summary.impact == UNKNOWN_EFFECT
 
 
 def test_recent_changes_are_real_changes_before_the_incident():

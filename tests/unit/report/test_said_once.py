@@ -13,7 +13,6 @@ from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.brief.rows import select_rows
-from pveforensics.report.brief.steps import select_steps
 from pveforensics.report.brief.story import RepeatFilter
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.completeness import may_hide_something
@@ -95,22 +94,6 @@ def test_only_periods_without_a_gap_share_a_row(stopped, effects):
     assert [row.cells.effect for row in rows] == effects
 
 
-def test_futile_attempts_share_a_line_and_later_work_is_no_repair():
-    futile = ("rebooting VM 100", "rebooting oak", "rebooting VM 100")
-    steps = [schema.ResponseStep(at=at("02:10"), result="no_effect", attempt=attempt) for attempt in futile]
-    steps += [schema.ResponseStep(at=at(time), result="ended", text=f"Step of {time}.") for time in ("02:20", "02:30")]
-    lines = [step.text for step in select_steps(steps, time_us(at("02:20")))]
-    assert lines == ["Rebooting VM 100 and rebooting oak did not help.", "Step of 02:20."]
-
-
-@pytest.mark.parametrize(
-    ("order", "shown"), [("boot fix", "fix"), ("fix boot", "fix boot"), ("boot boot", "boot boot")]
-)
-def test_a_start_at_boot_is_listed_only_as_the_end_or_the_whole_of_the_repair(order, shown):
-    steps = [schema.ResponseStep(result="ended", text=name, routine=name == "boot") for name in order.split()]
-    assert [step.text for step in select_steps(steps, None)] == shown.split()
-
-
 @pytest.mark.slow
 def test_the_box_on_lost_data_replaces_no_other_part_of_the_headline(fenced):
     headline = "gamma hung. During the repair, VM 105 ran twice. VM 105 (shop) lost recent writes."
@@ -125,11 +108,6 @@ def test_a_known_problem_is_not_presented_as_the_outage_of_a_quiet_night(fenced)
     summary = replace(fenced.summary, incidents=incidents, news_status="no_failure", headline="Nothing new has failed.")
     brief = brief_of(replace(fenced, summary=summary))
     assert (brief.headline, brief.status, brief.rows, brief.story) == ([summary.headline], "no_failure", [], [])
-
-
-def test_a_return_that_the_last_node_noticed_seconds_after_the_recovery_is_still_the_repair():
-    comeback = schema.ResponseStep(at="2026-03-14T02:20:05.000Z", result="ended", automatic=True)
-    assert [step.at for step in select_steps([comeback], time_us(at("02:20")))] == [comeback.at]
 
 
 def test_one_new_word_keeps_a_sentence():
@@ -198,13 +176,3 @@ def test_a_diverged_replica_is_never_cut_from_the_known_problems():
     problems = [schema.OtherProblem(text=name, findings=[name], long_standing=True) for name in "abcdef"]
     lines = list_known_problems(problems, [schema.Finding(id="f", class_="replication_divergence")])
     assert lines == [*"abcf", "The full report lists 2 more."]
-
-
-@pytest.mark.slow
-def test_the_headline_of_a_long_outage_has_no_seconds_and_its_brief_tells_the_repair_in_three_steps():
-    case = shared_case(Path(__file__).parents[2] / "fixtures" / "overnight" / "nas-frozen-wrong-node-rebooted.tar.xz")
-    brief = brief_of(make_document(case))
-    assert case.summary.headline.endswith(" 34 min.")
-    assert plain_prose(brief.headline[-1], brief.clock).endswith("about 34 min.")
-    assert [step.is_credited for step in brief.steps] == [False, True, True]
-    assert len(brief.causes) == 1

@@ -63,7 +63,7 @@ def test_a_guest_without_a_known_outage_keeps_its_row():
         ("storage:lvm@oak", {"effect": "unreachable", "condition": "full"}, "Full"),
         ("storage:nas@oak", {"effect": "unreachable", "condition": "of a later release"}, "Unreachable"),
         ("node:oak", {"effect": "unreachable", "condition": "left_cluster"}, "Cut off from the cluster"),
-        ("vm:100", {"effect": "down", "during_repair": True}, "Down during the repair"),
+        ("vm:100", {"effect": "down", "during_repair": True}, "Down during the outage"),
     ],
 )
 def test_the_effect_is_the_most_exact_one(subject, fields, effect):

@@ -141,7 +141,7 @@ def test_advice_on_a_likely_cause_follows_the_name_of_what_is_unknown():
 
 def test_messages_that_merely_stop_are_no_recovery():
     case = account(finding(ending=Ending.LAST_MESSAGE))
-    assert told(case, "recovery", "unknown") == ["The logs do not show whether the problem is over."]
+    assert told(case, "recovery", "unknown") == ["It was not determined whether the problem is over."]
 
 
 def test_a_missing_log_is_among_the_unknowns():

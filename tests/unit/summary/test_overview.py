@@ -142,4 +142,4 @@ def test_an_impact_without_downtime_mentions_the_downtime_of_other_incidents():
     keys = FAILED_BACKUP | {"class_": "stuck_lock", "criticality": Criticality.MEDIUM, "course": Course.FAULT}
     lock = finding("gamma", 21 * DAY_S - 60, None, **keys)
     case = weeks(*resets(1000, 50_000), lock, intervals=downtime("vm:104", 1000, 1100))
-    assert case.summary.impact_reason.endswith("of this failure. Guests were unavailable in 1 other incident.")
+    assert case.summary.impact_reason.endswith("Guests were unavailable in 1 other incident.")

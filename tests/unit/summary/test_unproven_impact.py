@@ -29,7 +29,7 @@ def test_a_finished_reboot_states_its_downtime_and_is_not_unknown_because_of_an_
 @pytest.mark.parametrize(
     ("keys", "status", "impact"),
     [
-        (TASK, "running", "No downtime is logged for VM 101 in this incident."),
+        (TASK, "running", "An operation failed."),
         (TASK | {"needs_working": ("running:vm:101",)}, "stopped", "VM 101 could not be started."),
         (TASK, "stopped", "VM 101 is stopped, but the logs do not show that this incident stopped it."),
         ({"class_": "storage_failure"}, "running", "It is unknown whether this incident caused downtime for VM 101."),

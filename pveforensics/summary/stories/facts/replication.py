@@ -1,6 +1,6 @@
 """The facts of a replication job that cannot update its replica."""
 
-from pveforensics.incidents.unlogged_changes import find_set_aside_disks
+from pveforensics.incidents.implied_actions import find_set_aside_disks
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, first_event
 

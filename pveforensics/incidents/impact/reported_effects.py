@@ -1,0 +1,171 @@
+"""What a finding says about a guest that it names, with the times that apply to this guest."""
+
+from collections.abc import Collection, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.common.span_index import open_span
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import bound_of
+from pveforensics.incidents.failures import failure_time, is_current_failed_start
+from pveforensics.model import (
+    LAPSED_AT,
+    Course,
+    Ending,
+    Finding,
+    GuestState,
+    ImpactRow,
+    Interval,
+)
+from pveforensics.model.wording import name_guests
+from pveforensics.timebase import Meaning
+
+_EFFECTS = ("down", "data_lost", "hung", "unreachable", "unknown")
+"""The effects on a guest, the worst first."""
+
+
+_RULES_OF_SEVERAL_RUNS = ("backup-server-", "zfs-send-")
+
+
+_DEFAULT_TEXTS = {
+    "down": "Down",
+    "data_lost": "Data lost",
+    "hung": "Not responding",
+    "unreachable": "Unreachable",
+    "unknown": "Unknown",
+}
+
+
+def row_of_findings(index: CaseIndex, incident: str, guest: str, findings: Sequence[Finding]) -> ImpactRow:
+    """Return the row for the worst effect that these findings have on a guest.
+
+    The row has times only if they apply to this guest: those of its own timeouts, or those of a logged finding.
+    """
+    finding = min(findings, key=lambda finding: _worst_effect_first(finding, index.ongoing))
+    effect = finding.impact.effect
+    row = ImpactRow(
+        guest=guest,
+        incident=incident,
+        effect=effect,
+        text=name_guests(finding.impact.text) or _DEFAULT_TEXTS[effect],
+        ongoing=_is_still_affected(index, guest, finding),
+        evidence=finding.proof or finding.evidence[:3],
+    )
+    if effect == "unknown" and _is_kept_down(index, guest, findings):
+        since = index.guests_at_end[guest].since
+        return replace(row, effect="down", ongoing=True, start=since, stays_down="start_failed")
+    if effect == "hung" and (own := _unresponsive_during(index, guest, finding)):
+        return _with_own_timeouts(row, own)
+    if finding.earlier and effect != "unknown":
+        return _with_bounds_of_state(finding, row)
+    # A finding about several guests gives the span for each of them only if something that they share failed.
+    are_separate = finding.headline.about == "guests" and finding.class_ != "network_failure"
+    is_shared = len(finding.guests) > 1 and (finding.intermittent or are_separate)
+    if is_shared or _gathers_guests_of_runs(finding) or not index.is_from_logs(finding):
+        return row
+    return _from_start_of_guest(index, _with_times_of(finding, row))
+
+
+def _from_start_of_guest(index: CaseIndex, row: ImpactRow) -> ImpactRow:
+    """Return the row of a guest without a network from its own start on, if it was still off when that failed."""
+    down = index.record_of(row.guest).downtime_at(row.start) if row.start and row.effect == "unreachable" else None
+    if down is None or down.end is None or (row.end is not None and row.end <= down.end):
+        return row
+    return replace(row, start=down.end)
+
+
+def _is_kept_down(index: CaseIndex, guest: str, findings: Sequence[Finding]) -> bool:
+    """Return whether a guest is down at the end of the logs because of a failed start among these findings."""
+    state = index.guests_at_end.get(guest)
+    is_down = state is not None and state.state is GuestState.DOWN
+    return is_down and any(is_current_failed_start(failure, index.record_of(guest).unstarted) for failure in findings)
+
+
+def _worst_effect_first(finding: Finding, ongoing: Collection[str]) -> tuple[int, ...]:
+    """Return a sort key. Among equal effects, a lasting cut counts first, then a text, then a failed start."""
+    is_failed_start = finding.rule == "guest-start-failed"
+    effect = _EFFECTS.index(finding.impact.effect)
+    is_still_cut_off = finding.impact.effect == "unreachable" and finding.id in ongoing
+    return effect, not is_still_cut_off, not finding.impact.text, not is_failed_start, _gathers_guests_of_runs(finding)
+
+
+def _gathers_guests_of_runs(finding: Finding) -> bool:
+    """Return whether a finding has the guests of several tasks, of which only the first failed at its start."""
+    return len(finding.guests) > 1 and finding.rule.startswith(_RULES_OF_SEVERAL_RUNS)
+
+
+def _with_times_of(finding: Finding, row: ImpactRow) -> ImpactRow:
+    """Give the row the times of its finding, with the bounds that follow from the meaning of its start."""
+    start = failure_time(finding)
+    meaning = start.meaning if start else Meaning.ITSELF
+    row = replace(row, start=start, start_bound=bound_of(meaning))
+    # A span whose start is only the earliest possible one gives an upper bound at best.
+    if meaning.is_earliest:
+        ended = _with_span_of(finding, row)
+        return replace(ended, bound="at_most") if ended.end and finding.ending is Ending.RECOVERY else row
+    row = _with_span_of(finding, row)
+    return replace(row, bound="at_least") if meaning.is_latest and row.end else row
+
+
+def _with_bounds_of_state(state: Finding, row: ImpactRow) -> ImpactRow:
+    """Give the row the times by which the state in an earlier bundle had begun and ended."""
+    start_bound = bound_of(state.start.meaning) if state.start else "latest"
+    row = replace(row, start=state.start, start_bound=start_bound)
+    end = state.recovered_by
+    if end is None:
+        return row
+    if not end.meaning.is_latest:
+        return replace(row, end=end, bound="at_least" if start_bound == "latest" else "exact")
+    # Two upper bounds say nothing about the time between them.
+    start = None if start_bound == "latest" else row.start
+    return replace(row, start=start, end=end, end_bound="latest", bound="at_most")
+
+
+def _with_own_timeouts(row: ImpactRow, timeouts: Interval) -> ImpactRow:
+    """Give the row the span from the first to the last timeout of its guest."""
+    last = timeouts.end
+    if last is None and timeouts.start is not None and LAPSED_AT in timeouts.fields:
+        last = replace(timeouts.start, us=int(timeouts.fields[LAPSED_AT]))
+    if timeouts.fields.get("sporadic") == "yes":
+        row = replace(row, text=f"{row.text}, with pauses between the timeouts")
+    row = replace(row, start_bound="latest", end_bound="earliest", bound="at_least")
+    return replace(row, start=timeouts.start, end=None if row.ongoing else last, evidence=timeouts.evidence[:3])
+
+
+def _with_span_of(finding: Finding, row: ImpactRow) -> ImpactRow:
+    """Give the row the end of its finding, if the effect is known or likely and lasted for that whole span."""
+    # A guest stays cut off until its path is repaired, whereas other faults take effect only now and then.
+    is_repaired_path = (
+        row.effect == "unreachable" and finding.course is Course.FAULT and finding.ending is Ending.RECOVERY
+    )
+    is_lasting = finding.course is Course.OUTAGE or is_repaired_path
+    is_continuous = is_lasting and not finding.intermittent and finding.start != finding.end
+    is_likely_cut_off = finding.class_ == "network_failure" and bool(finding.impact.text)
+    has_effect = row.effect != "unknown" or is_likely_cut_off
+    if not has_effect or not is_continuous or finding.end is None:
+        return row
+    if finding.ending is Ending.RECOVERY and finding.recovered_by:
+        return replace(row, end=finding.end.meant_as(Meaning.DETECTED), end_bound="latest", bound="at_most")
+    if finding.ending is Ending.RECOVERY:
+        return replace(row, end=finding.end)
+    return replace(row, end=finding.end, end_bound="earliest", bound="at_least")
+
+
+def _unresponsive_during(index: CaseIndex, guest: str, finding: Finding) -> Interval | None:
+    """Return the one span in which a guest itself did not respond during a finding, if there is exactly one."""
+    start, end = finding.start, finding.end
+    if start is None:
+        return None
+    series = (index.series(f"guest:{guest}@{node}", "unresponsive") for node in set(finding.nodes))
+    hangs = (hang for of_node in series for hang in of_node.starts.touching(*open_span(start, end)))
+    during = [hang for hang in hangs if hang.start and start <= hang.start and not (end and end < hang.start)]
+    return during[0] if len(during) == 1 and during[0].start != during[0].end else None
+
+
+def _is_still_affected(index: CaseIndex, guest: str, finding: Finding) -> bool:
+    """Return whether a finding's known effect on a guest persists. `down` and `hung` must match its final state."""
+    if finding.id not in index.ongoing or finding.impact.effect == "unknown":
+        return False
+    if finding.impact.effect not in ("down", "hung"):
+        return True
+    return guest in index.guests_at_end and index.guests_at_end[guest].state in (GuestState.DOWN, GuestState.HUNG)

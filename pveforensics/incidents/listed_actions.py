@@ -1,0 +1,184 @@
+"""Selects the actions that the response to an incident lists."""
+
+from collections.abc import Iterator, Sequence
+from itertools import chain
+
+from pveforensics.incidents.action_index import INTERRUPTIONS
+from pveforensics.incidents.action_results import REACTION_US, STOPS, JudgedAction, list_action, tries_again
+from pveforensics.incidents.bearing import Bearing, BearingTest, is_restart_of_daemon
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
+from pveforensics.incidents.failures import is_failed_start, runs_twice
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.model.actions import START_AT_BOOT, Action, Verb
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.outages import LONGEST_RETRY_US, Aspect
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
+
+_START_REPORT_US = 5 * SECOND
+"""A daemon can be at work before systemd reports its start."""
+_STATUS_INTERVAL_US = 10 * SECOND
+_LONGEST_BOOT_US = 10 * MINUTE
+_SHUTDOWN_US = 3 * MINUTE
+"""This is how long a guest may take to stop by default."""
+_OPERATIONS = (*INTERRUPTIONS, Verb.START, Verb.RESUME, Verb.MIGRATE, Verb.MOVE, Verb.RESTORE, Verb.ROLL_BACK)
+
+
+class ActionSelection:
+    """Finds what was done during the disruptions of one incident, and between them."""
+
+    def __init__(
+        self, index: CaseIndex, view: IncidentView, test: BearingTest, first_sign: Instant, *, is_ongoing: bool
+    ) -> None:
+        self._index = index
+        self._view = view
+        self._test = test
+        self._first_sign = first_sign
+        self._is_ongoing = is_ongoing
+
+    def during(self, disruption: Disruption) -> Iterator[JudgedAction]:
+        """Yield the actions that bear on a disruption, in order of time."""
+        out_until_us = self._out_until_us(disruption)
+        last_us = max(out_until_us, self._in_doubt_until_us(disruption))
+        lag_us = _START_REPORT_US if disruption.resource.kind is ResourceKind.SERVICE else 0
+        first_us = max(self._start_of_response_us(disruption), disruption.start_us)
+        for action in self._index.actions.around_resources([disruption.resource], first_us, last_us + lag_us):
+            if not self._is_step(action) or self._is_of_other_node(action, disruption):
+                continue
+            has_brought_it_back = action.change is not None and action.at.us == disruption.start_us
+            least = Bearing.POSSIBLE if action.at.us <= out_until_us else Bearing.NEEDED
+            bearing = self._test.bearing_of(action, disruption)
+            is_foreign = bearing is Bearing.POSSIBLE and self._repairs_other_incident(action)
+            if bearing >= least and not (has_brought_it_back or is_foreign):
+                yield list_action(action, disruption, bearing)
+
+    def around(self, disruptions: Sequence[Disruption]) -> Iterator[JudgedAction]:
+        """Yield what people did to guests, daemons and nodes while the incident was open, whether or not these were out."""
+        outages = [disruption for disruption in disruptions if not disruption.is_of_job]
+        if not outages or self._view.incident.long_standing:
+            return
+        first_us = max(self._first_sign.us, min(outage.start_us for outage in outages))
+        last_us = max(map(self._out_until_us, outages))
+        affected = {outage.guest: outage for outage in reversed(outages) if outage.guest}
+        for outage in affected.values():
+            own = self._operations_on(outage, first_us, last_us)
+            yield from (list_action(action, outage, Bearing.DIRECT) for action in own if self._is_step(action))
+        stops = (stop for stop in self._stops_of_guests(first_us, last_us) if stop.guest not in affected)
+        restarts = filter(self._is_restart_nearby, self._index.actions.on_resource(None, first_us, last_us))
+        for action in chain(stops, restarts):
+            if self._is_step(action) and not self._repairs_other_incident(action):
+                yield list_action(action, outages[0], Bearing.POSSIBLE)
+
+    def _operations_on(self, outage: Disruption, first_us: int, last_us: int) -> Iterator[Action]:
+        """Yield what people did to an affected guest, beginning with the request that took it down."""
+        down_us = min(first_us, outage.down_from_us or first_us)
+        for action in self._index.actions.on_resource(outage.resource, down_us - _SHUTDOWN_US, last_us):
+            is_operation = action.verb in _OPERATIONS or action.is_ha_request
+            has_taken_down = action.verb in INTERRUPTIONS and action.last_us + ROUNDING_US >= down_us
+            if is_operation and not action.is_automatic and (action.at.us >= first_us or has_taken_down):
+                yield action
+
+    def _stops_of_guests(self, first_us: int, last_us: int) -> Iterator[Action]:
+        """Yield each requested stop on an affected node, with the start that followed it. A token is a script's."""
+        for stop in self._index.actions.stops_of_guests(first_us, last_us):
+            if stop.node not in self._test.nodes or stop.has_succeeded is False or "!" in stop.actor:
+                continue
+            yield stop
+            later = self._index.actions.on_resource(stop.resource, stop.at.us, FOREVER_US) if stop.verb in STOPS else ()
+            yield from [action for action in later if action.verb is Verb.START][:1]
+
+    def _is_restart_nearby(self, action: Action) -> bool:
+        """Return whether a node or daemon was restarted where the failure showed. Each web interface shows all nodes."""
+        if action.verb is Verb.REBOOT:
+            return any(action.node in reboot.nodes for reboot in self._view.shutdowns_during_repair)
+        if not is_restart_of_daemon(action) or action.is_automatic:
+            return False
+        return action.node in self._test.nodes or (bool(action.author) and self._view.is_headed_by_depth)
+
+    def _repairs_other_incident(self, action: Action) -> bool:
+        """Return whether an action concerns something that was out in another incident at that time."""
+        if action.resource is None:
+            return False
+        failures = self._index.failures_of_resource(action.resource).around(action.at, _STATUS_INTERVAL_US)
+        outages = [failure.id for failure in failures if self._index.reported.depth_of(failure) is not None]
+        return bool(outages) and not self._view.look_up(outages)
+
+    def _is_step(self, action: Action) -> bool:
+        """Return False for the failure itself, and for what a reset, a reboot or a migration entails."""
+        is_entailed = action.is_of_system and action.verb in STOPS and action.has_succeeded is not False
+        is_failure = is_first_failure(action, self._first_sign) or self._is_main_failure(action)
+        return not (is_entailed or is_failure or self._is_onset(action) or self._is_boot_after_reset(action))
+
+    def _is_main_failure(self, action: Action) -> bool:
+        """Return whether the main failure consists of an action, such as a deletion, or directly follows from it."""
+        head = self._view.head
+        if head.start is None or action.at.us > head.start.us + MINUTE:
+            return False
+        if action.has_succeeded and not set(head.evidence[:1]).isdisjoint(action.evidence):
+            return not runs_twice(head)
+        if action.verb is Verb.SHUT_DOWN and not action.guest:
+            causes = self._view.look_up(self._view.causes_of.get(head.id, ()))
+            return any(cause.class_ == "planned_shutdown" and action.node in cause.nodes for cause in causes)
+        return action.actor == START_AT_BOOT and not action.has_succeeded and is_failed_start(head)
+
+    def _is_onset(self, action: Action) -> bool:
+        """Return whether a failure began with an action. A service that is stopped is missed since its last status."""
+        is_of_service = action.resource is not None and action.resource.kind is ResourceKind.SERVICE
+        lag_us = _STATUS_INTERVAL_US if is_of_service and action.verb is Verb.STOP else 0
+        return not action.is_automatic and 0 <= action.at.us - self._first_sign.us <= lag_us
+
+    def _is_boot_after_reset(self, action: Action) -> bool:
+        """Return whether a node booted by itself after its watchdog or a panic had reset it."""
+        if action.verb is not Verb.BOOT:
+            return False
+        resets = (boot for boot in self._index.actions.resets.around(action.at, MINUTE) if boot.node == action.node)
+        return any(boot.end and action.at.us - boot.end.us <= _LONGEST_BOOT_US for boot in resets)
+
+    def _is_of_other_node(self, action: Action, disruption: Disruption) -> bool:
+        """Return whether a node was booted or shut down that did not have the guest. That reaches it only through quorum."""
+        if not disruption.is_downtime or action.resource is None or action.resource.kind is not ResourceKind.NODE:
+            return False
+        hosts = self._index.record_of(disruption.guest).nodes_between(Instant(disruption.start_us), disruption.end)
+        return bool(hosts) and action.resource.name not in hosts
+
+    def _start_of_response_us(self, disruption: Disruption) -> int:
+        """Return the first sign. A task is dated to the second, in which an edit can have come before it."""
+        sign_us = self._first_sign.us
+        tasks = self._index.actions.on_resource(disruption.resource, sign_us, sign_us + ROUNDING_US)
+        return next((task.at.us for task in tasks if is_first_failure(task, self._first_sign)), sign_us)
+
+    def _out_until_us(self, disruption: Disruption) -> int:
+        """Return until when something was out. Without a dated end, that is just after its last error."""
+        end = disruption.end
+        if end is None and self._is_ongoing:
+            return FOREVER_US
+        if end and disruption.is_lasting:
+            return end.us + end.error_us
+        is_dated = end is not None and end.meaning is not Meaning.OUTPUT
+        last_us = end.us + end.error_us if end and is_dated else disruption.last_failure_us + REACTION_US
+        return min(last_us, self._next_error_due_us(disruption))
+
+    def _in_doubt_until_us(self, disruption: Disruption) -> int:
+        """Return until when something that fails only when it is used can have been broken."""
+        is_repeated = disruption.last_failure_us > disruption.start_us and not (
+            disruption.guest or disruption.is_of_job
+        )
+        if is_repeated or disruption.resource.kind in (ResourceKind.NODE, ResourceKind.STORAGE):
+            return 0
+        last_us = min(disruption.end_us, self._next_error_due_us(disruption))
+        later = self._index.actions.on_resource(disruption.resource, disruption.last_failure_us, last_us)
+        return next((use.at.us for use in later if use.has_succeeded and tries_again(use, disruption)), last_us)
+
+    def _next_error_due_us(self, disruption: Disruption) -> int:
+        """Return by when a replication job would have been retried, or a storage polled after a boot."""
+        if disruption.aspect is Aspect.JOB:
+            return disruption.last_failure_us + 2 * LONGEST_RETRY_US
+        if disruption.aspect is not Aspect.STORAGE or disruption.end is None:
+            return FOREVER_US
+        boot = self._index.returns_of(disruption.resource.node).after(disruption.last_failure_us)
+        return boot.us if boot else FOREVER_US
+
+
+def is_first_failure(action: Action, first_sign: Instant) -> bool:
+    """Return whether an action failed, and was in progress at the first sign of an incident."""
+    return action.has_succeeded is False and action.at.us - ROUNDING_US <= first_sign.us <= action.last_us + SECOND
