@@ -11,11 +11,13 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.guests.moves import MoveKind, moves_of
+from pveforensics.history.jobs.retries import RUN_S, is_scheduler_held_up, next_retry
 from pveforensics.history.nodes.states import is_off_on_purpose
 from pveforensics.index.by_node import boot_end_after, for_every_node
 from pveforensics.index.meanings import replication_cause
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval
+from pveforensics.model.outages import LONGEST_RETRY_US
 from pveforensics.rulepack.reasons import FailureReason, find_reason, is_relayed, is_specific, is_vague, ssh_target
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.replication_jobs import JOB_PREFIX
@@ -88,8 +90,46 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     The `cause` of a failure is one from `errors.yaml`, `conflict` (a volume on the target blocks the job), or
     `target_stopped`. A failure has `failed_again` if a successful run or migration separates it from the next one.
     An unfinished run has `died` if the node's boot ended after its last line.
+    The last failure of a job has `awaits_retry` if the logs show that no retry has been completed.
     """
-    return (*_failures(view, node), *_runs_without_end(view, node))
+    unfinished = list(_runs_without_end(view, node))
+    failures = _failures(view, node)
+    newest = {failed.subject: position for position, failed in enumerate(failures)}
+    for position in newest.values():
+        if _awaits_retry(view, failures[position], unfinished):
+            failures[position] = _as_awaiting_retry(failures[position])
+    return (*failures, *unfinished)
+
+
+def _awaits_retry(view: TimelineIndex, failed: Interval, unfinished: Sequence[Interval]) -> bool:
+    """Return whether a job is silent because it has not completed another run.
+
+    Each run overwrites the log of its job, and one worker runs all jobs in turn (pve-manager:PVE/API2/Replication.pm).
+    """
+    last = last_failure_of_job(failed)
+    if last is None:
+        return False
+    steps = view.events_with(failed.node, "jobid", failed.fields["jobid"], *RUN)
+    of_last_run = [(at, step) for at, step in steps if not step.program]
+    if of_last_run and all(at <= last and step.kind != "replication.run_ok" for at, step in of_last_run):
+        return True
+    latest_retry = last.plus(LONGEST_RETRY_US / SECOND + RUN_S)
+    if any(run.start and run.start <= latest_retry and _holds_worker(run, failed, last) for run in unfinished):
+        return True
+    return is_scheduler_held_up(view, failed.node, last, next_retry(last, int(failed.fields["count"])))
+
+
+def _holds_worker(run: Interval, failed: Interval, last_failure: Instant) -> bool:
+    """Return whether an unfinished run is the retry of a job or precedes it. One from before the failure is dead."""
+    is_later = run.start is not None and run.start.us >= last_failure.us - _SAME_ERROR_US
+    return is_later and (run.subject == failed.subject or not run.fields["died"])
+
+
+def _as_awaiting_retry(failed: Interval) -> Interval:
+    fields = {**failed.fields, "awaits_retry": "yes"}
+    if fields["closed_by"] == ClosedBy.QUIET:
+        fields["closed_by"] = ClosedBy.LAST_MESSAGE
+    return replace(failed, fields=fields)
 
 
 def _failures(view: TimelineIndex, node: str) -> list[Interval]:

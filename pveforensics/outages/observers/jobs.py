@@ -90,8 +90,8 @@ def _does_silence_show_success(
 
     There is no retry while the scheduler is stopped, or while either node is outside the quorate partition.
     """
-    closed_by = failed.fields.get("closed_by")
-    if closed_by not in (ClosedBy.QUIET, ClosedBy.NOTHING) or job is None or job.disabled:
+    is_silent = failed.fields.get("closed_by") in (ClosedBy.QUIET, ClosedBy.NOTHING)
+    if not is_silent or failed.fields.get("awaits_retry") or job is None or job.disabled:
         return False
     over = end_of_silent_retry(view, failed.node, failed.start or since, since, int(failed.fields.get("count", 1)))
     if over is None:
