@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex
+from pveforensics.history.storage.silenced_polls import POLL_S
 from pveforensics.history.storage.storages import QUIET_US
 from pveforensics.model import Boot, Finding, History
 from pveforensics.model.outages import (
@@ -99,19 +100,16 @@ def _fold_each(
     failures: Iterable[Observation], known: Outages, reboots: SpanIndex[Boot]
 ) -> Mapping[Capability, Sequence[Outage]]:
     by_capability = group_by_key((failure.capability, failure) for failure in failures)
-    return {capability: list(_fold(capability, own, known, reboots)) for capability, own in by_capability.items()}
+    return {capability: list(_fold(own, known, reboots)) for capability, own in by_capability.items()}
 
 
-def _fold(
-    capability: Capability, failures: Sequence[Observation], known: Outages, reboots: SpanIndex[Boot]
-) -> Iterator[Outage]:
+def _fold(failures: Sequence[Observation], known: Outages, reboots: SpanIndex[Boot]) -> Iterator[Outage]:
     """Yield the outages of one capability. A failure begins a new one only if all earlier failures were over."""
-    settled_us = RELAPSE_US if capability.aspect in _CAN_RELAPSE else 0
     current = [failures[0]]
     latest = failures[0]
     for failure in failures[1:]:
         proof = known.worked_after(latest, ANY_SIGN)
-        has_recovered = proof is not None and proof.at.us + settled_us < (failure.noticed or failure.at).us
+        has_recovered = proof is not None and _has_held(proof, failure)
         if has_recovered or _has_fallen_silent(latest, failure, reboots):
             yield _outage_of(current, proof if has_recovered else None, known)
             current = []
@@ -126,6 +124,19 @@ def _fold(
             node=failure.node or latest.node,
         )
     yield _outage_of(current, known.worked_after(latest, ANY_SIGN), known)
+
+
+def _has_held(proof: Observation, failure: Observation) -> bool:
+    """Return whether a success was a recovery, given the next failure. A start or a boot is one only if it lasts."""
+    capability = failure.capability
+    worked_us = (failure.noticed or failure.at).us - proof.at.us
+    if capability.aspect not in _CAN_RELAPSE:
+        return worked_us > 0
+    has_responded = proof.source in (SeenIn.STATE, SeenIn.LOG) and not proof.is_inferred
+    if capability.is_polled and has_responded and failure.source is SeenIn.STATE:
+        # A poll that began before the recovery can still log its error.
+        return worked_us > (POLL_S * SECOND if failure.at.meaning.is_latest else 0)
+    return worked_us > RELAPSE_US
 
 
 def _has_fallen_silent(latest: Observation, failure: Observation, reboots: SpanIndex[Boot]) -> bool:

@@ -73,6 +73,11 @@ class Disk(Struct, frozen=True):
         return self.options.get("shared") == "1"
 
     @property
+    def is_subvolume(self) -> bool:
+        """Whether it is a ZFS dataset or a directory, and so has no ext4 file system of its own."""
+        return self.name.startswith(("subvol-", "basevol-"))
+
+    @property
     def holds_data(self) -> bool:
         """Whether it is a volume that the running guest depends on. A CD/DVD image is not."""
         return bool(self.storage) and self.kind in ("disk", "efi", "tpm", "rootfs", "mount", "vmstate")

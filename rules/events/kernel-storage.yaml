@@ -117,6 +117,35 @@
         what: 'Ending clean mount'
   not:
     - 'Mar 14 02:20:42 alpha kernel: XFS (sdb1): log mount failed'
+- id: thin-needs-check
+  kind: storage.thin_damaged
+  says: A thin pool stays read-only until its metadata has been checked and repaired.
+  program: [kernel]
+  match: 'device-mapper: thin: (?P<dev>\d+:\d+): unable to switch pool to write mode until repaired'
+  versions: all
+  source: 'torvalds/linux:drivers/md/dm-thin.c (set_pool_mode)'
+  severity: err
+  samples:
+    - line: 'Mar 14 02:20:42 alpha kernel: device-mapper: thin: 253:4: unable to switch pool to write mode until repaired.'
+      fields:
+        dev: '253:4'
+  not:
+    - 'Mar 14 02:20:42 alpha kernel: device-mapper: thin: 253:4: switching pool to write mode'
+- id: thin-unmonitored
+  kind: storage.thin_unmonitored
+  routine: true
+  says: LVM stopped monitoring a thin pool, as it does whenever it deactivates or changes the pool.
+  program: [dmeventd, lvm]
+  match: '^No longer monitoring thin pool (?P<pool>\S+)\.$'
+  versions: all
+  source: 'lvmteam/lvm2:daemons/dmeventd/plugins/thin/dmeventd_thin.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:20:42 alpha dmeventd[470]: No longer monitoring thin pool pve-data-tpool.'
+      fields:
+        pool: 'pve-data-tpool'
+  not:
+    - 'Mar 14 02:20:42 alpha dmeventd[470]: Monitoring thin pool pve-data-tpool.'
 - id: thin-monitored
   kind: storage.thin_active
   routine: true

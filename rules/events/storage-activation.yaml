@@ -325,3 +325,44 @@
     - 'Mar 14 02:13:07 alpha pvestatd[2061]: ignoring custom ceph config for storage ''rbd1'', ''monhost'' is not set (assuming pveceph managed cluster)!'
   not:
     - 'Mar 14 02:13:07 alpha pvestatd[2061]: No ceph config specified'
+- id: st-smb-check-failed
+  kind: storage.smb_error
+  says: An SMB server rejected the connection check of a storage. The message does not name the storage.
+  program: [pvestatd]
+  match: '^(?:session setup|tree connect) failed: NT_STATUS_(?P<status>\w+)'
+  versions: PVE 5-9
+  source: 'proxmox/pve-storage:src/PVE/Storage/CIFSPlugin.pm (check_connection)'
+  severity: err
+  samples:
+    - line: 'Mar 14 02:13:07 alpha pvestatd[2061]: tree connect failed: NT_STATUS_ACCESS_DENIED'
+      fields: {status: 'ACCESS_DENIED'}
+  not:
+    - 'Mar 14 02:13:07 alpha pvestatd[2061]: storage ''nas1'' is not online'
+- id: st-poll-timeout
+  kind: storage.poll_failed
+  general: true
+  says: A status query of pvestatd timed out, usually that of a slow or hung share. The message does not name the storage.
+  program: [pvestatd]
+  match: '^got timeout$'
+  versions: PVE 5-9
+  source: 'proxmox/pve-common:src/PVE/Tools.pm (run_fork_with_timeout)'
+  severity: warning
+  samples:
+    - line: 'Mar 14 02:13:07 alpha pvestatd[2061]: got timeout'
+      fields: {}
+  not:
+    - 'Mar 14 02:13:07 alpha pvestatd[2061]: zfs error: got timeout'
+- id: st-mount-point-unusable
+  kind: storage.unreachable
+  general: true
+  says: A storage could not be activated because its mount point is unusable, as that of a hung or stale share is.
+  program: [pvestatd]
+  match: '^mkdir (?P<dir>/mnt/pve/(?P<storage>[A-Za-z][\w.-]*)[^:]*): (?:File exists|Input/output error|Host is down) at /usr/share/perl5/PVE/Storage/'
+  versions: PVE 5-8
+  source: 'proxmox/pve-storage:src/PVE/Storage/Plugin.pm (activate_storage)'
+  severity: err
+  samples:
+    - line: 'Mar 14 02:13:07 alpha pvestatd[2061]: mkdir /mnt/pve/nas1: File exists at /usr/share/perl5/PVE/Storage/Plugin.pm line 1389.'
+      fields: {dir: '/mnt/pve/nas1', storage: 'nas1'}
+  not:
+    - 'Mar 14 02:13:07 alpha pvestatd[2061]: mkdir /mnt/pve/nas1/images: Permission denied at /usr/share/perl5/PVE/Storage/Plugin.pm line 1389.'

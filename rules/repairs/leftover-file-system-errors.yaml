@@ -7,15 +7,23 @@ cautions:
 tested: {extent: none, limits: "No file system with errors was checked in the lab."}
 steps:
   - role: check
-    text: Read the errors that the kernel reported for the file system.
+    text: Read the state of the file system on {item}.
+    each: volumes
     on: "{node}"
-    command: "journalctl _TRANSPORT=kernel --no-pager | grep EXT4-fs | tail -n 40"
-    expect: The last mount of the file system follows the warning `mounting fs with errors`.
-    otherwise: Stop, because the file system has been repaired since.
+    command: "timeout -k 5 20 pvesm path {item} | xargs dumpe2fs -h | grep state:"
+    expect: The state includes `with errors`.
+    otherwise: Skip this volume if its state is only `clean`.
+  - role: check
+    text: Find the device of {name}, and read its state with `dumpe2fs -h`.
+    unless: volumes
+    on: "{node}"
+    command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINT"
+    expect: "`Filesystem state` includes `with errors`."
+    otherwise: Stop if the state is only `clean`, because the file system has been repaired since.
   - role: protect
     text: Back up {name}, and keep the backups from before the outage.
   - role: change
-    text: Shut down {name} in a maintenance window, run `pct fsck {vmid}[[ --device {key}]]`, and start it again. Exit code 1 means that errors were corrected, although `pct` calls it a failure.
+    text: Shut down {name} in a maintenance window, run {checks}, and start it again. Exit code 1 means that errors were corrected, although `pct` calls it a failure.
     when: vmid
   - role: change
     text: Unmount {name} in a maintenance window, and check it with `e2fsck -f`. Use a rescue system for the root file system.

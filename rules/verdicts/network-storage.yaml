@@ -38,6 +38,10 @@
   verdict: trouble
   diagnose: [storages, blocked]
   rules: [nas-not-responding]
+- kinds: [storage.smb_error]
+  verdict: trouble
+  diagnose: [storages]
+  rules: [storage-refuses-login]
 - kinds: [storage.nfs_files_replaced]
   verdict: depends
   when: Some servers cause it while files are moved. If the storage has become unusable, it must be mounted again.

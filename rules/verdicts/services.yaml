@@ -3,7 +3,7 @@
 - kinds: [service.metrics_not_sent]
   verdict: depends
   when: An isolated message loses one sample. If it recurs, the metric server has gaps. Guests are not affected.
-- kinds: [pvestatd_slow]
+- kinds: [pvestatd_slow, storage.poll_failed]
   verdict: depends
   when: >-
     It is harmless in the first ten minutes after a boot or as an isolated message. If it recurs, a storage or a guest

@@ -1,4 +1,4 @@
-"""Finds what a repaired storage failure has left: file systems with errors, and space that will soon run out again."""
+"""Finds what a repaired storage failure has left: file systems and guests to check, and space that will run out."""
 
 import math
 from collections.abc import Iterator
@@ -7,14 +7,21 @@ from itertools import pairwise, takewhile
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
+from pveforensics.advice.states.failed_writes import unchecked_guests
 from pveforensics.advice.states.storage_facts import name_on_node
 from pveforensics.index.evidence import whole_number
 from pveforensics.metrics.samples import MetricSubject, Quantity
-from pveforensics.model import Finding, StepMatch
+from pveforensics.model import Finding, StepMatch, join_names
 from pveforensics.model.wording import count_words
 from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.timebase import FOREVER_US, Instant
 
+_CHECKS = {
+    "yes": "leftover-file-system-errors",
+    "xfs": "leftover-xfs-corruption",
+    "lost_writes": "leftover-lost-writes",
+}
+"""The procedure for each value of the field `unchecked`."""
 _NEARLY_FULL_PERCENT = 90
 _FEWEST_SAMPLES = 10
 _TREND_S = 6 * 3600
@@ -28,6 +35,7 @@ def find_storage_leftovers(context: StateContext) -> Iterator[Need]:
     matched = ((match.first, failure) for failure in failures for match in failure.facts)
     in_order = sorted(matched, key=lambda pair: pair[0].start.us if pair[0].start else FOREVER_US)
     latest = {(fault.node, _name_of(fault), _is_lack_of_space(fault)): (fault, each) for fault, each in in_order}
+    with_own_fault = {fault.fields.get("owner") for fault, _ in latest.values()}
     for fault, failure in latest.values():
         if not context.gate.is_shown_working(failure):
             continue
@@ -35,6 +43,10 @@ def find_storage_leftovers(context: StateContext) -> Iterator[Need]:
             yield _check_of_file_system(context, fault, failure)
         elif _is_lack_of_space(fault):
             yield from _low_space(context, fault, failure)
+        for guest in unchecked_guests(context, fault):
+            if guest not in with_own_fault:
+                facts = {**context.guest_facts(guest), "is_vm": guest.startswith("vm:")}
+                yield Need("leftover-failed-writes", guest, facts, (failure,))
 
 
 def _is_lack_of_space(fault: StepMatch) -> bool:
@@ -57,14 +69,20 @@ def _name_of(fault: StepMatch) -> str:
 def _check_of_file_system(context: StateContext, fault: StepMatch, failure: Finding) -> Need:
     owner, name = fault.fields["owner"], _name_of(fault)
     guest = context.configuration.guests.get(owner)
-    disks = guest.disks if guest else ()
+    vmid = owner.removeprefix("ct:") if owner.startswith("ct:") else ""
+    disks = guest.disks if guest and vmid else ()
+    keys = {f"{disk.storage}:{disk.volume}": disk.key for disk in disks if disk.holds_data and not disk.is_subvolume}
+    volumes = [fault.fields["volume"]] if fault.fields["volume"] in keys else list(keys)
+    # Without an option, `pct fsck` checks only the root disk.
+    checks = [f"`pct fsck {vmid} --device {keys[volume]}`" for volume in volumes]
     facts: RepairFacts = {
         "name": name,
         "node": guest.node if guest else fault.node,
-        "vmid": owner.removeprefix("ct:") if owner.startswith("ct:") else "",
-        "key": next((disk.key for disk in disks if f"{disk.storage}:{disk.volume}" == fault.fields["volume"]), ""),
+        "vmid": vmid,
+        "volumes": volumes,
+        "checks": join_names(checks, None) or f"`pct fsck {vmid}` with `--device` for each of its volumes",
     }
-    return Need("leftover-file-system-errors", name, facts, (failure,))
+    return Need(_CHECKS[fault.fields["unchecked"]], name, facts, (failure,))
 
 
 def _low_space(context: StateContext, fault: StepMatch, failure: Finding) -> Iterator[Need]:

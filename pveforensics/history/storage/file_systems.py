@@ -21,8 +21,10 @@ from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Instant
 UNWRITABLE = ("stopped", "readonly")
 _WORST_FIRST = (*UNWRITABLE, "errors", "unrepaired")
 _REMINDER = "storage.fs_unrepaired"
-_KINDS = ("filesystem_readonly", "storage.fs_error", _REMINDER)
+_ERRORS = ("filesystem_readonly", "storage.fs_error")
+_KINDS = (*_ERRORS, _REMINDER)
 _VOLUME_PARTITION = LazyPattern(r"^((?:zd|rbd|loop)\d+)p\d+$")
+_XFS_CORRUPTION = LazyPattern(r"XFS \(.*(?:[Cc]orruption|CRC error)")
 _MOUNT_US = MINUTE
 """ext4 warns of recorded errors before it replays its journal, and logs the mount afterward."""
 
@@ -37,7 +39,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
                 event.seq for mount in _mounts_after(view, fault) for event in _reminders(view, node, mount)
             )
     for fault in _find_faults(view, node, reminded):
-        yield _with_recovery(view, fault)
+        yield _with_xfs_corruption(view, _with_recovery(view, fault))
 
 
 def _find_faults(view: TimelineIndex, node: str, skipped: set[int]) -> list[Interval]:
@@ -112,6 +114,13 @@ def describe_place(view: TimelineIndex, node: str, device: str, at: Instant | No
     }
 
 
+def guests_with_errors(view: TimelineIndex, node: str, start: Instant, end: Instant | None) -> set[str]:
+    """Return the guests whose file systems logged a new error in a period."""
+    errors = view.events_between(node, start.us, end.us if end else FOREVER_US, *_ERRORS)
+    first_errors = {event.fields.get("dev", ""): at for at, event in reversed(errors)}
+    return {describe_place(view, node, device, at)["owner"] for device, at in first_errors.items() if device}
+
+
 def _names_of(users: Sequence[Resource], kind: ResourceKind) -> list[str]:
     return [user.name for user in users if user.kind is kind]
 
@@ -135,6 +144,21 @@ def _reminders(view: TimelineIndex, node: str, mount: MountChange) -> list[Event
     return [event for _, event in logged if event.fields.get("dev") == mount.device]
 
 
+def _reminders_of_start(view: TimelineIndex, node: str, mount: MountChange) -> list[Event]:
+    """Return the reminders of all volumes that a mount cannot be told apart from."""
+    return [event for each in mount_history(view, node).of_same_start(mount) for event in _reminders(view, node, each)]
+
+
+def _with_xfs_corruption(view: TimelineIndex, fault: Interval) -> Interval:
+    """Mark damaged metadata of XFS as unchecked. Neither a mount nor a boot repairs or mentions it (fsck.xfs(8))."""
+    if fault.start is None:
+        return fault
+    errors = view.events_between(fault.node, fault.start.us, fault.end.us if fault.end else FOREVER_US, *_KINDS)
+    own = (event for _, event in errors if event.fields.get("dev") == fault.fields["dev"])
+    is_corrupt = any(_XFS_CORRUPTION.search(event.text) for event in own)
+    return replace(fault, fields={**fault.fields, "unchecked": "xfs"}) if is_corrupt else fault
+
+
 def _with_recovery(view: TimelineIndex, fault: Interval) -> Interval:
     """End a fault with the mount that made the file system writable again, or that showed its errors to be repaired."""
     mounts = _mounts_after(view, fault)
@@ -145,7 +169,7 @@ def _with_recovery(view: TimelineIndex, fault: Interval) -> Interval:
     proof = mounts[0] if mounts else fault.start and first_start(view, fault.node, [fault.fields["owner"]], fault.start)
     if not proof:
         return fault
-    warnings = _reminders(view, fault.node, mounts[-1])[:1] if mounts else []
+    warnings = _reminders_of_start(view, fault.node, mounts[-1])[:1] if mounts else []
     fields = {**fault.fields, "closed_by": ClosedBy.BACK, "unchecked": "yes" if warnings else ""}
     lines = (*fault.evidence, *(line for warning in warnings for line in warning.evidence[:1]), *proof.evidence)
     return replace(fault, end=proof.at, fields=fields, evidence=lines)
@@ -154,7 +178,7 @@ def _with_recovery(view: TimelineIndex, fault: Interval) -> Interval:
 def _with_repair(view: TimelineIndex, fault: Interval, mounts: Sequence[MountChange]) -> Interval:
     """End errors with their repair. ext4 warns at each mount of those that it records, but not of failed writes."""
     is_recorded = fault.fields["how"] == "unrepaired" or any("EXT4-fs error" in line.text for line in fault.evidence)
-    clean = next((mount for mount in mounts if not _reminders(view, fault.node, mount)), None)
+    clean = next((mount for mount in mounts if not _reminders_of_start(view, fault.node, mount)), None)
     proof = clean if is_recorded else _return_of_thin_pool(view, fault)
     if proof is None:
         return fault
@@ -163,6 +187,7 @@ def _with_repair(view: TimelineIndex, fault: Interval, mounts: Sequence[MountCha
         return fault
     fields = {name: value for name, value in fault.fields.items() if name != LAPSED_AT}
     fields["closed_by"] = ClosedBy.BACK
+    fields["unchecked"] = "" if is_recorded else "lost_writes"
     return replace(fault, end=proof.at, fields=fields, evidence=(*fault.evidence, *proof.evidence))
 
 

@@ -95,8 +95,37 @@ class MountHistory:
             if is_same is None:
                 is_of_host = not identity.container and not change.identity.container
                 is_same = change.device == device and is_of_host and (is_same_boot or is_root)
-            if is_same and (change.step == "mount" or is_root):
+            if is_same and (change.step == "mount" or is_root) and not self._may_be_clone(change, device, at):
                 yield change
+
+    def _may_be_clone(self, mount: MountChange, device: str, at: Instant) -> bool:
+        """Return whether a mount with the UUID that a volume had at a time can be that of a clone.
+
+        A reboot from inside and the backup of a stopped container mount a volume without a start task.
+        """
+        is_named = mount.identity.path or (mount.identity.container and self.identify(device, at).container)
+        if is_named or mount.device == device or not device.startswith(_VOLUME_DEVICES):
+            return False
+        unmount = self.next_change(device, at)
+        is_still_mounted = self._is_same_boot(mount, at) and (unmount is None or unmount.at > mount.at)
+        containers = {change.identity.container for change in self._by_name[mount.identity.uuid]} - {""}
+        return is_still_mounted or len(containers) > 1
+
+    def devices_starting_with(self, prefix: str) -> set[str]:
+        """Return the mounted devices that a shortened name can stand for."""
+        return {device for device, changes in self._by_device.items() if changes and device.startswith(prefix)}
+
+    def of_same_start(self, mount: MountChange) -> list[MountChange]:
+        """Return a mount with those of the other volumes of its container, unless a UUID tells them apart."""
+        container = mount.identity.container
+        if mount.identity.uuid or not container:
+            return [mount]
+        start_us = self._start_before(mount)
+        return [other for other in self._by_name[container] if self._start_before(other) == start_us]
+
+    def _start_before(self, mount: MountChange) -> int:
+        recent = self._starts.between(mount.at.us - _LONGEST_START_US, mount.at.us)
+        return max(_start_us(task) for task in recent if task.guest == mount.identity.container)
 
     def final_name(self, device: str, at: Instant) -> str:
         """Return the name that the device of a file system has at the end of the logs, or nothing if that is unknown."""

@@ -18,6 +18,9 @@ from pveforensics.timebase import FOREVER_US, Instant, Meaning
 _DRAINED_S = 120
 """A full thin pool queues writes for a minute, and the next sample can still count earlier ones."""
 _FEWEST_SAMPLES = 3
+_POOL_CHECK_S = 10
+"""dmeventd reads the status of each thin pool at this interval."""
+_POOL_ERRORS = ("storage.thin_full", "storage.thin_metadata_full", "storage.thin_damaged")
 
 
 class SignOfUse(NamedTuple):
@@ -79,16 +82,30 @@ def first_use_of_pool(view: TimelineIndex, node: str, fault: Mapping[str, str], 
 
 def _is_inactive_thin_pool(view: TimelineIndex, node: str, fault: Mapping[str, str], at: Instant) -> bool:
     """Return whether LVM could not activate a pool. One that the kernel has switched to failure mode is still active."""
-    switches = view.events_between(node, at.plus(-_DRAINED_S).us, at.us, "storage.thin_full")
-    return fault["kind"] == "lvmthin" and fault["how"] in ("damaged", "inactive") and not switches
+    errors = view.events_between(node, at.plus(-_DRAINED_S).us, at.us, *_POOL_ERRORS)
+    is_active = any(error.kind == "storage.thin_full" or error.signature == "thin-needs-check" for _, error in errors)
+    return fault["kind"] == "lvmthin" and fault["how"] in ("damaged", "inactive") and not is_active
 
 
 def _activations(view: TimelineIndex, node: str, fault: Mapping[str, str], after: Instant) -> Iterator[SignOfUse]:
-    if not _is_inactive_thin_pool(view, node, fault, after):
+    """Yield the activations that end a fault. A pool starts in write mode, and the kernel logs only a change of mode."""
+    if fault["kind"] != "lvmthin" or fault["how"] not in ("damaged", "inactive", "metadata", "readonly"):
         return
+    was_inactive = _is_inactive_thin_pool(view, node, fault, after)
+    storages = (storage for storage in setup_of(view).storages_on(node, after) if storage.id in fault["ids"].split())
+    names = {fault["pool"], *(storage.thin_pool for storage in storages)}
     for at, event in view.events_between(node, after.us + 1, FOREVER_US, "storage.thin_active"):
-        if name_of_thin_pool(event.fields["pool"]) == fault["pool"]:
+        if name_of_thin_pool(event.fields["pool"]) in names and (was_inactive or _is_clean_activation(view, node, at)):
             yield SignOfUse(at, event.evidence[:1])
+
+
+def _is_clean_activation(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether a pool was activated without an error. LVM also monitors an active pool again after each change."""
+    since_us = at.plus(-_POOL_CHECK_S).us
+    if view.events_between(node, since_us, at.us, "storage.thin_unmonitored"):
+        return False
+    messages = view.events_between(node, since_us, at.plus(_DRAINED_S).us, *_POOL_ERRORS)
+    return all(message.fields.get("mode") == "write" for _, message in messages)
 
 
 def _uses_of_storage(

@@ -1,24 +1,46 @@
 """Follows a file system whose journal thread hung to its storage, and to the first sign that it worked again."""
 
+from collections.abc import Mapping
+
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import only_name
 from pveforensics.history.episodes import HUNG_TASK_CHECK_US
 from pveforensics.history.storage.file_systems import describe_place
 from pveforensics.history.storage.mount_history import mount_history
-from pveforensics.history.storage.signs_of_use import SignOfUse, resumed_writes
+from pveforensics.history.storage.signs_of_use import SignOfUse, resumed_writes, starts_from_storage
 from pveforensics.history.storage.storage_signs import StorageSign
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
+from pveforensics.setup.dated import setup_of
+from pveforensics.sources.journal_threads import LONGEST_THREAD_NAME, device_of_journal_thread
 from pveforensics.timebase import Instant, Meaning
+
+_ON_BLOCK_DEVICES = ("dir", "lvm", "lvmthin")
+"""A share and Ceph report their own outages, of which a hung journal is only an effect."""
 
 
 def with_stalled_storage(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> StorageSign:
-    """Return the sign of a hung journal with the storage on its file system, if that is known and the only one."""
-    if not sign.journal_of:
+    """Return the sign of a hung journal with the storage on or below its file system, if that is the only one."""
+    device = device_of_journal_thread(sign.thread)
+    if not device:
         return sign
-    storage = only_name(describe_place(view, node, sign.journal_of, at)["ids"].split())
-    return sign._replace(name=storage, by="id", how="stalled", devices=sign.journal_of) if storage else sign
+    if len(sign.thread) == LONGEST_THREAD_NAME and sign.thread.endswith(device):
+        device = only_name(mount_history(view, node).devices_starting_with(device)) or device
+    place = describe_place(view, node, device, at)
+    storage = only_name(place["ids"].split()) or _storage_of_volume(view, node, place, at)
+    return sign._replace(name=storage, by="id", how="stalled", devices=device) if storage else sign
+
+
+def _storage_of_volume(view: TimelineIndex, node: str, place: Mapping[str, str], at: Instant | None) -> str:
+    """Return the storage with the file system of a guest. If its volume is unknown, all must be on one storage."""
+    if not place["owner"]:
+        return ""
+    setup = setup_of(view)
+    disks = setup.disks(place["owner"], at).or_else(())
+    name = place["volume"].partition(":")[0] or only_name({disk.storage for disk in disks if disk.holds_data})
+    local = {storage.id for storage in setup.storages_on(node, at) if storage.type in _ON_BLOCK_DEVICES}
+    return name if name in local else ""
 
 
 def end_stall(view: TimelineIndex, stall: Interval) -> Interval:
@@ -36,8 +58,10 @@ def end_stall(view: TimelineIndex, stall: Interval) -> Interval:
 
 
 def _first_use(view: TimelineIndex, stall: Interval, start: Instant, last_report: Instant) -> SignOfUse | None:
-    """Return the first write of a guest that had been blocked, or the next mount of the file system."""
+    """Return the first write of a guest that had been blocked, the next mount, or a start after the next boot."""
     mounts = mount_history(view, stall.node).later_mounts(stall.fields["devices"], start)
     signs = [SignOfUse(mount.at.meant_as(Meaning.DETECTED), mount.evidence) for mount in mounts]
     signs += resumed_writes(view, stall.node, stall.subject_name, start)
+    if boot := view.starts_of_boots(stall.node).after(last_report.us):
+        signs += starts_from_storage(view, stall.node, stall.subject_name, boot)
     return min((sign for sign in signs if sign.at >= last_report), key=lambda sign: sign.at.us, default=None)

@@ -42,8 +42,8 @@ class StorageSign(NamedTuple):
     """The message with which a server refused access."""
     export: str = ""
     """The NFS export that could not be mounted. The other exports of its server may work."""
-    journal_of: str = ""
-    """The device whose file system could not write its journal."""
+    thread: str = ""
+    """The kernel thread that hung."""
 
 
 WINDOWS_SHARE = "a Windows share"
@@ -70,7 +70,6 @@ _PATH_ON_STORAGE = LazyPattern(r"/mnt/pve/(?P<id>[A-Za-z][\w.-]*)")
 _UNREACHABLE = LazyPattern(r"connect|timed? ?out|unreachable|refused|no route", re.IGNORECASE)
 _NO_POOL = LazyPattern(r"cannot (?:open|import) '(?P<pool>[^'/\s]+)[^']*'")
 _THIN_POOL = LazyPattern(r"(?P<vg>(?:[^-]|--)+)-(?P<lv>(?:[^-]|--)+)(?:-tpool)?")
-_JOURNAL_THREAD = LazyPattern(r"jbd2/(?P<ext4>\S+)-\d+|xfsaild/(?P<xfs>\S+)")
 _NOT_ONLINE = LazyPattern(r"storage '(?P<id>[^']+)' is not online")
 
 
@@ -193,9 +192,7 @@ def _read_hung_task(event: Event) -> StorageSign | None:
     if not kind:
         return None
     name = {"dir": "local disks", "nfs": "network storage"}.get(kind, kind)
-    journal = _JOURNAL_THREAD.fullmatch(thread)
-    device = (journal["ext4"] or journal["xfs"]) if journal else ""
-    return StorageSign(name=name, by="tool", kind=kind, state="slow", source="kernel", journal_of=device)
+    return StorageSign(name=name, by="tool", kind=kind, state="slow", source="kernel", thread=thread)
 
 
 def _read_zfs_error(event: Event) -> StorageSign | None:

@@ -9,6 +9,7 @@ from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.guests.records import GuestRecord, location_records
 from pveforensics.history.guests.unresponsive_guests import has_timed_out_between
 from pveforensics.history.storage.disks import count_failed_writes
+from pveforensics.history.storage.file_systems import guests_with_errors
 from pveforensics.history.storage.signs_of_use import has_kept_writing
 from pveforensics.history.storage.storages import SURE_SOURCES
 from pveforensics.index.by_node import boot_end_after
@@ -229,7 +230,10 @@ def _without_writers(
     guests = fields["guests"].split()
     # Without its end, a fault may have been over long before most of the samples.
     end = fault.end or (Instant(int(fault.fields[LAPSED_AT])) if LAPSED_AT in fault.fields else None)
-    writing = [guest for guest in guests if has_kept_writing(view, guest.partition(":")[2], start, end)]
+    # The cgroup of a container also counts the writes that fail, so a logged error outweighs its counter.
+    with_errors = guests_with_errors(view, fault.node, start, end)
+    unharmed = (guest for guest in guests if guest not in with_errors)
+    writing = [guest for guest in unharmed if has_kept_writing(view, guest.partition(":")[2], start, end)]
     disks = {guest: setup_of(view).disks(guest, start).or_else(()) for guest in writing}
     spared = {guest for guest, own in disks.items() if all(disk.storage in ids for disk in own)}
     affected = (guest for guest in guests if guest not in spared)

@@ -19,6 +19,7 @@ from pveforensics.history.nodes.recorded_states import has_recorded_stale_handle
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
 from pveforensics.history.storage.signs_of_use import first_use_of_pool
+from pveforensics.history.storage.silenced_polls import POLL_S, POLLER, without_false_silence
 from pveforensics.history.storage.stalled_journals import end_stall, with_stalled_storage
 from pveforensics.history.storage.storage_signs import (
     REFUSALS,
@@ -205,6 +206,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         # A sign without a state is a recovery. Undated signs get an episode of their own, apart from the dated one.
         if sign.state:
             _end_outage_before_new_hang(view, episodes, subject, event)
+            _end_outage_before_refusal(episodes, subject, sign, event)
             runs.bridge_pause((subject, sign.state, "dated"), event)
             outage = episodes.add(at, event, subject, sign.state, fields, "dated" if at is not None else "")
             _refine_with_sign(outage, sign)
@@ -218,7 +220,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     _end_outages_when_mounted(view, node, episodes)
     _note_lapsed_shares(view, node, episodes)
     _note_measured_storages(view, node, episodes)
-    troubles = [end_stall(view, trouble) for trouble in episodes.close()]
+    troubles = [end_stall(view, trouble) for trouble in without_false_silence(view, episodes.close())]
     troubles = _resolve_multipath_sessions(view, node, troubles)
     return [_start_with_first_storage(each, troubles) for each in troubles]
 
@@ -293,13 +295,34 @@ def _end_outage_when_reported_full(episodes: NodeEpisodes, subject: str) -> None
 
 
 def _end_outage_before_new_hang(view: TimelineIndex, episodes: NodeEpisodes, subject: str, event: Event) -> None:
-    """End the outage of a storage that the recorder has since found responding, and then hanging again."""
+    """End the outage of a storage that the recorder or pvestatd has since found responding."""
     episode = episodes.going_on.get(key := (subject, "offline", "dated"))
     if episode is None or episode.last is None or event.at is None:
         return
     hangs = recorded_hangs(view, event.node, episode.fields["storage"], episode.last, event.at)
-    if len(hangs) > 1:
+    if len(hangs) > 1 or _has_share_returned(view, episode, event):
         episodes.end(key, episode.last, ClosedBy.QUIET)
+
+
+def _has_share_returned(view: TimelineIndex, outage: Episode, error: Event) -> bool:
+    """Return whether a share passed polls between an outage and its next error. Single failed polls stay a series."""
+    is_polled_share = error.program == POLLER and outage.fields["kind"] in ("nfs", "cifs")
+    if not is_polled_share or not (outage.start and outage.last and error.at):
+        return False
+    if error.at.seconds_since(outage.last) <= POLL_S:
+        return False
+    store, share = view.timeline.metric_store, MetricSubject("storage", outage.fields["storage"], error.node)
+    earlier = outage.last.plus(-POLL_S)
+    samples = store.samples(share, earlier, error.at, coarsest_s=_POLL_S)
+    return outage.start <= earlier and len(samples) > 1 and samples[0].at >= outage.last.plus(-_POLL_S)
+
+
+def _end_outage_before_refusal(episodes: NodeEpisodes, subject: str, sign: StorageSign, event: Event) -> None:
+    """End the time in which an SMB server was away once it refuses the login, which does not explain that time."""
+    episode = episodes.going_on.get(key := (subject, "offline", "dated"))
+    is_refusal = event.kind == "storage.smb_error" and sign.how in REFUSALS
+    if is_refusal and episode is not None and not episode.fields["refused"]:
+        episodes.end(key, episode.last, ClosedBy.LAST_MESSAGE)
 
 
 def _end_outages_when_responding(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:

@@ -5,6 +5,7 @@ pvestatd logs each poll that fails. Its silence counts only if it is shown to ha
 
 from collections.abc import Iterator
 
+from pveforensics.history.storage.silenced_polls import POLL_S, POLLER, is_disabled, is_missing_from_samples
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import Evidence, cite_sample
@@ -13,10 +14,6 @@ from pveforensics.setup.dated import setup_of
 from pveforensics.setup.service_table import unit_of
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
-POLL_S = 30
-"""A running pvestatd has checked every storage within this time."""
-
-_DAEMON = "pvestatd"
 _LONGEST_ROUNDS_S = 600
 _LINES_OF_ROUNDS = ("storage.offline", "storage.unreachable", "pvestatd_slow")
 
@@ -31,6 +28,9 @@ def last_report(view: TimelineIndex, storage: Capability) -> Iterator[Observatio
 def first_silent_poll(view: TimelineIndex, storage: Capability, since: Instant, until_us: int) -> Iterator[Observation]:
     """Yield by when a storage had passed a poll, if its errors stopped at `since` and did not return before `until_us`."""
     node = storage.node
+    may_be_skipped = until_us == FOREVER_US and is_disabled(view, storage.name)
+    if may_be_skipped or is_missing_from_samples(view, node, storage.name, since, since):
+        return
     boot = view.starts_of_boots(node).after(since.us)
     until_us = min(until_us, boot.us if boot else FOREVER_US)
     signs = (sign for sign in _later_rounds(view, storage, since) if sign[0].us < until_us)
@@ -53,7 +53,7 @@ def _later_rounds(
         name = event.fields.get("storage", "")
         if name == storage.name:
             return
-        if event.program != _DAEMON:
+        if event.program != POLLER:
             continue
         if (event.signature, name) in seen:
             yield at, event.evidence[:1]
@@ -70,6 +70,6 @@ def _resumed_at(view: TimelineIndex, node: str, since: Instant, until: Instant) 
             if at.seconds_since(resumed) - seconds > POLL_S:
                 break
             resumed = at if seconds > POLL_S else resumed
-        elif unit_of(event.fields.get("unit", ""), event.fields.get("desc", "")) == _DAEMON:
+        elif unit_of(event.fields.get("unit", ""), event.fields.get("desc", "")) == POLLER:
             return at
     return resumed

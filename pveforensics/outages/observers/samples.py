@@ -6,6 +6,7 @@ from itertools import pairwise
 from msgspec.structs import replace
 
 from pveforensics.history.storage.sampled_storages import find_exhaustion, first_free_sample
+from pveforensics.history.storage.silenced_polls import POLLER, SLOW_ROUND_S
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
 from pveforensics.model import Evidence, Interval, cite_sample
@@ -14,9 +15,6 @@ from pveforensics.outages.observers.states import failed
 from pveforensics.setup.service_table import unit_of
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
-_DAEMON = "pvestatd"
-_LONGEST_GAP_S = 120
-"""On a busy node, one round of pvestatd can take this long."""
 _RESUMED_US = MINUTE
 """The first sample follows the start of pvestatd, or the end of its slow round, within this time."""
 
@@ -25,7 +23,7 @@ def observe_samples(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
     """Yield the gaps in the samples of each node, and the periods in which a storage was too full for a task."""
     store = view.timeline.metric_store
     for subject in store.subjects("node"):
-        for before, after in pairwise(store.runs(subject, _LONGEST_GAP_S)):
+        for before, after in pairwise(store.runs(subject, SLOW_ROUND_S)):
             yield from _of_gap(view, view.resolve(subject.name), before.last, after.first)
     for task in intervals:
         if task.end and (storage := task.fields.get("full_storage")):
@@ -41,7 +39,7 @@ def _of_gap(view: TimelineIndex, node: str, last: MetricSample, resumed: MetricS
     if revival is None:
         return
     end, lines = revival
-    work = Capability(Aspect.WORK, _DAEMON, node)
+    work = Capability(Aspect.WORK, POLLER, node)
     stall = failed(work, Effect.HUNG, last.at.meant_as(Meaning.LAST_LINE_BEFORE_LOSS), end)
     yield replace(stall, evidence=(cite_sample(last),), node=node)
     yield Observation(work, end, None, lines, SeenIn.STATE)
@@ -49,7 +47,7 @@ def _of_gap(view: TimelineIndex, node: str, last: MetricSample, resumed: MetricS
 
 def _was_stopped(view: TimelineIndex, node: str, at: Instant) -> bool:
     stops = view.events_between(node, at.us, at.us + _RESUMED_US, "service.stopped")
-    return any(unit_of(stop.fields.get("unit", ""), stop.fields.get("desc", "")) == _DAEMON for _, stop in stops)
+    return any(unit_of(stop.fields.get("unit", ""), stop.fields.get("desc", "")) == POLLER for _, stop in stops)
 
 
 def _revivals(
@@ -61,7 +59,7 @@ def _revivals(
         if event.kind == "pvestatd_slow":
             is_revival = float(event.fields.get("seconds") or 0) >= resumed.seconds_since(last) / 2
         else:
-            is_revival = unit_of(event.fields.get("unit", ""), event.fields.get("desc", "")) == _DAEMON
+            is_revival = unit_of(event.fields.get("unit", ""), event.fields.get("desc", "")) == POLLER
         if is_revival:
             yield at, event.evidence[:1]
 

@@ -11,12 +11,13 @@ from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.jobs.good_backups import find_good_backups
 from pveforensics.history.storage.named_storages import storages_mounted_by
 from pveforensics.history.storage.signs_of_use import starts_from_storage
+from pveforensics.history.storage.silenced_polls import POLL_S, is_polled, last_possible_error
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import LAPSED_AT, ClosedBy, Interval, cite_sample
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
-from pveforensics.outages.observers.polls import POLL_S, first_silent_poll, last_report
+from pveforensics.outages.observers.polls import first_silent_poll, last_report
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.service_table import unit_of
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
@@ -71,16 +72,12 @@ def _while_unmounted(view: TimelineIndex, share: Capability, since: Instant, dow
 
 
 def _last_failed_poll(outage: Interval) -> Instant | None:
-    """Return when pvestatd last reported a storage, if it then fell silent. A job can fail while its polls succeed."""
-    if not _is_polled(outage) or outage.start is None:
+    """Return when pvestatd last reported a storage, if it then fell silent."""
+    if not is_polled(outage) or outage.start is None:
         return None
     if LAPSED_AT in outage.fields:
         return replace(outage.start, us=int(outage.fields[LAPSED_AT]))
     return outage.end if outage.fields["closed_by"] in (ClosedBy.QUIET, ClosedBy.LAST_MESSAGE) else None
-
-
-def _is_polled(outage: Interval) -> bool:
-    return outage.fields["source"] == "daemon" and any("pvestatd" in line.text for line in outage.evidence[-1:])
 
 
 def _without_graphs(view: TimelineIndex, storage: Capability, outages: Sequence[Interval]) -> Iterator[Observation]:
@@ -88,11 +85,15 @@ def _without_graphs(view: TimelineIndex, storage: Capability, outages: Sequence[
     if not view.snapshots_of(storage.node, "pvesm_status"):
         yield from last_report(view, storage)
     starts = SortedTimes.build(outage.start for outage in outages if outage.start)
-    for last_error in filter(None, map(_last_failed_poll, outages)):
+    for outage in outages:
+        last_error = _last_failed_poll(outage)
+        if last_error is None:
+            continue
         soon = [sample for sample in _samples(view, storage, last_error) if sample.at < last_error.plus(2 * POLL_S)]
         relapse = starts.after(last_error.us)
         if len(soon) < 2:
-            yield from first_silent_poll(view, storage, last_error, relapse.us if relapse else FOREVER_US)
+            silent_since = last_possible_error(view, outage, last_error)
+            yield from first_silent_poll(view, storage, silent_since, relapse.us if relapse else FOREVER_US)
 
 
 def _while_samples_stopped(view: TimelineIndex, storage: Capability, last_error: Instant) -> Iterator[Observation]:

@@ -8,12 +8,13 @@ import numpy as np
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.rulepack.signatures import SignatureIndex
+from pveforensics.sources.journal_threads import device_of_journal_thread
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.line_times import FileTimes
 from pveforensics.sources.readings import ScannedLog
 from pveforensics.timebase import SECOND
 
-_ERRORS = frozenset({"filesystem_readonly", "storage.fs_error", "storage.fs_unrepaired"})
+_ERRORS = frozenset({"filesystem_readonly", "storage.fs_error", "storage.fs_unrepaired", "hung_task"})
 _FEW_MOUNTS = 500
 _LINES_BEFORE, _LINES_AFTER = 2, 3
 """XFS logs a mount in two lines, and an unmount precedes the next one."""
@@ -26,11 +27,15 @@ ErrorTimes = Mapping[bytes, Sequence[int]]
 def find_error_times(scans: Iterable[ScannedLog], moments: Mapping[str, FileTimes]) -> ErrorTimes:
     """Return the errors of file systems in the logs of one node."""
     return group_by_key(
-        (record.fields.get("dev", "").removeprefix("/dev/").encode(), moments[scan.path].moment_of(record.line, stamp))
+        (device.encode(), moments[scan.path].moment_of(record.line, stamp))
         for scan in scans
         for record in scan.records
-        if record.kind in _ERRORS and (stamp := record.stamp)
+        if record.kind in _ERRORS and (stamp := record.stamp) and (device := _device_of(record.fields))
     )
+
+
+def _device_of(error: Mapping[str, str]) -> str:
+    return error.get("dev", "").removeprefix("/dev/") or device_of_journal_thread(error.get("comm", ""))
 
 
 def select_mounts(log: RoutineLog, index: SignatureIndex, errors: ErrorTimes) -> set[int]:

@@ -1,0 +1,294 @@
+"""An error that falls silent is not thereby over, and a storage that returns does not repair what is on it."""
+
+from datetime import UTC, datetime
+
+import pytest
+from case_facts import fields_of
+from metric_files import journal_line
+from pve import case, job, tree, vm
+from repair_logs import START
+
+from pveforensics.model.outages import Capability
+
+UUID, OTHER_UUID = "1c2e6c52-7dc8-4e7f-8f2b-b81127a773bd", "5ad3185e-1f19-4cd3-acff-8ffc73698818"
+BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"
+END = 6000
+CFG = "alpha/etc/pve/storage.cfg"
+THIN = "lvmthin: thin\n\tthinpool data\n\tvgname ssd\n\tcontent rootdir,images\n\n"
+NFS = "nfs: nas\n\tserver 192.0.2.3\n\texport /a\n\tcontent backup\n\n"
+SMB = "cifs: nas\n\tserver 192.0.2.3\n\tshare a\n\tcontent backup\n\n"
+SAN = "iscsi: nas\n\tportal 192.0.2.3\n\ttarget iqn.2005-10.org.example:a\n\tcontent images\n\n"
+NODE = "alpha/etc/pve/nodes/alpha"
+FILES = {
+    CFG: THIN,
+    f"{NODE}/lxc/200.conf": "hostname: a\nrootfs: thin:vm-200-disk-0,size=8G\nmp1: thin:vm-200-disk-1,mp=/a,size=8G\n",
+    f"{NODE}/lxc/201.conf": "hostname: b\nrootfs: thin:vm-201-disk-0,size=8G\n",
+    f"{NODE}/qemu-server/100.conf": "name: c\nmemory: 512\nscsi0: thin:vm-100-disk-0,size=8G\n",
+}
+
+
+def epoch(second):
+    return START.us // 10**6 + second
+
+
+def stamp(second):
+    return datetime.fromtimestamp(epoch(second), UTC)
+
+
+def analyzed(*lines, files=()):
+    """Analyze a complete log with these pairs of a second and a message."""
+    programs = ("systemd[1]", "CRON[70]", "sshd[71]", "kernel")
+    usual = [(second, f"{program}: routine message") for second in range(-3000, END + 1, 200) for program in programs]
+    ordered = sorted((*usual, *lines), key=lambda line: line[0])
+    log = "".join(f"{stamp(second).isoformat()} alpha {text}\n" for second, text in ordered)
+    return case({**FILES, **dict(files), "alpha/var/log/syslog": log})
+
+
+def task(second, kind, vmid):
+    upid = f"UPID:alpha:{second + 4096:08X}:00002AF3:{epoch(second):08X}:{kind}:{vmid}:root@pam:"
+    head = "pvedaemon[80]: <root@pam>"
+    return (second, f"{head} starting task {upid}"), (second + 3, f"{head} end task {upid} OK")
+
+
+def polls(text, first, last):
+    return [(second, f"pvestatd[90]: {text}") for second in range(first, last + 1, 20)]
+
+
+def graphs(*lines):
+    text = "".join(f"{line.strip()}\n" for line in lines)
+    return {f"alpha/var/lib/rrdcached/journal/rrd.journal.{epoch(0)}.000001": text}
+
+
+def usage(storage, first, last):
+    seconds = range(first, last + 1, 20)
+    return [journal_line(f"pve2-storage/alpha/{storage}", epoch(second), total=900, used=100) for second in seconds]
+
+
+def writes(vmid):
+    return graphs(
+        *(journal_line(f"pve2-vm/{vmid}", epoch(at), maxcpu=1, diskwrite=at * 999) for at in range(0, END, 30))
+    )
+
+
+def mount(second, device, uuid=UUID):
+    name = f"{uuid} r/w " if uuid else ""
+    return second, f"kernel: EXT4-fs ({device}): mounted filesystem {name}with ordered data mode. Quota mode: none."
+
+
+def pool_mode(second, mode):
+    return second, f"kernel: device-mapper: thin: 252:5: switching pool to {mode} mode"
+
+
+def procedures(report):
+    return {repair.procedure for repair in report.repairs}
+
+
+def rules(report):
+    return {finding.rule for finding in report.findings}
+
+
+def has_advice(report):
+    return bool(report.repairs) or any(step.immediate for step in report.steps)
+
+
+def periods(report, subject):
+    rows = (row for row in report.outages if row.subject == subject)
+    return [tuple(edge and edge.seconds_since(START) for edge in (row.start, row.end)) for row in rows]
+
+
+NOT_ONLINE = "storage 'nas' is not online"
+OFFLINE = polls(NOT_ONLINE, 4400, 5000)
+ROUNDS = polls("status update time (5.100 seconds)", 4401, END)
+
+
+@pytest.mark.parametrize(
+    ("storages", "error"),
+    [
+        (NFS, "got timeout"),
+        (NFS, "mkdir /mnt/pve/nas/dump: Read-only file system at /usr/share/perl5/PVE/Storage/Plugin.pm line 1389."),
+        (NFS, "mkdir /mnt/pve/nas: File exists at /usr/share/perl5/PVE/Storage/Plugin.pm line 1389."),
+        (SMB, "tree connect failed: NT_STATUS_BAD_NETWORK_NAME"),
+        (SMB + SMB.replace("nas", "second"), "session setup failed: NT_STATUS_ACCOUNT_LOCKED_OUT"),
+        (SAN, "command '/usr/bin/iscsiadm --mode node --targetname iqn.a --login' failed: exit code 24"),
+    ],
+)
+def test_a_poll_that_fails_with_another_error_has_not_passed(storages, error):
+    report = analyzed(*OFFLINE, *ROUNDS, *polls(error, 5020, END), files={CFG: THIN + storages})
+    assert report.summary.status != "recovered"
+    assert has_advice(report)
+
+
+@pytest.mark.parametrize(("first", "last"), [(5020, 5100), (4000, END)], ids=["passing", "older"])
+def test_a_passing_or_older_error_does_not_hide_the_recovery(first, last):
+    report = analyzed(*OFFLINE, *ROUNDS, *polls("got timeout", first, last), files={CFG: THIN + NFS})
+    assert report.history.outages.unrecovered(Capability.parse("storage:nas@alpha")) is None
+    assert "storage-commands-time-out" in rules(report)
+
+
+@pytest.mark.parametrize(("measured", "status"), [("thin", "ongoing"), ("nas", "recovered")])
+def test_samples_of_only_the_other_storages_disprove_a_recovery(measured, status):
+    report = analyzed(*OFFLINE, *ROUNDS, files={CFG: THIN + NFS, **graphs(*usage(measured, 5020, END))})
+    assert report.summary.status == status
+
+
+@pytest.mark.parametrize(
+    ("storage", "later"),
+    [
+        (NFS.replace("\texport", "\tdisable\n\texport"), ROUNDS),
+        (NFS, [(5005, "systemd[1]: Stopped pvestatd.service - PVE Status Daemon.")]),
+    ],
+    ids=["disabled", "stopped poller"],
+)
+def test_a_storage_that_is_no_longer_polled_keeps_its_check(storage, later):
+    report = analyzed(*OFFLINE, *later, files={CFG: THIN + storage})
+    assert (report.summary.status, has_advice(report)) == ("unknown", True)
+
+
+@pytest.mark.parametrize(("samples", "count"), [(usage("nas", 5010, 5070), 2), ([], 1)])
+def test_a_storage_that_worked_for_a_minute_had_two_outages(samples, count):
+    report = analyzed(*OFFLINE, *polls(NOT_ONLINE, 5080, END), files={CFG: THIN + NFS, **graphs(*samples)})
+    assert len(periods(report, "storage:nas@alpha")) == count
+
+
+@pytest.mark.parametrize(("device", "thread"), [("dm-7", "jbd2/dm-7-8"), ("dm-12", "jbd2/dm-12-8")])
+def test_the_stall_below_a_container_lasts_beyond_its_last_report(device, thread):
+    report = analyzed(
+        *task(0, "vzstart", 201),
+        mount(1, device),
+        *task(10, "qmstart", 100),
+        (1120, f"kernel: INFO: task {thread}:411 blocked for more than 120 seconds."),
+        (1120, "kernel: Future hung task reports are suppressed, see sysctl kernel.hung_task_warnings"),
+        (4100, BOOT),
+        *task(4130, "qmstart", 100),
+    )
+    assert periods(report, "storage:thin@alpha") == [(1000, 4133)]
+    assert {"ct:201", "vm:100"} <= set(fields_of(report, "slow")[0]["guests"].split())
+
+
+FULL = pool_mode(1000, "out-of-data-space (queue IO)")
+
+
+@pytest.mark.parametrize(
+    ("error", "is_affected"),
+    [
+        ("JBD2: Detected IO errors while flushing file data on dm-7-8", True),
+        ("EXT4-fs (dm-7): Delayed block allocation failed for inode 13 at logical offset 0 with error 28", True),
+        ("routine message", False),
+    ],
+)
+def test_a_lost_write_outweighs_the_write_counter(error, is_affected):
+    lines = (*task(0, "vzstart", 201), mount(1, "dm-7"), FULL, (1100, f"kernel: {error}"), pool_mode(3000, "write"))
+    report = analyzed(*lines, files=writes(201))
+    assert ("ct:201" in fields_of(report, "offline")[0]["guests"]) is is_affected
+    assert ("leftover-lost-writes" in procedures(report)) is is_affected
+
+
+@pytest.mark.parametrize(
+    ("end", "later", "files", "needs_check"),
+    [
+        (3000, (), {}, True),
+        (3000, task(2000, "qmresume", 100), {}, True),
+        (3000, task(3100, "qmresume", 100), {}, False),
+        (3000, task(3100, "qmreset", 100), {}, False),
+        (3000, (), writes(100), False),
+        (1040, (), {}, False),
+    ],
+    ids=["untouched", "resumed too early", "resumed", "reset", "writing", "only queued"],
+)
+def test_a_guest_that_ran_through_failed_writes_needs_a_check(end, later, files, needs_check):
+    report = analyzed(*task(0, "qmstart", 100), FULL, pool_mode(end, "write"), *later, files=files)
+    goals = [repair.goal for repair in report.repairs if repair.procedure == "leftover-failed-writes"]
+    assert any("100" in goal for goal in goals) is needs_check
+
+
+def job_log(name, second, *steps):
+    text = "".join(f"{stamp(second):%F %T} {name}: {step}\n" for step in ("start replication job", *steps))
+    return {f"alpha/var/log/pve/replicate/{name}": text}
+
+
+LOCK_TIMEOUT = "pvescheduler[95]: replication: cfs-lock 'file-replication_cfg' error: got lock request timeout"
+
+
+@pytest.mark.parametrize(
+    ("logs", "locked_until", "has_recovered"),
+    [
+        (job_log("100-0", 900), 0, False),
+        (job_log("101-0", 400), 0, False),
+        ({}, END, False),
+        ({}, 1500, True),
+        (job_log("101-0", END - 5), 0, True),
+    ],
+    ids=["hung retry", "long transfer", "no lock", "lock returns", "later transfer"],
+)
+def test_a_retry_that_did_not_run_has_not_succeeded(logs, locked_until, has_recovered):
+    error = (
+        "pvescheduler[95]: 100-0: got unexpected replication job error - command 'zfs snapshot a' failed: got timeout"
+    )
+    timeouts = [(second, LOCK_TIMEOUT) for second in range(360, locked_until, 60)]
+    files = tree(vm(scsi0="local-zfs:vm-100-disk-0"), jobs=job()) | logs
+    report = analyzed((0, error), (300, error), *timeouts, files=files)
+    assert ("recovered" in fields_of(report, "failed")[0]) is has_recovered
+    assert has_recovered or has_advice(report)
+
+
+RELEASED = "dmeventd[47]: No longer monitoring thin pool ssd-data-tpool."
+NEEDS_CHECK = "kernel: device-mapper: thin: 252:5: unable to switch pool to write mode until repaired."
+
+
+@pytest.mark.parametrize(
+    ("lines", "has_recovered"),
+    [
+        ([(2500, RELEASED)], True),
+        ([(2990, BOOT)], True),
+        ([(3000, RELEASED)], False),
+        ([(2500, RELEASED), (2999, NEEDS_CHECK)], False),
+        ([(2990, BOOT), pool_mode(3005, "read-only")], False),
+    ],
+    ids=["repair", "boot", "refresh", "unrepaired", "fails again"],
+)
+def test_a_read_only_pool_recovers_with_an_activation_without_errors(lines, has_recovered):
+    report = analyzed(pool_mode(1000, "read-only"), *lines, (3000, "lvm[47]: Monitoring thin pool ssd-data-tpool."))
+    (outage,) = report.history.outages.observed[Capability.parse("io:thin@alpha")]
+    assert (outage.worked_again is not None) is has_recovered
+
+
+@pytest.mark.parametrize(
+    ("error", "between", "needs_check"),
+    [
+        ("Metadata corruption detected at xfs_dinode_verify+0xa0/0x6d0", BOOT, True),
+        ("Corruption detected. Unmount and run xfs_repair", "kernel: XFS (md0): Unmounting Filesystem", True),
+        ("log I/O error -5", BOOT, False),
+    ],
+)
+def test_a_mount_does_not_repair_xfs(error, between, needs_check):
+    steps = (f"Mounting V5 Filesystem {UUID}", "Ending clean mount")
+    mounts = [(second, f"kernel: XFS (md0): {step}") for second in (0, 3000) for step in steps]
+    errors = [(1000, f"kernel: XFS (md0): {text}") for text in (error, "Filesystem has been shut down")]
+    assert ("leftover-xfs-corruption" in procedures(analyzed(*mounts, *errors, (2990, between)))) is needs_check
+
+
+READ_ONLY = (1000, "kernel: EXT4-fs (rbd0): Remounting filesystem read-only")
+UNMOUNT = (2000, f"kernel: EXT4-fs (rbd0): unmounting filesystem {UUID}.")
+
+
+@pytest.mark.parametrize(
+    ("lines", "has_recovered"),
+    [([], False), ([*task(20, "vzstart", 200), mount(21, "rbd1"), UNMOUNT], False), ([UNMOUNT], True)],
+    ids=["still mounted", "known clone", "new name"],
+)
+def test_the_mount_of_a_clone_is_no_recovery(lines, has_recovered):
+    report = analyzed(*task(0, "vzstart", 201), mount(1, "rbd0"), READ_ONLY, *lines, mount(3000, "rbd1"))
+    assert (fields_of(report, "damaged")[0]["closed_by"] == "back") is has_recovered
+
+
+@pytest.mark.parametrize(("uuids", "warns"), [(("", ""), True), ((UUID, OTHER_UUID), True), (("", ""), False)])
+def test_each_volume_that_may_have_errors_is_checked(uuids, warns):
+    warning = [(3001, "kernel: EXT4-fs (rbd0): warning: mounting fs with errors, running e2fsck is recommended")]
+    starts = [
+        line
+        for at in (0, 3000)
+        for line in (*task(at, "vzstart", 200), mount(at + 1, "rbd0", uuids[0]), mount(at + 2, "rbd1", uuids[1]))
+    ]
+    report = analyzed(READ_ONLY, *warning * warns, *starts)
+    steps = " ".join(step.text for repair in report.repairs for step in repair.steps)
+    assert [f"--device {key}" in steps for key in ("rootfs", "mp1")] == [warns, warns]
