@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import only_name
+from pveforensics.common.journal_threads import LONGEST_THREAD_NAME, device_of_journal_thread
 from pveforensics.history.episodes import HUNG_TASK_CHECK_US
 from pveforensics.history.storage.file_systems import describe_place
 from pveforensics.history.storage.mount_history import mount_history
@@ -13,7 +14,6 @@ from pveforensics.history.storage.storage_signs import StorageSign
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.setup.dated import setup_of
-from pveforensics.sources.journal_threads import LONGEST_THREAD_NAME, device_of_journal_thread
 from pveforensics.timebase import Instant, Meaning
 
 _ON_BLOCK_DEVICES = ("dir", "lvm", "lvmthin")
@@ -27,24 +27,27 @@ def with_stalled_storage(view: TimelineIndex, node: str, sign: StorageSign, at: 
         return sign
     if len(sign.thread) == LONGEST_THREAD_NAME and sign.thread.endswith(device):
         device = only_name(mount_history(view, node).devices_starting_with(device)) or device
-    place = describe_place(view, node, device, at)
-    storage = only_name(place["ids"].split()) or _storage_of_volume(view, node, place, at)
+    file_system = describe_place(view, node, device, at)
+    storage = only_name(file_system["ids"].split()) or _storage_of_volume(view, node, file_system, at)
     return sign._replace(name=storage, by="id", how="stalled", devices=device) if storage else sign
 
 
-def _storage_of_volume(view: TimelineIndex, node: str, place: Mapping[str, str], at: Instant | None) -> str:
+def _storage_of_volume(view: TimelineIndex, node: str, file_system: Mapping[str, str], at: Instant | None) -> str:
     """Return the storage with the file system of a guest. If its volume is unknown, all must be on one storage."""
-    if not place["owner"]:
+    if not file_system["owner"]:
         return ""
     setup = setup_of(view)
-    disks = setup.disks(place["owner"], at).or_else(())
-    name = place["volume"].partition(":")[0] or only_name({disk.storage for disk in disks if disk.holds_data})
+    disks = setup.disks(file_system["owner"], at).or_else(())
+    name = file_system["volume"].partition(":")[0] or only_name({disk.storage for disk in disks if disk.holds_data})
     local = {storage.id for storage in setup.storages_on(node, at) if storage.type in _ON_BLOCK_DEVICES}
     return name if name in local else ""
 
 
 def end_stall(view: TimelineIndex, stall: Interval) -> Interval:
     """End a stall with its recovery. The kernel reports only ten hung tasks in a boot, so silence may prove nothing."""
+    is_muted = stall.state == "slow" and stall.fields["closed_by"] == ClosedBy.LAST_MESSAGE
+    if is_muted and stall.end:
+        stall = replace(stall, end=stall.end.meant_as(Meaning.LAST_LINE))
     if stall.fields["how"] != "stalled" or stall.start is None or stall.end is None:
         return stall
     use = _first_use(view, stall, stall.start, stall.end)

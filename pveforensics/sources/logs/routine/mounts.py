@@ -7,8 +7,8 @@ from collections.abc import Iterable, Mapping, Sequence
 import numpy as np
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.journal_threads import device_of_journal_thread
 from pveforensics.rulepack.signatures import SignatureIndex
-from pveforensics.sources.journal_threads import device_of_journal_thread
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.line_times import FileTimes
 from pveforensics.sources.readings import ScannedLog
