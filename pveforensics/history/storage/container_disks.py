@@ -1,16 +1,24 @@
 """Finds the root disks of containers that had been full before somebody enlarged them. The node logs nothing about that."""
 
 from collections.abc import Iterator, Sequence
-from itertools import takewhile
+from itertools import dropwhile, takewhile
 
 from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
 from pveforensics.model import ClosedBy, Interval, cite_sample
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import Meaning, duration_words
 
-_FULL_PERCENT = 92
-"""An unprivileged container can use neither the 5% that ext4 reserves for root nor the 2% that it keeps for itself."""
+_BLOCK = 4096
+_RESERVED_FOR_ROOT = 0.05
+"""An unprivileged container cannot use this part of an ext4 volume. It is the default of `-m` in mke2fs(8)."""
+_RESERVED_FOR_EXTENTS, _MOST_FOR_EXTENTS = 0.02, 4096 * _BLOCK
+"""ext4 keeps the smaller of these for itself (`ext4_set_resv_clusters` in linux:fs/ext4/super.c)."""
+_MOST_OVERHEAD = 0.1
+"""The reserves are parts of the volume, whereas the sampled size lacks its journal and inode tables."""
+_FULL_SUBVOLUME_PERCENT = 99.9
+"""A subvolume has only its `refquota` (pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm), and no reserve."""
 _STEADY_PERCENT = 0.02
 """The usage of a full disk hardly changes, because only deleted data makes room."""
 _FEWEST_SAMPLES = 5
@@ -38,7 +46,7 @@ def _full_before(view: TimelineIndex, resize: GuestRequest) -> Iterator[Interval
     full = _last_plateau(before)
     # A disk that had always been at this level did not stop growing for lack of space.
     has_filled_up = _FEWEST_SAMPLES <= len(full) < len(before) and _usage(before[-len(full) - 1]) < _usage(full[0])
-    if not has_filled_up or _usage(full[0]) < _FULL_PERCENT:
+    if not has_filled_up or _usage(full[0]) < _limit_percent(view, resize.guest, full[0]):
         return
     is_of_root_disk = measured[-1].values[Quantity.DISK_TOTAL] > full[-1].values[Quantity.DISK_TOTAL]
     if not is_of_root_disk:
@@ -57,7 +65,23 @@ def _full_before(view: TimelineIndex, resize: GuestRequest) -> Iterator[Interval
 def _last_plateau(samples: Sequence[MetricSample]) -> list[MetricSample]:
     """Return the last samples that all show the same usage, in order of time."""
     steady = takewhile(lambda sample: abs(_usage(sample) - _usage(samples[-1])) <= _STEADY_PERCENT, reversed(samples))
-    return list(steady)[::-1]
+    # On a large disk, hours of growth fit into the tolerance.
+    return list(dropwhile(lambda sample: _used(sample) < _used(samples[-1]) - _BLOCK, reversed(list(steady))))
+
+
+def _limit_percent(view: TimelineIndex, guest: str, sample: MetricSample) -> float:
+    """Return the lowest usage at which the root disk of a container can refuse writes."""
+    disks = setup_of(view).disks(guest, sample.at).or_else(())
+    if any(disk.kind == "rootfs" and disk.is_subvolume for disk in disks):
+        return _FULL_SUBVOLUME_PERCENT
+    size = sample.values[Quantity.DISK_TOTAL]
+    volume = size / (1 - _MOST_OVERHEAD)
+    reserved = volume * _RESERVED_FOR_ROOT + min(volume * _RESERVED_FOR_EXTENTS, _MOST_FOR_EXTENTS)
+    return 100 * (1 - reserved / size)
+
+
+def _used(sample: MetricSample) -> float:
+    return sample.values[Quantity.DISK_USED]
 
 
 def _usage(sample: MetricSample) -> float:
