@@ -9,6 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import name_guest
 from pveforensics.history.jobs.backup_runs import START_DELAY_S, BackupRun, due_times, runs_of_node
 from pveforensics.history.jobs.good_backups import first_sign_on_node, good_backups_of
+from pveforensics.history.jobs.retries import PASS_S
 from pveforensics.history.jobs.tasks import why_ended
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.finished_tasks import start_of_task_index
@@ -21,6 +22,8 @@ from pveforensics.setup.dependencies.listings import last_change_of, option_line
 from pveforensics.setup.parts import Guest
 from pveforensics.timebase import DAY, Instant, Meaning, duration_words, load_zone
 
+_LOCK_TIMEOUT_S = 10
+"""A pass of the scheduler waits this long for the lock of its jobs."""
 _MOST_RUNS = 1000
 """Missed runs are counted up to this number."""
 
@@ -97,7 +100,18 @@ class _JobOnNode:
             return []
         schedule = due_times(view, node, self._job, previous.start.plus(-START_DELAY_S))
         was_on_schedule = next(schedule, last) <= previous.start.plus(1) and next(schedule, None) == due[0]
-        return due if was_on_schedule else []
+        if not was_on_schedule:
+            return []
+        return due[:-1] if self._has_run_late(due[-1], standstill) else due
+
+    def _has_run_late(self, due: Instant, standstill: Interval) -> bool:
+        """Return whether the scheduler made up for a run in its next pass (`run_jobs` in pve-manager:PVE/Jobs.pm)."""
+        if standstill.end is None:
+            return False
+        next_pass = standstill.end.plus(PASS_S + _LOCK_TIMEOUT_S)
+        next_due = next(due_times(self._view, self._node, self._job, due.plus(1)), next_pass)
+        runs = (run for run in runs_of_node(self._view, self._node) if due < run.start < min(next_pass, next_due))
+        return any(map(self._may_be_own, runs))
 
     def _may_be_own(self, run: BackupRun) -> bool:
         return run.scope is None or self._overlaps(run.scope)
