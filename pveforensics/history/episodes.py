@@ -56,6 +56,12 @@ class Episode(Struct):
             else:
                 self.evidence.append(line)
 
+    def first_repetition(self, at: Instant | None, event: Event) -> Instant | None:
+        """Return when a message came next. `message repeated N times` covers the time since the previous line."""
+        if at is None or self.last is None or event.count == 1 or "message repeated " not in event.text:
+            return at
+        return self.last.plus(at.seconds_since(self.last) / event.count)
+
     def is_overdue(self, until: Instant | None) -> bool:
         """Return whether the message would have been repeated by that time if the problem had persisted."""
         if self.start is None or self.last is None or until is None:
@@ -201,7 +207,8 @@ class NodeEpisodes(Struct):
         `fields` are used only for a new episode. Messages that differ in `apart` belong to separate episodes.
         """
         key = (subject, state, *apart)
-        self.close_if_over(key, at)
+        earlier = self.going_on.get(key)
+        self.close_if_over(key, earlier.first_repetition(at, event) if earlier else at)
         if key not in self.going_on:
             self.going_on[key] = Episode(subject, state, at, at, self.quiet_us, fields=fields)
         self.going_on[key].add(at, event)
