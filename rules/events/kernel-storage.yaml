@@ -584,6 +584,19 @@
         what: 'FAILED Result: hostbyte=DID_TIME_OUT'
   not:
     - 'Mar  4 02:14:31 alpha kernel: sd 3:0:0:0: [sdf] tag#7 FAILED Result: hostbyte=DID_OK driverbyte=DRIVER_OK cmd_age=0s'
+- id: scsi-query-command
+  kind: storage.disk_query
+  says: The SCSI command in the adjacent message was a query, such as one for SMART data, and no read or write.
+  program: [kernel]
+  match: '\[(?P<dev>sd\w+)\] (?:tag#\d+ )?CDB: (?:ATA command pass through|Log Sense|Mode Sense|Inquiry|Report supported operation codes)'
+  versions: all
+  source: 'torvalds/linux:drivers/scsi/scsi_logging.c, constants.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:14:31 alpha kernel: sd 3:0:0:0: [sdf] tag#7 CDB: ATA command pass through(16) 85 06 2c 00'
+      fields: {dev: 'sdf'}
+  not:
+    - 'Mar 14 02:14:31 alpha kernel: sd 3:0:0:0: [sdf] tag#7 CDB: Read(10) 28 00 00 00'
 - id: ext4-write-lost
   kind: storage.fs_error
   says: Data could not be written to an ext4 file system.

@@ -892,6 +892,19 @@
         reason: 'error trying to connect: tcp connect error: deadline has elapsed'
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[912]: proxmox-backup-client failed: Error: snapshot not found'
+- id: pbs-status-failed
+  kind: storage.pbs_error
+  says: The status of a datastore on the Proxmox Backup Server could not be read.
+  program: [pvestatd]
+  match: '^proxmox-backup-client failed: Error: (?P<reason>.+)'
+  versions: PVE 6-9
+  source: 'proxmox/pve-storage:src/PVE/Storage/PBSPlugin.pm (status)'
+  severity: err
+  samples:
+    - line: 'Mar 14 02:14:31 alpha pvestatd[912]: proxmox-backup-client failed: Error: unable to open chunk store at /a'
+      fields: {reason: 'unable to open chunk store at /a'}
+  not:
+    - 'Mar 14 02:14:31 alpha pvedaemon[912]: proxmox-backup-client failed: Error: snapshot not found'
 - id: iscsi-no-connection
   kind: storage.iscsi_connect_failed
   says: An iSCSI target is unreachable or has refused the login.
@@ -1035,6 +1048,19 @@
         what5: 'encountered watch error: -107'
   not:
     - 'Mar  4 02:14:31 alpha kernel: drbd vm-940-disk-1 beta: conn( Connecting -> Connected ) peer( Unknown -> Secondary )'
+- id: drbd-split-brain-solved
+  kind: storage.copies_rejoined
+  says: A DRBD split-brain was resolved by discarding the changes of one side.
+  program: [kernel]
+  match: '(?:drbd|block) (?P<disk>[\w.-]+)(?:/\d+)?(?: \S+)*: Split-Brain detected, manually solved'
+  versions: all
+  source: 'LINBIT/drbd:drbd/drbd_receiver.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:14:31 alpha kernel: block drbd3: Split-Brain detected, manually solved. Sync from peer node'
+      fields: {disk: 'drbd3'}
+  not:
+    - 'Mar 14 02:14:31 alpha kernel: block drbd3: Split-Brain detected but unresolved, dropping connection!'
 - id: drbd-split-brain
   kind: storage.copies_apart
   says: DRBD detected a split-brain. Both replicas of a volume were modified while they were disconnected from each other.

@@ -206,6 +206,20 @@
         version: '252.36-1~deb12u1'
   not:
     - 'Mar 14 02:20:00 alpha systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL'
+- id: systemd.target_basic
+  kind: boot.basic_target
+  says: The boot process has mounted the local file systems, and now starts the services.
+  program: [systemd]
+  pid: '1'
+  match: '^Reached target (?:basic\.target - )?Basic System\.'
+  versions: all
+  source: 'systemd/systemd:units/basic.target'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:14:31 alpha systemd[1]: Reached target basic.target - Basic System.'
+      fields: {}
+  not:
+    - 'Mar 14 02:14:31 alpha systemd[1780]: Reached target Basic System.'
 - id: systemd.target_multiuser
   kind: boot_target_multiuser
   says: The boot process reached the multi-user target, which is the normal operating state.
@@ -728,6 +742,21 @@
         path: '/mnt/backup'
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: Mounted sys-kernel-debug.mount - Kernel Debug File System.'
+- id: sd-storage-mount-changed
+  kind: storage.mount_changed
+  says: The file system of a directory storage was mounted or unmounted.
+  program: [systemd]
+  pid: '1'
+  routine: true
+  match: '(?P<done>Mounted|Unmounted) (?:[\w@:.\\-]+\.mount - )?Mount storage ''(?P<storage>[^'']+)'' under /mnt/pve\.$'
+  versions: PVE 5-9
+  source: 'proxmox/pve-storage:src/PVE/API2/Disks/Directory.pm'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:14:31 alpha systemd[1]: Mounted mnt-pve-bulk.mount - Mount storage ''bulk'' under /mnt/pve.'
+      fields: {done: 'Mounted', storage: 'bulk'}
+  not:
+    - 'Mar 14 02:14:31 alpha systemd[1]: Mounting mnt-pve-bulk.mount - Mount storage ''bulk'' under /mnt/pve...'
 - id: sd-oom
   kind: service.oom_killed
   says: The OOM killer terminated a process that belongs to a service or guest.

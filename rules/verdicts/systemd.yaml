@@ -82,6 +82,7 @@
     - clean_shutdown_kill
     - host_named
     - boot_systemd_started
+    - boot.basic_target
     - boot_target_multiuser
     - boot_finished
     - clean_reboot_requested

@@ -1,100 +1,34 @@
 """An error that falls silent is not thereby over, and a storage that returns does not repair what is on it."""
 
-from datetime import UTC, datetime
-
 import pytest
 from case_facts import fields_of
-from metric_files import journal_line
-from pve import case, job, tree, vm
-from repair_logs import START
+from pve import job, tree, vm
+from storage_logs import (
+    BOOT,
+    CFG,
+    END,
+    NFS,
+    OTHER_UUID,
+    SAN,
+    SMB,
+    THIN,
+    UUID,
+    analyzed,
+    graphs,
+    has_advice,
+    mount,
+    periods,
+    polls,
+    pool_mode,
+    procedures,
+    rules,
+    stamp,
+    task,
+    usage,
+    writes,
+)
 
 from pveforensics.model.outages import Capability
-
-UUID, OTHER_UUID = "1c2e6c52-7dc8-4e7f-8f2b-b81127a773bd", "5ad3185e-1f19-4cd3-acff-8ffc73698818"
-BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"
-END = 6000
-CFG = "alpha/etc/pve/storage.cfg"
-THIN = "lvmthin: thin\n\tthinpool data\n\tvgname ssd\n\tcontent rootdir,images\n\n"
-NFS = "nfs: nas\n\tserver 192.0.2.3\n\texport /a\n\tcontent backup\n\n"
-SMB = "cifs: nas\n\tserver 192.0.2.3\n\tshare a\n\tcontent backup\n\n"
-SAN = "iscsi: nas\n\tportal 192.0.2.3\n\ttarget iqn.2005-10.org.example:a\n\tcontent images\n\n"
-NODE = "alpha/etc/pve/nodes/alpha"
-FILES = {
-    CFG: THIN,
-    f"{NODE}/lxc/200.conf": "hostname: a\nrootfs: thin:vm-200-disk-0,size=8G\nmp1: thin:vm-200-disk-1,mp=/a,size=8G\n",
-    f"{NODE}/lxc/201.conf": "hostname: b\nrootfs: thin:vm-201-disk-0,size=8G\n",
-    f"{NODE}/qemu-server/100.conf": "name: c\nmemory: 512\nscsi0: thin:vm-100-disk-0,size=8G\n",
-}
-
-
-def epoch(second):
-    return START.us // 10**6 + second
-
-
-def stamp(second):
-    return datetime.fromtimestamp(epoch(second), UTC)
-
-
-def analyzed(*lines, files=()):
-    """Analyze a complete log with these pairs of a second and a message."""
-    programs = ("systemd[1]", "CRON[70]", "sshd[71]", "kernel")
-    usual = [(second, f"{program}: routine message") for second in range(-3000, END + 1, 200) for program in programs]
-    ordered = sorted((*usual, *lines), key=lambda line: line[0])
-    log = "".join(f"{stamp(second).isoformat()} alpha {text}\n" for second, text in ordered)
-    return case({**FILES, **dict(files), "alpha/var/log/syslog": log})
-
-
-def task(second, kind, vmid):
-    upid = f"UPID:alpha:{second + 4096:08X}:00002AF3:{epoch(second):08X}:{kind}:{vmid}:root@pam:"
-    head = "pvedaemon[80]: <root@pam>"
-    return (second, f"{head} starting task {upid}"), (second + 3, f"{head} end task {upid} OK")
-
-
-def polls(text, first, last):
-    return [(second, f"pvestatd[90]: {text}") for second in range(first, last + 1, 20)]
-
-
-def graphs(*lines):
-    text = "".join(f"{line.strip()}\n" for line in lines)
-    return {f"alpha/var/lib/rrdcached/journal/rrd.journal.{epoch(0)}.000001": text}
-
-
-def usage(storage, first, last):
-    seconds = range(first, last + 1, 20)
-    return [journal_line(f"pve2-storage/alpha/{storage}", epoch(second), total=900, used=100) for second in seconds]
-
-
-def writes(vmid):
-    return graphs(
-        *(journal_line(f"pve2-vm/{vmid}", epoch(at), maxcpu=1, diskwrite=at * 999) for at in range(0, END, 30))
-    )
-
-
-def mount(second, device, uuid=UUID):
-    name = f"{uuid} r/w " if uuid else ""
-    return second, f"kernel: EXT4-fs ({device}): mounted filesystem {name}with ordered data mode. Quota mode: none."
-
-
-def pool_mode(second, mode):
-    return second, f"kernel: device-mapper: thin: 252:5: switching pool to {mode} mode"
-
-
-def procedures(report):
-    return {repair.procedure for repair in report.repairs}
-
-
-def rules(report):
-    return {finding.rule for finding in report.findings}
-
-
-def has_advice(report):
-    return bool(report.repairs) or any(step.immediate for step in report.steps)
-
-
-def periods(report, subject):
-    rows = (row for row in report.outages if row.subject == subject)
-    return [tuple(edge and edge.seconds_since(START) for edge in (row.start, row.end)) for row in rows]
-
 
 NOT_ONLINE = "storage 'nas' is not online"
 OFFLINE = polls(NOT_ONLINE, 4400, 5000)
@@ -163,6 +97,14 @@ def test_the_stall_below_a_container_lasts_beyond_its_last_report(device, thread
     )
     assert periods(report, "storage:thin@alpha") == [(1000, 4133)]
     assert {"ct:201", "vm:100"} <= set(fields_of(report, "slow")[0]["guests"].split())
+
+
+@pytest.mark.parametrize(("reports", "is_only_a_bound"), [(10, True), (3, False)])
+def test_the_last_report_that_the_kernel_allows_is_no_end_of_a_stall(reports, is_only_a_bound):
+    seconds = range(120, 120 * reports + 1, 120)
+    report = analyzed(*((at, f"kernel: INFO: task jbd2/sdq-8:4 blocked for more than {at} seconds.") for at in seconds))
+    (stall,) = (finding for finding in report.findings if finding.rule == "slow-storage")
+    assert stall.end.meaning.is_earliest is is_only_a_bound
 
 
 FULL = pool_mode(1000, "out-of-data-space (queue IO)")

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.storage.named_storages import path_of_mount
 from pveforensics.history.storage.sampled_storages import find_exhaustion
 from pveforensics.index.by_node import group_neighbours
 from pveforensics.index.evidence import distinct_lines
@@ -87,7 +88,7 @@ def _mount_point_of(view: TimelineIndex, node: str, path: str) -> str:
     /mnt/backup leaves no choice.
     """
     mounts = {row["mount"].rstrip("/") for dump in view.snapshots_of(node, "mounts") for row in dump.rows}
-    mounts.update(event.fields["path"] for event in view.events_of(node, "storage.mount_changed"))
+    mounts.update(path_of_mount(event) for event in view.events_of(node, "storage.mount_changed"))
     above = [mount for mount in mounts if mount and f"{path}/".startswith(f"{mount}/")]
     is_top_level = path.count("/") == 2
     return max(above, key=len, default=path if is_top_level else "")
@@ -112,7 +113,7 @@ def _find_proof(view: TimelineIndex, node: str, path: str, since: Instant) -> Ev
     mount_changes = [
         (at, event)
         for at, event in view.events_between(node, 0, since.us, "storage.mount_changed")
-        if event.fields["path"] == path
+        if path_of_mount(event) == path
     ]
     if not mount_changes:
         return None

@@ -12,14 +12,15 @@ _SAME_TRANSACTION_S = 2
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
-    """Yield `node:<n>` emergency, from the first boot that halted to the next one that was completed."""
+    """Yield `node:<n>` emergency, from the first boot that halted until one got past its local file systems."""
     yield from halted_periods(view, node)
 
 
 @remembered
 def halted_periods(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the periods of a node in emergency mode, in order of time."""
-    completions = view.times_of(node, "boot_target_multiuser")
+    # multi-user.target also waits for quorum and each start delay (pve-manager:services/pve-guests.service).
+    completions = view.times_of(node, "boot.basic_target", "boot_target_multiuser")
     periods: list[Interval] = []
     for at, halt in view.dated_events(node, "boot.emergency_mode"):
         is_still_halted = bool(periods) and (periods[-1].end is None or at < periods[-1].end)

@@ -349,8 +349,16 @@ def _failure_events(view: TimelineIndex, node: str) -> Iterator[tuple[str, Event
         dev = names.get(dev, dev)
         is_expected = is_due_to_shutdown(view, node, at) or _has_time_near(removals, at, before_us=HOUR)
         is_planned = _is_loss(event) and is_expected
-        if dev and event.seq not in shared_damage and not is_planned:
+        if dev and event.seq not in shared_damage and not is_planned and not _is_failed_query(view, event):
             yield dev, event
+
+
+def _is_failed_query(view: TimelineIndex, event: Event) -> bool:
+    """Return whether a failed SCSI command was no read or write. Some USB enclosures fail each query for SMART data."""
+    if event.signature != "scsi-command-failed" or event.at is None:
+        return False
+    queries = view.events_between(event.node, event.at.us, event.at.us + SECOND, "storage.disk_query")
+    return any(query.fields["dev"] == event.fields["dev"] for _, query in queries)
 
 
 def _names_by_address(view: TimelineIndex, node: str) -> dict[str, str]:

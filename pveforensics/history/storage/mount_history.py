@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
+from pveforensics.history.storage.named_storages import path_of_mount
 from pveforensics.index.by_node import boot_end_after, remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
@@ -83,6 +84,9 @@ class MountHistory:
 
     def later_mounts(self, device: str, at: Instant) -> Iterator[MountChange]:
         """Yield the later mounts of the file system that a device had at a time, under whichever name."""
+        return (mount for mount in self._matching_mounts(device, at) if not self._may_be_clone(mount, device, at))
+
+    def _matching_mounts(self, device: str, at: Instant) -> Iterator[MountChange]:
         identity = self.identify(device, at)
         boot_end = boot_end_after(self._view, self._node, at)
         related = (self._by_device[device], *(self._by_name[name] for name in identity))
@@ -95,7 +99,7 @@ class MountHistory:
             if is_same is None:
                 is_of_host = not identity.container and not change.identity.container
                 is_same = change.device == device and is_of_host and (is_same_boot or is_root)
-            if is_same and (change.step == "mount" or is_root) and not self._may_be_clone(change, device, at):
+            if is_same and (change.step == "mount" or is_root):
                 yield change
 
     def _may_be_clone(self, mount: MountChange, device: str, at: Instant) -> bool:
@@ -170,7 +174,7 @@ class MountHistory:
         if sum(_step_of(event) == "mount" for _, event in of_kernel) > 1:
             return ""
         of_systemd = self._view.events_between(self._node, *span, "storage.mount_changed")
-        return only_name({event.fields["path"] for _, event in of_systemd if event.fields["done"] == "Mounted"})
+        return only_name({path_of_mount(event) for _, event in of_systemd if event.fields["done"] == "Mounted"})
 
 
 def _time_us(change: MountChange) -> int:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from pveforensics.history.storage.storage_signs import WINDOWS_SHARE, StorageSign
+from pveforensics.history.storage.storage_signs import BACKUP_SERVER, WINDOWS_SHARE, StorageSign
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
@@ -35,11 +35,16 @@ def _storages_on_mount(view: TimelineIndex, node: str, name: str, at: Instant | 
     return [user.name for user in users if user.kind is ResourceKind.STORAGE]
 
 
+def path_of_mount(event: Event) -> str:
+    """Return the path in a `storage.mount_changed` line. A unit that the web interface created names its storage."""
+    return event.fields.get("path") or f"/mnt/pve/{event.fields['storage']}"
+
+
 def storages_mounted_by(view: TimelineIndex, event: Event) -> list[str]:
     """Return the IDs of the storages whose directory a `storage.mount_changed` line shows to be mounted."""
     if event.fields["done"] != "Mounted":
         return []
-    path = event.fields["path"]
+    path = path_of_mount(event)
     storages = setup_of(view).storages_on(event.node, event.at)
     return [storage.id for storage in storages if path in (storage.required_mount_point, storage.options.get("path"))]
 
@@ -51,7 +56,7 @@ def _find_storages(view: TimelineIndex, node: str, by: str, name: str, kind: str
     if by == "thin" and not storages:
         return _listed_storage_on_pool(view, node, name)
     is_device_number = by == "thin" and re.fullmatch(r"\d+:\d+", name)
-    if name == WINDOWS_SHARE or is_device_number:
+    if name in (WINDOWS_SHARE, BACKUP_SERVER) or is_device_number:
         return _only_storage_of_type(storages, kind)
     if kind == "multipath":
         return _storages_on_multipath(view, node, name, storages, at)

@@ -48,6 +48,8 @@ class StorageSign(NamedTuple):
 
 WINDOWS_SHARE = "a Windows share"
 """The name for an SMB share whose server no line names."""
+BACKUP_SERVER = "backup-server"
+"""Likewise for a Proxmox Backup Server."""
 
 _TABLE = read_table(__file__, "storage_signs.toml")
 _FIXED_SIGNS = {kind: (row.pop("fields", ""), StorageSign(**row)) for kind, row in _TABLE["signs"].items()}
@@ -152,7 +154,7 @@ def _read_backup_server_error(event: Event) -> StorageSign | None:
     if "Datastore.Prune" in event.fields.get("reason", ""):
         return None  # The storage works for everything but the removal of backups.
     name = event.fields.get("storage")
-    return _offline_by_id(name, "pbs") if name else _offline_server("backup-server", "pbs")
+    return _offline_by_id(name, "pbs") if name else _offline_server(BACKUP_SERVER, "pbs")
 
 
 def _read_rbd_error(event: Event) -> StorageSign | None:

@@ -22,6 +22,7 @@ from pveforensics.history.storage.signs_of_use import first_use_of_pool
 from pveforensics.history.storage.silenced_polls import POLL_S, POLLER, without_false_silence
 from pveforensics.history.storage.stalled_journals import end_stall, with_stalled_storage
 from pveforensics.history.storage.storage_signs import (
+    BACKUP_SERVER,
     REFUSALS,
     STORAGE_EVENTS,
     WAITS,
@@ -62,7 +63,7 @@ _LONGEST_BACKUP_US = 12 * HOUR
 _BACKUP_EVENTS = ("backup.guest_start", "backup.guest_end", "backup.guest_failed", "backup.job_end")
 
 
-_PLACEHOLDERS = {"vg": ("LVM",), "thin": ("LVM",), "server": ("ceph", "rbd", "iscsi", "backup-server")}
+_PLACEHOLDERS = {"vg": ("LVM",), "thin": ("LVM",), "server": ("ceph", "rbd", "iscsi", BACKUP_SERVER)}
 """The generic names that a sign gets if its line has none, by what the name refers to."""
 
 _NOT_MOUNTED = LazyPattern(

@@ -1,13 +1,14 @@
 id: drbd-copies-apart
 class: replication_divergence
 title: "DRBD volume {split.fields.disk} had a split-brain"
-summary: "DRBD[[ on {node}]] reported a split-brain on {split.fields.disk}[[ at {split.start}]]. This means that both sides were modified while they were disconnected. Replication does not resume until the changes of one side are discarded."
+summary: "DRBD[[ on {node}]] reported a split-brain on {split.fields.disk}[[ at {split.start}]]. This means that both sides were modified while they were disconnected. Replication does not resume until the changes of one side are discarded.[[ That was done at {solved.start}.]]"
 headline:
   subject: "DRBD volume {split.fields.disk}"
   says: "reported a split-brain"
   since: "has been in split-brain"
   now: "is in split-brain"
-  consequence: "Both sides hold different data."
+  recovered: "was reconnected"
+  consequence: "Both sides were modified separately."
   reason: "DRBD volume {split.fields.disk} had a split-brain"
 check: "DRBD split-brain"
 component: drbd
@@ -19,6 +20,8 @@ per: node
 merge: 1h
 find:
   - {as: split, event: storage.copies_apart, on: same}
+  - {as: solved, event: storage.copies_rejoined, where: {disk: "{split.fields.disk}"}, on: same, between: [split.start, split.start + 30d], pick: first, optional: true}
+end: solved.start
 diagnose:
   - text: "Check the DRBD state on both nodes and where the guest is running"
     on: "{node}"
@@ -30,6 +33,7 @@ avoid:
 fix:
   - text: "Reconnect the outdated replica with `--discard-my-data`"
     aim: protect_data
+    while: lasting
     requires:
       text: "Decide which replica of {split.fields.disk} is correct, and back up the other one"
       expect: "you have a tested backup of the replica that will be discarded."
