@@ -105,7 +105,7 @@ def make_case(
 
         given = date_input(sources, names, dated, options)
         case = draw_conclusions(given, pack, options, entries)
-        case = replace(case, annotations=make_annotations(case, options.notes, options.cause))
+        case = replace(case, annotations=make_annotations(case, options.notes, options.cause, options.fix))
         case.history.dependencies.release_sources()
         return_free_memory()
         if redactor:

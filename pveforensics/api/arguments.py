@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
-from pveforensics.clocks.dating.typed_notes import clean_cause
+from pveforensics.clocks.dating.typed_notes import EXAMPLE_STATEMENTS, clean_statement
 from pveforensics.clocks.manual import parse_clock_offset
 from pveforensics.errors import InputError, UsageError
 from pveforensics.timebase import Instant
@@ -58,13 +58,13 @@ def note_list(notes: object) -> tuple[str, ...]:
     return tuple(map(str, listed))
 
 
-def cause_text(cause: object) -> str | None:
-    """Return the cause on one line. Raises UsageError unless it is a text or None."""
-    if cause is None:
+def statement_text(kind: str, text: object) -> str | None:
+    """Return the cause or the fix on one line. Raises UsageError unless it is a text or None."""
+    if text is None:
         return None
-    if not isinstance(cause, str):
-        raise UsageError("cause: The cause must be a text such as 'The switch rebooted for a firmware update.'")
-    return clean_cause(cause)
+    if not isinstance(text, str):
+        raise UsageError(f"{kind}: The {kind} must be a text such as '{EXAMPLE_STATEMENTS[kind]}'")
+    return clean_statement(kind, text)
 
 
 def run_time(now: str | datetime | None) -> str | None:

@@ -30,7 +30,7 @@ from pveforensics.common.stored_formats import require_known_format
 from pveforensics.common.structure_masking import mask_texts
 from pveforensics.common.user_text import parse_json
 from pveforensics.errors import InputError, UsageError
-from pveforensics.model.case import CAUSE, Annotation
+from pveforensics.model.case import STATEMENT_KINDS, Annotation
 from pveforensics.model.known_secrets import secrets_near
 
 # Cited events are always kept. Of the others, an even sample of at most this size is kept.
@@ -124,9 +124,9 @@ def replace_summary(document: schema.Document, case: model.Case) -> schema.Docum
 
 
 def add_annotations(document: schema.Document, notes: Sequence[Annotation]) -> schema.Document:
-    """Return a report with further notes, masked and in order of time. A cause replaces that of its incident."""
-    explained = {note.incident for note in notes if note.kind == CAUSE}
-    stored = (note for note in document.annotations if note.kind != CAUSE or note.incident not in explained)
+    """Return a report with further notes, masked and in order of time. A cause or fix replaces that of its incident."""
+    restated = {(note.incident, note.kind) for note in notes if note.kind in STATEMENT_KINDS}
+    stored = (note for note in document.annotations if (note.incident, note.kind) not in restated)
     every = dict.fromkeys((*stored, *TwinMaker(CitedLines()).convert(notes)))
     return replace(document, annotations=sorted(every, key=lambda note: (note.at is None, note.at or "")))
 

@@ -92,13 +92,13 @@ def checked_notes(notes: Sequence[str] | None) -> tuple[str, ...]:
     return tuple(notes or ())
 
 
-def check_cause(cause: str | None) -> str | None:
-    """Raise UsageError for an invalid cause, so that it does not have to wait for a collection."""
-    if cause is None:
+def check_statement(option: typer.CallbackParam, text: str | None) -> str | None:
+    """Raise UsageError for an invalid cause or fix, so that it does not have to wait for a collection."""
+    if text is None:
         return None
-    from pveforensics.clocks.dating.typed_notes import clean_cause
+    from pveforensics.clocks.dating.typed_notes import clean_statement
 
-    return clean_cause(cause)
+    return clean_statement(str(option.name), text)
 
 
 def reaches_level(severity: str, fail_on: str | None) -> bool:
@@ -295,7 +295,16 @@ Cause = Annotated[
     typer.Option(
         "--cause",
         metavar="TEXT",
-        callback=check_cause,
+        callback=check_statement,
         help="State the cause that you found, such as 'The switch rebooted.' It replaces the search for the cause.",
+    ),
+]
+Fix = Annotated[
+    str | None,
+    typer.Option(
+        "--fix",
+        metavar="TEXT",
+        callback=check_statement,
+        help="State what repaired the outage, such as 'Replaced the switch.' It is only quoted, and nothing is run.",
     ),
 ]

@@ -33,6 +33,7 @@ def render(
     at: arguments.At = None,
     notes: arguments.Notes = None,
     cause: arguments.Cause = None,
+    fix: arguments.Fix = None,
     no_logs: arguments.NoLogs = False,
     redact: Redact = False,
     redact_map: RedactMap = None,
@@ -54,9 +55,9 @@ def render(
         document = read_document(case, f"run: pveforensics analyze {shlex.quote(case)}")
     if at:
         document = _lead_with(document, at)
-    if notes or cause:
+    if notes or cause or fix:
         with redaction.learning_secrets():
-            document = _add_notes(document, notes or (), cause)
+            document = _add_notes(document, notes or (), cause, fix)
     if no_logs:
         document = keep_cited_lines(document)
     is_redacted = document.redaction is not None or redaction.redactor is not None
@@ -93,18 +94,20 @@ def _lead_with(document: "Document", time: str) -> "Document":
     return lead_with_time(document, at)
 
 
-def _add_notes(document: "Document", notes: Sequence[str], cause: str | None) -> "Document":
-    """Return a stored report with these notes and this cause in addition to its own. Raises UsageError."""
+def _add_notes(document: "Document", notes: Sequence[str], cause: str | None, fix: str | None) -> "Document":
+    """Return a stored report with these notes and statements in addition to its own. Raises UsageError."""
     from pveforensics.case.document import add_annotations
     from pveforensics.case.restore import restore_case, restore_summary
     from pveforensics.summary.annotations import make_annotations
     from pveforensics.summary.migration import complete_document
 
     if document.redaction is not None:
+        given = {"--note": notes, "--cause": cause, "--fix": fix}
+        option = next(name for name, value in given.items() if value)
         raise UsageError(
-            f"{'--note' if notes else '--cause'} cannot be added to a redacted report, "
+            f"{option} cannot be added to a redacted report, "
             "because the names in it could not be replaced. Use the original report or the bundle with --redact."
         )
     document = complete_document(document)
     case = restore_summary(restore_case(document), document)
-    return add_annotations(document, make_annotations(case, notes, cause))
+    return add_annotations(document, make_annotations(case, notes, cause, fix))

@@ -56,6 +56,8 @@ class Options(Struct, frozen=True):
     """The values of `--note`."""
     cause: str | None = None
     """The value of `--cause`."""
+    fix: str | None = None
+    """The value of `--fix`."""
 
     def manual_clocks(self) -> dict[str, dict[str, object]]:
         """Return the time zones and clock offsets that were set for single nodes, as `generator.options` has them."""
@@ -63,11 +65,13 @@ class Options(Struct, frozen=True):
         return {name: dict(by_node) for name, by_node in settings.items() if by_node}
 
 
-NOTE, CAUSE = "note", "cause"
+NOTE, CAUSE, FIX = "note", "cause", "fix"
+STATEMENT_KINDS = (CAUSE, FIX)
+"""An incident has at most one annotation of each of these kinds. Each kind is also the name of its option."""
 
 
 class Annotation(Struct, frozen=True):
-    """What an administrator knows and no log shows: a `NOTE`, or the `CAUSE` of an incident."""
+    """What an administrator knows and no log shows: a `NOTE`, or the `CAUSE` or `FIX` of an incident."""
 
     at: Instant | None
     text: str

@@ -13,13 +13,14 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_lasting_stop, is_undone_stop
 from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phrase, Purpose, Status, join_names
+from pveforensics.model.case import CAUSE
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import ReportClock, clock_of, timestamp
 from pveforensics.report.completeness import may_hide_something
 from pveforensics.report.data_loss import describe_data_loss
 from pveforensics.report.guest_groups import MOST_UNGROUPED, GuestGroup, group_guests
-from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATED_CAUSE, STATUSES, label_of
+from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATEMENTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, known_times, time_us
 from pveforensics.report.prose import times_in
 from pveforensics.report.recovery import RecoveryTime, date_recovery, find_recovery
@@ -32,7 +33,7 @@ from pveforensics.report.repairs import (
     select_repairs,
 )
 from pveforensics.report.response import describe_note, quote_note, with_notes
-from pveforensics.report.stated_cause import close_questions, find_stated_causes
+from pveforensics.report.statements import close_questions, find_statements
 from pveforensics.report.unavailable import UnavailableCells, is_of_guest, is_relevant_to_guest, list_unavailable
 from pveforensics.report.what_to_do import (
     ActionGroup,
@@ -123,7 +124,8 @@ class ReportContent:
 
     def __init__(self, document: AnyDocument) -> None:
         stored = describe_unnamed_nodes(complete_outages(complete_document(parse_document(document))))
-        self.stated_causes = find_stated_causes(stored)
+        self._statements = find_statements(stored)
+        self.stated_causes = self._statements[CAUSE]
         self.doc = doc = close_questions(stored, self.stated_causes)
         news = [problem for problem in doc.summary.other_problems if not problem.long_standing]
         self.summary = replace(doc.summary, status=doc.summary.news_status or doc.summary.status, other_problems=news)
@@ -272,20 +274,30 @@ class ReportContent:
         news = [sentence for sentence in self.summary.narrative if not self._repeats_headline(sentence)]
         news += count_earlier(self.lead)
         leads = paragraph_of_leads(self.lead, self.clock, self.summary.facts)
-        return self.with_stated_cause([*paragraphs_of(news, self.clock), *leads], self.lead_id)
+        return self.with_statements([*paragraphs_of(news, self.clock), *leads], self.lead_id)
 
-    def with_stated_cause(self, paragraphs: Sequence[Paragraph], incident: str) -> list[Paragraph]:
-        """Return the narrative of an incident with the administrator's cause directly after the events."""
-        if incident not in self.stated_causes:
+    def quote_statements(self, incident: str) -> dict[str, str]:
+        """Return what the administrator stated about an incident, as quotations by their kind."""
+        return {kind: quote_note(stated[incident]) for kind, stated in self._statements.items() if incident in stated}
+
+    def with_statements(self, paragraphs: Sequence[Paragraph], incident: str) -> list[Paragraph]:
+        """Return the narrative of an incident with the administrator's cause and fix directly after the events."""
+        stated = [
+            Paragraph(STATEMENTS[kind], [schema.NarrativeSentence(text=quotation)], self.clock)
+            for kind, quotation in self.quote_statements(incident).items()
+        ]
+        if not stated:
             return list(paragraphs)
-        sentence = schema.NarrativeSentence(text=quote_note(self.stated_causes[incident]))
-        stated = Paragraph(STATED_CAUSE, [sentence], self.clock)
-        return sorted([stated, *paragraphs], key=lambda paragraph: bool(paragraph.label))
+        return sorted([*stated, *paragraphs], key=lambda paragraph: bool(paragraph.label))
 
-    def describe_stated_cause(self, incident: str) -> str:
-        """Return the administrator's cause of an incident with its label, or an empty string."""
-        cause = self.stated_causes.get(incident)
-        return f"{STATED_CAUSE}: {quote_note(cause)}" if cause else ""
+    def describe_statement(self, incident: str, kind: str) -> str:
+        """Return the administrator's cause or fix of an incident with its label, or an empty string."""
+        quotation = self.quote_statements(incident).get(kind)
+        return f"{STATEMENTS[kind]}: {quotation}" if quotation else ""
+
+    def describe_statements(self, incident: str) -> list[str]:
+        """Return each statement about an incident with its label."""
+        return [self.describe_statement(incident, kind) for kind in self.quote_statements(incident)]
 
     @property
     def unrecognized_errors(self) -> list[schema.UnexplainedLine]:

@@ -9,6 +9,7 @@ from msgspec.structs import astuple
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.durations import bound_of_duration
+from pveforensics.model.case import CAUSE
 from pveforensics.model.wording import name_guests
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import model_row
@@ -53,7 +54,7 @@ def downtime_cells(report: ReportContent) -> list[DowntimeCells]:
     titles = {finding.id: name_guests(finding.title) for finding in document.findings}
     cells = []
     for row in document.downtimes or ():
-        stated = report.describe_stated_cause(row.incident) if row.incident else ""
+        stated = report.describe_statement(row.incident, CAUSE) if row.incident else ""
         cells.append(_cells_of(row, stated or titles.get(row.finding, "")))
     return cells
 

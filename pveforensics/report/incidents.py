@@ -46,7 +46,7 @@ class IncidentPart:
         summary = report.summaries.get(incident)
         self.paragraphs = paragraphs_of(summary.narrative if summary else (), report.clock)
         self.paragraphs += paragraph_of_leads(summary, report.clock)
-        self.paragraphs = report.with_stated_cause(self.paragraphs, incident)
+        self.paragraphs = report.with_statements(self.paragraphs, incident)
         self.key_rows = [row for row in timeline if row.key]
         if incident == report.lead_id:
             impact, self.guest_groups = report.lead_impact, report.guest_groups

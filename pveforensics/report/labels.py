@@ -10,7 +10,7 @@ from pveforensics.timebase import duration_words
 STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown", "no_failure": "No failure"}
 
 LEADS = "Leads"
-STATED_CAUSE = "Cause, as stated by the administrator"
+STATEMENTS = {"cause": "Cause, as stated by the administrator", "fix": "Fix, as stated by the administrator"}
 KNOWN_PROBLEMS = "Known problems"
 OTHER_PROBLEMS = "Also wrong now"
 

@@ -8,6 +8,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.model import GuestState, IncidentCategory, Purpose
+from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import (
@@ -156,7 +157,7 @@ class _Postmortem(MarkupWriter):
             "It is ongoing." if outage.status == "ongoing" else "",
             outage.impact,
             f"Cause: {outage.cause.brief}" if outage.cause.brief else "",
-            self.report.describe_stated_cause(outage.incident),
+            *self.report.describe_statements(outage.incident),
         )
         text = self._prose(" ".join(filter(None, sentences)), time_us(outage.start))
         return _labeled(capitalize(when_words(self.clock, outage)), text)
@@ -222,7 +223,7 @@ class _Postmortem(MarkupWriter):
     def _root_cause(self) -> Iterator[str]:
         outline = self.outline
         findings = self._bullets(map(self._finding, outline.cards))
-        yield self._prose(self.report.describe_stated_cause(self.report.lead_id))
+        yield self._prose(self.report.describe_statement(self.report.lead_id, CAUSE))
         if failure := outline.failure:
             yield self._prose(failure.cause.text, time_us(failure.start))
             yield findings
@@ -288,6 +289,8 @@ class _Postmortem(MarkupWriter):
 
     def _resolution(self) -> Iterator[str]:
         failure = self.outline.failure
+        stated_fix = self.report.describe_statement(self.report.lead_id, FIX)
+        yield self._prose(stated_fix)
         if failure:
             yield "" if failure.status == "recovered" and failure.milestones.restored else self._outcome(failure)
             yield self._response_table(failure.response)
@@ -298,7 +301,7 @@ class _Postmortem(MarkupWriter):
         if problems := self.report.doc.summary.other_problems:
             yield f"**{OTHER_PROBLEMS}:**"
             yield self._bullets(self._prose(problem.text, self.report.near(problem.findings)) for problem in problems)
-        if not (failure and (failure.response or failure.resolution)):
+        if not stated_fix and not (failure and (failure.response or failure.resolution)):
             yield _todo("What was done to restore service, by whom, and when was the recovery confirmed?")
 
     def _response_table(self, steps: Sequence[schema.ResponseStep]) -> str:

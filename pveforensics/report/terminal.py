@@ -9,7 +9,7 @@ from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.incidents import at_option
-from pveforensics.report.labels import KNOWN_PROBLEMS, LEADS, OTHER_PROBLEMS, STATED_CAUSE, TOPICS, label_of
+from pveforensics.report.labels import KNOWN_PROBLEMS, LEADS, OTHER_PROBLEMS, STATEMENTS, TOPICS, label_of
 from pveforensics.report.overview import describe_later_warning, other_outages, overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
@@ -302,7 +302,7 @@ class _Screen(TextScreen):
         paragraphs = report.paragraphs_with_metrics if has_background else report.paragraphs
         for position, paragraph in enumerate(paragraphs):
             is_wanted = has_notes if paragraph.label else has_events
-            if not is_wanted and paragraph.label not in (LEADS, STATED_CAUSE):
+            if not is_wanted and paragraph.label not in (LEADS, *STATEMENTS.values()):
                 continue
             if position > 0 and not paragraph.label:
                 yield ""

@@ -114,7 +114,7 @@ class _Ticket(MarkupWriter):
             self._status_line(),
             self._labeled_list(KNOWN_PROBLEMS, list(map(self._brief, report.known_problems))),
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
-            self._story() if extent.has_story else self._brief(report.describe_stated_cause(report.lead_id)),
+            *([self._story()] if extent.has_story else map(self._brief, report.describe_statements(report.lead_id))),
             self._notes(extent),
             self._response(extent),
             self._overview(extent.outages),

@@ -142,6 +142,7 @@ def _make_options(chosen: CaseOptions) -> Options:
         at=chosen.at,
         notes=chosen.note_list,
         cause=chosen.cause,
+        fix=chosen.fix,
         accept=ACCEPT_FILE if chosen.accept else None,
         accept_text=chosen.accept,
     )

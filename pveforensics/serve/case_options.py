@@ -8,6 +8,7 @@ from pveforensics.clocks.dating.typed_notes import LONGEST_NOTE, check_notes
 from pveforensics.clocks.dating.window import check_incident_time, check_window
 from pveforensics.errors import UsageError
 from pveforensics.model import Options
+from pveforensics.model.case import STATEMENT_KINDS
 from pveforensics.report.phrases import as_sentence, capitalize
 from pveforensics.serve.record import CaseOptions
 from pveforensics.serve.refusal import RefusedRequestError, bad_request
@@ -27,6 +28,7 @@ LABELS = {
     "accept": "accept file",
     "notes": "list of notes",
     "cause": "cause",
+    "fix": "fix",
 }
 _LONGEST_WITH_LINES = {"accept": LONGEST_ACCEPT_FILE, "notes": 8_000}
 
@@ -74,7 +76,7 @@ def split_zones(text: str | None) -> tuple[str | None, dict[str, str]]:
 
 def longest_value(name: str) -> int:
     """Return how many characters an option may have."""
-    return LONGEST_NOTE if name == "cause" else _LONGEST_WITH_LINES.get(name, LONGEST_VALUE)
+    return LONGEST_NOTE if name in STATEMENT_KINDS else _LONGEST_WITH_LINES.get(name, LONGEST_VALUE)
 
 
 def too_long(name: str) -> RefusedRequestError:

@@ -73,10 +73,11 @@ class CaseOptions(Struct, frozen=True, kw_only=True):
     at: str | None = None
     notes: str | None = None
     cause: str | None = None
+    fix: str | None = None
 
     def without_secrets(self) -> "CaseOptions":
         """Return the options with the secrets in their free text masked."""
-        texts = {"notes": self.notes, "cause": self.cause}
+        texts = {"notes": self.notes, "cause": self.cause, "fix": self.fix}
         return replace(self, **{name: "\n".join(mask_lines(text.splitlines())) for name, text in texts.items() if text})
 
     @property

@@ -2,20 +2,21 @@
 
 from collections.abc import Iterable
 
-from pveforensics.clocks.dating.typed_notes import clean_cause, split_note
+from pveforensics.clocks.dating.typed_notes import clean_statement, split_note
 from pveforensics.clocks.dating.typed_times import read_time
 from pveforensics.clocks.dating.window import parse_incident_time
 from pveforensics.model import Case, IncidentCategory, IncidentSummary, Status
-from pveforensics.model.case import CAUSE, Annotation
+from pveforensics.model.case import CAUSE, FIX, Annotation
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, SECOND, Instant
 
 
-def make_annotations(case: Case, notes: Iterable[str], cause: str | None = None) -> tuple[Annotation, ...]:
+def make_annotations(case: Case, notes: Iterable[str], cause: str | None, fix: str | None) -> tuple[Annotation, ...]:
     """Return each note once, in order of time and with the undated ones last. Raises UsageError for an invalid one."""
     dated = dict.fromkeys(split_note(note, lambda time: _date_note(case, time)) for note in notes)
     annotations = [Annotation(at, text, _incident_at(case, at) if at else None) for at, text in dated]
-    if cause is not None:
-        annotations.append(Annotation(None, clean_cause(cause), case.summary.incident, CAUSE))
+    for kind, statement in ((CAUSE, cause), (FIX, fix)):
+        if statement is not None:
+            annotations.append(Annotation(None, clean_statement(kind, statement), case.summary.incident, kind))
     return tuple(sorted(annotations, key=lambda note: note.at.us if note.at else FOREVER_US))
 
 

@@ -9,7 +9,8 @@ from printout import pdf_text
 from shared_cases import shared_case
 from small_cases import several_outages
 
-from pveforensics.case.document import make_document
+from pveforensics.case.document import add_annotations, make_document
+from pveforensics.model.case import FIX, Annotation
 from pveforensics.report.brief.html import brief_html
 
 pytestmark = pytest.mark.browser
@@ -64,7 +65,7 @@ def test_the_saved_file_has_the_edits_and_nothing_that_was_removed(editor, tmp_p
     old_headline = headline.inner_text()
     headline.fill("A power cut.")
     editor.get_by_label("Ticket number").fill("INC 7/1")
-    editor.get_by_label("Cause", exact=True).fill(f"The UPS failed. {MARKUP}")
+    editor.get_by_label("What caused it?").fill(f"The UPS failed. {MARKUP}")
     editor.get_by_label("Note").fill("First line\nSecond line")
     assert sheet.locator(".line [contenteditable]").count() == 0
     assert editor.evaluate(IS_UNSAVED)
@@ -87,6 +88,39 @@ def test_the_saved_file_has_the_edits_and_nothing_that_was_removed(editor, tmp_p
     assert messages == []
     check_access(saved)
     saved.close()
+
+
+def test_the_editor_begins_with_both_questions_and_takes_a_step_as_the_fix_by_keyboard(editor, tmp_path):
+    editor.keyboard.type("The UPS failed.")
+    editor.keyboard.press("Tab")
+    editor.keyboard.type("Bypassed it.")
+    answer, step = editor.get_by_label("What fixed it?"), editor.locator(".editor .steps .words").last
+    both = f"Bypassed it. {' '.join(step.inner_text().split())}"
+    step.focus()
+    editor.keyboard.press("Tab")
+    for expected in (both, "Bypassed it.", both):
+        editor.keyboard.press("Space")
+        assert answer.input_value() == expected
+        assert editor.get_by_role("button", name="Use as fix", pressed=True).count() == (expected == both)
+    check_access(editor)
+    saved = save(editor, tmp_path / "saved.html")
+    assert re.findall(r'data-field="(\w+)">([^<]*)', saved) == [("cause", "The UPS failed."), ("fix", both)]
+    editor.set_viewport_size({"width": 320, "height": 700})
+    assert editor.evaluate("document.documentElement.scrollWidth") <= 320
+
+
+def test_a_stored_fix_is_the_first_answer_and_leaves_no_gap_once_it_is_deleted(open_report, report, tmp_path):
+    page = open_report(add_annotations(report, [Annotation(None, MARKUP, report.summary.incident, FIX)]))
+    page.get_by_role("button", name="Prepare for ticket").first.click()
+    assert page.get_by_label("What fixed it?").input_value() == MARKUP
+    heading = page.locator(".editor section:has(.steps) h2").inner_text()
+    for step in page.locator(".editor .steps li").all():
+        remove(step)
+    assert heading in save(page, tmp_path / "answered.html")
+    page.get_by_label("What fixed it?").fill(" ")
+    unanswered = save(page, tmp_path / "unanswered.html")
+    assert heading not in unanswered
+    assert "data-field=" not in unanswered
 
 
 def test_an_unedited_brief_is_the_static_one(editor, report, tmp_path):

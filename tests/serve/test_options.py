@@ -19,6 +19,7 @@ CHOSEN = {
     "at": "02:15",
     "notes": "02:20 Replaced the cable\n\nTicket 7",
     "cause": "The switch rebooted.",
+    "fix": "Replaced the switch.",
     "accept": "- rule: one-corosync-link\n  reason: Known",
 }
 UPLOADS = {
@@ -45,7 +46,7 @@ def test_every_kind_of_upload_passes_its_options_to_the_analysis(client):
 
 def test_secrets_in_notes_are_neither_shown_nor_stored(client, data):
     secret = "Root password changed to Xk7pLq92"
-    case = finished(client, UPLOADS["query"](client, {"notes": f"Ticket 7\n{secret}", "cause": secret}))
+    case = finished(client, UPLOADS["query"](client, {"notes": f"Ticket 7\n{secret}", "cause": secret, "fix": secret}))
     page = client.get(case["page"], headers=BROWSER).text
     assert "Root password changed to ****" in page
     (state,) = data.rglob("state.json")

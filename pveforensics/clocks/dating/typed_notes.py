@@ -1,14 +1,16 @@
-"""Splits the value of `--note` into its time and its text, and checks that of `--cause`."""
+"""Splits the value of `--note` into its time and its text, and checks those of `--cause` and `--fix`."""
 
 from collections.abc import Callable, Iterable
 
 from pveforensics.clocks.dating.typed_times import read_time, seconds_back
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import UsageError
+from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import MONTHS, WEEKDAYS
 from pveforensics.timebase import Instant
 
 LONGEST_NOTE = 2_000
+EXAMPLE_STATEMENTS = {CAUSE: "The switch rebooted for a firmware update.", FIX: "Replaced the corosync switch."}
 
 _MOST_WORDS_OF_TIME = 9
 _MONTH = "|".join((*MONTHS, *(name[:3] for name in MONTHS)))
@@ -33,13 +35,13 @@ def check_notes(notes: Iterable[str]) -> None:
         split_note(note, lambda _: None)
 
 
-def clean_cause(cause: str) -> str:
-    """Return the value of `--cause` on one line. Raises UsageError if it is empty or too long."""
-    if len(cause) > LONGEST_NOTE:
-        raise UsageError(f"--cause is longer than {LONGEST_NOTE:,} characters. Put the details into notes.")
-    if not cause.strip():
-        raise UsageError("--cause has no text. Use a sentence such as 'The switch rebooted for a firmware update.'")
-    return " ".join(cause.split())
+def clean_statement(kind: str, text: str) -> str:
+    """Return the value of `--cause` or `--fix` on one line. Raises UsageError if it is empty or too long."""
+    if len(text) > LONGEST_NOTE:
+        raise UsageError(f"--{kind} is longer than {LONGEST_NOTE:,} characters. Put the details into notes.")
+    if not text.strip():
+        raise UsageError(f"--{kind} has no text. Use a sentence such as '{EXAMPLE_STATEMENTS[kind]}'")
+    return " ".join(text.split())
 
 
 def split_note(note: str, date: Callable[[str], Instant | None]) -> tuple[Instant | None, str]:

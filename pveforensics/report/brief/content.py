@@ -6,6 +6,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.incidents.durations import bounded_duration
 from pveforensics.model import CauseBasis, IncidentCategory, Status, join_names
+from pveforensics.model.case import CAUSE
 from pveforensics.model.wording import guest_label
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
 from pveforensics.report.brief.log_lines import find_proofs, select_lines
@@ -98,7 +99,7 @@ class Brief:
         self.story = repeats.add_new(map(self._private.prose, (*events, self._incident.earlier)))
         self.questions = self._texts(select_questions(self._narrative)) if self._is_failure else []
         repeats.add_new(self.questions)
-        needs_cause = self._is_failure and not self.stated_cause
+        needs_cause = self._is_failure and CAUSE not in self.statements
         self.causes = (
             repeats.add_new(map(self._private.prose, select_causes(self._incident.cause))) if needs_cause else []
         )
@@ -200,23 +201,15 @@ class Brief:
         return " ".join(self._texts(split_sentences(self._incident.impact_reason)))
 
     @property
-    def stated_cause(self) -> str:
-        """The cause that the administrator gave."""
-        cause = self._report.stated_causes.get(self._id)
-        return self._private.prose(quote_note(cause))[1:-1] if cause else ""
-
-    @property
-    def leads(self) -> list[str]:
-        """What preceded a failure whose cause is unknown. Anything that points to its origin is worth more."""
-        if self._is_old_news or self._incident.cause.origin:
-            return []
-        own = (lead.text for lead in self._incident.leads if self._concerns_reader(lead.text, lead.evidence))
-        return self._texts(own)
+    def statements(self) -> dict[str, str]:
+        """The cause and the fix that the administrator gave, by their kind."""
+        quotations = self._report.quote_statements(self._id)
+        return {kind: self._private.prose(quotation)[1:-1] for kind, quotation in quotations.items()}
 
     @property
     def repair_title(self) -> str:
-        """The heading of the steps, or nothing if there is no such section."""
-        return self._response.title if self._response else ""
+        """The heading of the steps and of the stated fix."""
+        return self._response.title if self._response else "What was done"
 
     @property
     def steps(self) -> list[BriefStep]:
@@ -230,12 +223,6 @@ class Brief:
             BriefStep(step.at, self._private.prose(step.short or step.text), style_of(step), is_credited(step))
             for step in steps
         ]
-
-    @property
-    def is_repair_unknown(self) -> bool:
-        """Whether the outage is over although no step explains that."""
-        is_over = self._response is not None and self.status == Status.RECOVERED
-        return is_over and not any(step.is_credited for step in self.steps)
 
     @property
     def notes(self) -> list[LabeledText]:

@@ -13,6 +13,9 @@
 
   const isEdited = words => oneLine(words.textContent) !== oneLine(originals.get(words).textContent);
   const restoreWords = words => words.replaceChildren(...originals.get(words).cloneNode(true).childNodes);
+  const fieldOf = (editor, name) => editor.querySelector(`[name="${name}"]`);
+  const stepText = button => oneLine(all(button.closest(".item"), ".words").pop().textContent);
+  const isFix = (editor, button) => fieldOf(editor, "fix").value.includes(stepText(button));
 
   // Shows the state of each item and field. Every change ends here.
   const refresh = ({ editor, sheet }) => {
@@ -23,7 +26,7 @@
         each.classList.toggle("changed", edited.includes(each));
         each.contentEditable = String(!isRemoved);
       }
-      const [mark, undo, remove] = item.querySelector(".controls").children;
+      const [mark, undo, remove] = all(item, ".controls > :not([data-do=fix])");
       mark.hidden = undo.hidden = isRemoved || !edited.length;
       remove.hidden = item.classList.contains("always");
       remove.textContent = isRemoved ? "Restore" : "Remove";
@@ -33,8 +36,12 @@
         echo.toggleAttribute("hidden", isRemoved || (item.tagName === "TR" && edited.length > 0));
       }
     }
+    for (const button of all(sheet, "[data-do=fix]")) {
+      button.hidden = Boolean(button.closest(".removed"));
+      button.setAttribute("aria-pressed", isFix(editor, button));
+    }
     for (const slot of all(sheet, "[data-field]")) {
-      slot.textContent = editor.querySelector(`[name="${slot.dataset.field}"]`).value.trim();
+      slot.textContent = fieldOf(editor, slot.dataset.field).value.trim();
       slot.closest(".typed").hidden = !slot.textContent;
     }
     for (const part of all(sheet, ".part")) part.hidden = !part.querySelector(".item, .typed:not([hidden])");
@@ -92,7 +99,7 @@
       draft.opener.focus();
     },
     save(draft) {
-      const ticket = draft.editor.querySelector("[name=ticket]").value.match(/[\w-]+/g) ?? [];
+      const ticket = fieldOf(draft.editor, "ticket").value.match(/[\w-]+/g) ?? [];
       const link = document.createElement("a");
       link.href = URL.createObjectURL(new Blob([asHtml(finish(draft))], { type: "text/html" }));
       link.download = `${["incident-report", ...ticket].join("-")}.html`;
@@ -106,6 +113,12 @@
     },
     print: () => print(),
     toggle: (draft, button) => button.closest(".item").classList.toggle("removed"),
+    // A repair can take several steps, and a click must not discard what was typed. A second click takes it back.
+    fix({ editor }, button) {
+      const field = fieldOf(editor, "fix"), step = stepText(button);
+      const parts = isFix(editor, button) ? field.value.split(step) : [field.value, step];
+      field.value = parts.map(part => part.trim()).filter(Boolean).join(" ");
+    },
     undo(draft, button) {
       const words = all(button.closest(".item"), ".words");
       words.forEach(restoreWords);
@@ -123,6 +136,12 @@
     const controls = make(item.tagName === "TR" ? "td" : "span", "controls");
     controls.append(make("i", "edited", "edited"), make("button", "", "Undo"), make("button", ""));
     [controls.children[1].dataset.do, controls.children[2].dataset.do] = ["undo", "toggle"];
+    if (item.matches(".steps li")) {
+      const button = make("button", "", "Use as fix");
+      button.dataset.do = "fix";
+      button.setAttribute("aria-label", `Use as fix: ${item.dataset.name}`);
+      controls.lastChild.before(button);
+    }
     item.append(controls);
   };
 
@@ -143,10 +162,11 @@
     const source = all(document, "template[data-brief]").find(each => each.dataset.brief === opener.dataset.prepare);
     sheet.append(source.content.cloneNode(true));
     editor.append(sheet);
-    const draft = { editor, sheet, opener }, cause = editor.querySelector("[name=cause]");
+    const draft = { editor, sheet, opener }, cause = fieldOf(editor, "cause");
     all(sheet, ".item").forEach(addControls);
     keepPlain(sheet);
-    cause.value = sheet.querySelector("[data-field=cause]").textContent;
+    for (const slot of all(sheet, "[data-field]")) fieldOf(editor, slot.dataset.field).value = slot.textContent;
+    editor.querySelector(".step-hint").hidden = !sheet.querySelector(".steps");
     cause.addEventListener("input", () => {
       const hasCause = Boolean(cause.value.trim());
       if (hasCause === Boolean(sheet.querySelector("[data-field=cause]").textContent)) return;
@@ -187,7 +207,7 @@
       reportStyle.disabled = report.hidden = true;
       document.body.append(current.editor);
       scrollTo(0, 0);
-      current.editor.querySelector("button").focus();
+      fieldOf(current.editor, "cause").focus();
     });
   }
   addEventListener("beforeprint", () => {

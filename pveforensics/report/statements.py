@@ -1,4 +1,4 @@
-"""Lets the cause that the administrator stated take the place of the open question, the leads and the search."""
+"""The cause and the fix that the administrator stated. A cause replaces the open question, the leads and the search."""
 
 from collections.abc import Mapping
 
@@ -6,17 +6,20 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.model import NarrativeRole, Purpose
-from pveforensics.model.case import CAUSE
+from pveforensics.model.case import STATEMENT_KINDS
 from pveforensics.report.response import quote_note
 
 
-def find_stated_causes(doc: schema.Document) -> dict[str, schema.Annotation]:
-    """Return the stated causes by the ID of their incident, which is empty for a report without any."""
-    return {note.incident or "": note for note in doc.annotations if note.kind == CAUSE}
+def find_statements(doc: schema.Document) -> dict[str, dict[str, schema.Annotation]]:
+    """Return the statements by their kind and the ID of their incident, which is empty for a report without any."""
+    return {
+        kind: {note.incident or "": note for note in doc.annotations if note.kind == kind} for kind in STATEMENT_KINDS
+    }
 
 
 def close_questions(doc: schema.Document, explained: Mapping[str, schema.Annotation]) -> schema.Document:
     """Return a report for display, without the search for the cause of these incidents and with only the notes."""
+    doc = replace(doc, annotations=[note for note in doc.annotations if note.kind not in STATEMENT_KINDS])
     if not explained:
         return doc
     answered = (incident for incident in doc.summary.incidents if incident.incident in explained)
@@ -25,7 +28,6 @@ def close_questions(doc: schema.Document, explained: Mapping[str, schema.Annotat
         doc,
         summary=_closed_summary(doc.summary, explained),
         steps=[step for step in doc.steps if not _searches_cause(step, findings)],
-        annotations=[note for note in doc.annotations if note.kind != CAUSE],
     )
 
 

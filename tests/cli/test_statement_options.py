@@ -1,0 +1,97 @@
+"""--cause and --fix are quoted in every output, and decide nothing. A cause takes the place of the search for it."""
+
+import json
+
+import pytest
+from command_line import run
+from drill_recordings import archive_of
+
+import pveforensics
+from pveforensics.errors import UsageError
+from pveforensics.report.content import ReportContent
+
+BUNDLE = archive_of("power-cut")
+CAUSE = "The switch rebooted for a firmware update."
+FIX = "Replaced the power supply of pve1."
+
+
+@pytest.fixture(scope="module")
+def plain():
+    return pveforensics.analyze(BUNDLE)
+
+
+@pytest.fixture(scope="module")
+def stated():
+    return pveforensics.analyze(BUNDLE, cause=CAUSE, fix=FIX)
+
+
+def test_statements_are_stored_for_the_leading_incident_and_change_nothing_else(plain, stated):
+    document = json.loads(stated.to_json())
+    expected = {"at": None, "text": CAUSE, "incident": document["summary"]["incident"], "kind": "cause"}
+    assert document["annotations"] == [expected, expected | {"text": FIX, "kind": "fix"}]
+    assert document | {"annotations": []} == json.loads(plain.to_json())
+
+
+def test_the_cause_is_in_every_output_as_a_statement(stated):
+    outputs = (stated.to_html, stated.to_markdown, stated.to_jira, stated.to_postmortem, stated.to_downtime_csv)
+    for output in (*outputs, stated.to_brief):
+        assert CAUSE.rstrip(".") in output()
+        assert "stated by the administrator" in output()
+        assert "Note: “The switch" not in output()
+
+
+def test_the_cause_replaces_the_questions_and_the_search(plain, stated):
+    def open_points(case):
+        report = ReportContent(case.document)
+        questions = [sentence.text for sentence in report.summary.narrative if sentence.role == "unknown"]
+        return questions, [step.text for step in report.immediate if step.purpose == "diagnose"]
+
+    questions, steps = open_points(plain)
+    assert questions
+    assert steps
+    assert open_points(stated) == ([], [])
+    assert [text for text in questions if text in stated.to_postmortem()] == []
+
+
+def test_render_replaces_a_stored_cause_and_masks_it(stated, tmp_path):
+    stated.to_json(tmp_path / "case.json")
+    done = run("render", "case.json", "--cause", "A cable\nbroke, password=hunter2", "--brief", "b.html", cwd=tmp_path)
+    assert done.returncode == 0
+    assert "“A cable broke, password=****" in " ".join(done.stdout.split())
+    assert "A cable broke, password=****" in (tmp_path / "b.html").read_text()
+    assert "firmware update" not in (tmp_path / "case-postmortem.html").read_text()
+
+
+def test_a_fix_alone_is_in_every_text_and_leaves_the_cause_open(plain, tmp_path):
+    texts = ("--markdown", "t.md", "--jira", "t.txt", "--postmortem", "p.md", "--brief", "b.html", "-o", "r.html")
+    done = run("analyze", str(BUNDLE), "--fix", FIX, "--json", "case.json", *texts, cwd=tmp_path)
+    for output in (" ".join(done.stdout.split()), *((tmp_path / name).read_text() for name in texts[1::2])):
+        assert FIX in output
+        assert "stated by the administrator" in output
+    report = ReportContent(pveforensics.load(tmp_path / "case.json").document)
+    assert report.doc.annotations == []
+    assert report.summary == ReportContent(plain.document).summary
+
+
+def test_render_replaces_only_the_stored_fix_and_redacts_it(stated, tmp_path):
+    stated.to_json(tmp_path / "case.json")
+    fix = "Rewired pve1, password=hunter2"
+    assert run("render", "case.json", "--fix", fix, "--redact", "--brief", "b.html", cwd=tmp_path).returncode == 0
+    brief = (tmp_path / "b.html").read_text()
+    assert CAUSE in brief
+    assert "Rewired node-a" in brief
+    assert [text for text in ("power supply of", "pve1", "hunter2") if text in brief] == []
+
+
+@pytest.mark.parametrize("kind", ["cause", "fix"])
+@pytest.mark.parametrize("text", [" ", "long " * 500, 7], ids=["empty", "long", "number"])
+def test_an_invalid_statement_is_refused(kind, text):
+    with pytest.raises(UsageError, match=kind):
+        pveforensics.analyze(BUNDLE, **{kind: text})
+
+
+@pytest.mark.parametrize("option", ["--cause", "--fix"])
+def test_the_command_names_the_option_that_has_no_text(option, tmp_path):
+    done = run("analyze", str(BUNDLE), option, " ", cwd=tmp_path)
+    assert done.returncode == 2
+    assert option in done.stderr
