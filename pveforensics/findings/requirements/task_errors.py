@@ -12,6 +12,7 @@ from pveforensics.sources.documents.dumps.tasks.task_text import START_DETAILS
 
 _HINTS = read_table(__file__, "error_hints.toml")
 _STEP_OF_INIT = "7"
+_SET_IN_STORAGE_CFG = (DefectKind.DISABLED, DefectKind.RESTRICTED, DefectKind.MISSING)
 
 
 class TaskError(Struct, frozen=True):
@@ -81,12 +82,22 @@ class TaskError(Struct, frozen=True):
 
     def is_about(self, unmet: UnmetRequirement) -> bool:
         """Return whether the error names a resource of a chain, or else points to its kind or its defect."""
+        if self._predates(unmet):
+            return False
         topics = [str(unmet.defect.kind)]
         if unmet.defect.kind not in WRITE_DEFECTS:
             if any(map(self.names, unmet.resources[1:])):
                 return True
             topics += (unmet.resources[1].kind, unmet.resource.name)
         return any(re.search(_HINTS["about"][topic], self.reason) for topic in topics if topic in _HINTS["about"])
+
+    def _predates(self, unmet: UnmetRequirement) -> bool:
+        """Return whether the task tried to activate a storage that storage.cfg now withholds from its node.
+
+        `activate_storage` checks the configuration first (pve-storage:src/PVE/Storage.pm), so that was changed later.
+        """
+        is_withheld = unmet.resource.kind is ResourceKind.STORAGE and unmet.defect.kind in _SET_IN_STORAGE_CFG
+        return is_withheld and self.is_one_of("errors_about_late_storage")
 
     def states_absence_of(self, resource: Resource) -> bool:
         """Return whether the error says that a resource does not exist."""

@@ -11,7 +11,7 @@ from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.fences import describe_lost_locks, describe_survivors
 from pveforensics.incidents.causes.root_cause import find_ancestors
-from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_risk
+from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failed_start, is_risk
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutagePeriod
@@ -74,7 +74,7 @@ class GeneralForm:
         """Return False for a later failure whose reason is the one that the narrative has just described."""
         first = group[0]
         is_of_next_boot = self._view.head.is_node_end and first.class_ == "service_failure"
-        is_independent = is_of_next_boot and not self._view.causes_of.get(first.id)
+        is_independent = (is_of_next_boot or is_failed_start(first)) and not self._view.causes_of.get(first.id)
         return is_independent or first.class_ == "ha_failure" or self._incident.later_fault in group
 
     def tell_earlier(self, group: _Group) -> Iterator[Statement]:

@@ -106,6 +106,7 @@ class _Narration:
         self._described_guests: set[str] = set()
         self._replaced: set[str] = set()
         self._labeled: list[Statement] = []
+        self._next_obstacles: list[Statement] = []
 
     def write(self) -> Iterator[Statement]:
         """Yield what happened, why it became an outage, and what is unknown. A claim without a line is left out."""
@@ -153,7 +154,7 @@ class _Narration:
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
         afterward = (*background.tell_overwritten_data(incident), *background.tell_related(index, incident))
-        return [*events[:end], *still_down, *events[end:], *afterward]
+        return [*events[:end], *still_down, *self._next_obstacles, *events[end:], *afterward]
 
     def _tell_chain(self) -> list[list[Statement]]:
         """Return the passages from the first fault to the main failure. Each story may cover earlier ones."""
@@ -169,7 +170,9 @@ class _Narration:
         if self._incident.graver_effects:
             main += self._tell(self._incident.graver_effects)
         for obstacle in list(filter(role_of_requirement, view.findings))[:_MOST_OBSTACLES]:
-            main += self._tell([obstacle])
+            # Before the failed start, what only blocks the next one would read as its reason.
+            passage = self._next_obstacles if role_of_requirement(obstacle) == "next" else main
+            passage += self._tell([obstacle])
         self._cover(view.failures_under_repair)
         if not view.failures_under_repair and (earlier := plot.find_earlier_fault(self._incident)):
             group = plot.with_equals(view, earlier)
