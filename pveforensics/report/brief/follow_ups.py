@@ -6,12 +6,16 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.model import NarrativeTopic, Purpose, Status
+from pveforensics.model.wording import list_guests
 from pveforensics.report.brief.privacy import split_sentences
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import as_sentence
-from pveforensics.report.what_to_do import AdvisedAction
+from pveforensics.report.what_to_do import AdvisedAction, action_of
 
 _MOST_FOLLOW_UPS = 3
+_MOST_NAMED_GUESTS = 3
+_FIX_OF_START_ERROR = "guest-start-error"
+"""This procedure applies the fixes that its findings have for their errors, so its own goal names none."""
 
 
 class FollowUp(NamedTuple):
@@ -46,7 +50,7 @@ def _find_candidates(report: ReportContent, incident: schema.IncidentSummary) ->
     prominent = [action for action in own if action.is_immediate or not (is_lead or action.is_check)]
     repairs = [repair for repair in report.doc.repairs or () if not findings.isdisjoint(repair.findings)]
     done = [measure.text for measure in report.doc.prevention_done if measure.incident == incident.incident]
-    return _left_to_do(repairs, prominent), _prevention(prominent, done), _tests(incident, own)
+    return _left_to_do(report, repairs, prominent), _prevention(prominent, done), _tests(incident, own)
 
 
 def _is_goal(action: AdvisedAction) -> bool:
@@ -54,12 +58,40 @@ def _is_goal(action: AdvisedAction) -> bool:
     return not action.is_caution and "pveforensics" not in action.command
 
 
-def _left_to_do(repairs: Iterable[schema.Repair], actions: Iterable[AdvisedAction]) -> Iterator[FollowUp]:
+def _left_to_do(
+    report: ReportContent, repairs: Iterable[schema.Repair], actions: Iterable[AdvisedAction]
+) -> Iterator[FollowUp]:
     """Yield the repairs in their order. A step that somebody might take at once keeps its caution."""
-    yield from (FollowUp(as_sentence(repair.goal), is_change=True) for repair in repairs if not repair.alternative_to)
+    for repair in repairs:
+        if not repair.alternative_to:
+            yield from (FollowUp(goal, is_change=True) for goal in _goals_of(report, repair))
     for action in actions:
-        if action.purpose == Purpose.NOW and "`" not in action.text_with_caution:
+        if action.purpose == Purpose.NOW and _stands_alone(action):
             yield FollowUp(action.text_with_caution, is_change=not action.is_check)
+
+
+def _stands_alone(action: AdvisedAction) -> bool:
+    """Return False for a check or a risky change that quotes a command. Code of one word is only a name."""
+    has_command = any(" " in code for code in action.text_with_caution.split("`")[1::2])
+    return not (has_command and (action.is_check or action.caution))
+
+
+def _goals_of(report: ReportContent, repair: schema.Repair) -> list[str]:
+    """Return the goal of a repair, or the more specific fix of each failed start that has one."""
+    goal = as_sentence(repair.goal)
+    failures = report.look_up(repair.findings) if repair.procedure == _FIX_OF_START_ERROR else []
+    return [_describe_fixes(failure, repair) or goal for failure in failures] or [goal]
+
+
+def _describe_fixes(failure: schema.Finding, repair: schema.Repair) -> str:
+    """Return all fixes of a failure with their cautions, or an empty string, because a part of them could do harm."""
+    own = (remedy for remedy in failure.remedies if remedy.step == "press" and not remedy.repair)
+    fixes = [action_of(remedy, None, is_immediate=True) for remedy in own]
+    guests = [guest for guest in failure.guests if guest in repair.guests]
+    if not (fixes and guests and all(map(_stands_alone, fixes))):
+        return ""
+    text = " ".join(fix.text_with_caution for fix in fixes)
+    return f"For {list_guests(guests, _MOST_NAMED_GUESTS)}, {text[0].lower()}{text[1:]}"
 
 
 def _prevention(actions: Iterable[AdvisedAction], done: Iterable[str]) -> Iterator[FollowUp]:
