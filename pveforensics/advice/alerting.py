@@ -4,9 +4,10 @@ from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Remedy
 from pveforensics.model.actions import Delivery
+from pveforensics.timebase import duration_words
 
 ALERTS = "alerts"
-_MONITOR = "Check that monitoring raises an alert for this kind of failure"
+_MONITOR = "Monitor for this failure, unless an alert already covers it"
 _ADD_TARGET = "Set up monitoring and a notification target"
 
 
@@ -23,6 +24,7 @@ def advise_on_alerts(lead: AssessedIncident | None) -> list[AdvisedStep]:
     delay_s = noticed.seconds_since(milestones.first_sign)
     if delay_s < LONG_OUTAGE_S:
         return []
-    # The step is also in the brief. It omits the delay, because the logs do not have all that people did.
-    text = _ADD_TARGET if has_no_target else _MONITOR
+    reason = "The first logged repair attempt came after" if milestones.first_action else "No repair is logged for"
+    # The reason is a sentence of its own, which the brief leaves out: the logs do not show all that people did.
+    text = f"{_ADD_TARGET if has_no_target else _MONITOR}. {reason} {duration_words(delay_s)}"
     return [AdvisedStep(Remedy(text, "later", goal=ALERTS), "later", (lead.view.head.id,))]

@@ -13,13 +13,13 @@ steps:
     when: allows_fuse
     unless: is_ha
     risks: guest_stop
-    text: Back up {every_guest} in stop mode, which shuts a container down. It may have FUSE mounts, with which the other modes can leave it frozen.
+    text: Back up {every_guest} in stop mode during a maintenance window, because that shuts a container down. It may have FUSE mounts, with which the other modes can leave it frozen.
   # vzdump refuses stop mode for a guest that HA keeps running (pve-manager:PVE/VZDump.pm).
   - role: change
     each: guest_records
     when: [allows_fuse, is_ha]
     risks: guest_stop
-    text: Shut down {every_guest}, and start it again after a backup. HA refuses stop mode, and the other modes can leave a running container with FUSE mounts frozen.
+    text: Shut down {every_guest} in a maintenance window, and start it again after a backup. HA refuses stop mode, and the other modes can leave a running container with FUSE mounts frozen.
   - role: change
     each: guest_records
     when: has_fuse_guest
@@ -32,6 +32,6 @@ steps:
   - role: change
     when: vmids
     unless: has_fuse_guest
-    text: Back up the guests now. This run prunes no older backups.[[ The job's {disruptive_mode} mode interrupts running guests.]]
+    text: "[[Wait for a maintenance window, because the job's {disruptive_mode} mode interrupts running guests. ]]Back up the guests. This run prunes no older backups."
     on: "{node}"
     command: "vzdump {vmids} --storage {target}[[ --mode {mode}]] --compress zstd --prune-backups keep-all=1"

@@ -1,6 +1,6 @@
 id: leftover-storage
 stage: leftovers
-goal: Enable storage {storage} again. It is disabled, and storage.cfg was last changed at {at}.
+goal: Enable storage {storage} again if its server or disk works. It is disabled, and storage.cfg was last changed at {at}.
 steps:
   - role: change
     text: Enable the storage once its server or disk works, unless it is no longer needed.

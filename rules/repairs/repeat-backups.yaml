@@ -3,7 +3,7 @@ rules: backup-task-aborted
 when: run.fields.pending
 subject: "{node} {run.fields.target} {run.fields.pending}"
 stage: redundancy
-goal: Repeat the interrupted backup on {node}.
+goal: Repeat the interrupted backup on {node}[[ in a maintenance window, because its {run.fields.disruptive_mode} mode interrupts running guests]].
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
@@ -29,4 +29,4 @@ examples:
       alpha/var/log/pve/tasks/0/UPID:alpha:00001000:00002000:69B3CF10:vzdump::root@pam:: |
         INFO: starting new backup job: vzdump --all 1 --mode stop --storage nas
         INFO: Starting Backup of VM 100 (qemu)
-    expect: {commands: ["vzdump 100,101 --storage nas --mode stop"]}
+    expect: {commands: ["vzdump 100,101 --storage nas --mode stop"], says: [maintenance window]}

@@ -5,7 +5,7 @@ unless: need.fields.role=dormant
 subject: "{need.fields.resource} on {node}"
 answers: [storage-offline, guest-start-failed]
 stage: storage
-goal: Mount {need.fields.mount} on {node}.
+goal: Check the disk or share of {need.fields.mount} on {node}, and then mount it.
 cautions:
   - Do not format the disk, and do not remove `is_mountpoint` from its storage.
 tested:

@@ -1,17 +1,12 @@
 id: requirement-storage
 rules: requirement-unmet
 when: need.fields.thing=storage
-unless: need.fields.role=dormant
+unless: [need.fields.role=dormant, need.fields.problem=disabled]
 subject: "{need.fields.resource} on {node}"
 answers: [storage-offline, guest-start-failed]
 stage: storage
 goal: Make storage {need.fields.resource} usable on {node}.
 steps:
-  - role: change
-    text: Enable the storage, unless it was disabled for work that is still in progress.
-    when: need.fields.problem=disabled
-    on: "{node}"
-    command: pvesm set {need.fields.resource} --disable 0
   - role: change
     text: Allow the content type.
     when: need.fields.problem=wrong_content
@@ -33,11 +28,11 @@ steps:
     command: timeout -k 5 20 pvesm status --storage {need.fields.storage}
     expect: The status is `active`.
 examples:
-  - name: a disabled storage
+  - name: an undefined storage
     base: node-with-listings
     files:
       alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
         memory: 2048
         onboot: 1
-        scsi0: old:100/vm-100-disk-0.raw
-    expect: {commands: [pvesm set old --disable 0]}
+        scsi0: gone:100/vm-100-disk-0.raw
+    expect: {commands: [pvesm status --storage gone], says: [Do not initialize]}

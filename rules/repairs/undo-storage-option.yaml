@@ -6,6 +6,7 @@ steps:
     text: Confirm that storage {name} is still meant to be used as before.
     expect: It is neither under maintenance nor being retired.
     otherwise: Stop. Move the guests and jobs to another storage instead.
+  - {include: check-before-enabling, when: key=disable, given: {storage: "{name}"}}
   - role: change
     text: Restore the previous value of `{key}`.
     when: old

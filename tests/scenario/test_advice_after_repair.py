@@ -68,7 +68,7 @@ def with_second_link(text):
 
 def with_link_file(_):
     row = {"path": "/etc/systemd/network/10-nic0.link", "modified": 1798520000}
-    return query_output("pve1", "file_times", [row], began="2026-12-29T06:00:00+0100")
+    return query_output("pve", "file_times", [row], began="2026-12-29T06:00:00+0100")
 
 
 def with_stop_mode(_):
@@ -79,7 +79,7 @@ def with_stop_mode(_):
     ("drill", "name", "edit", "done", "advice"),
     [
         ("corosync-switch-rebooted", "corosync.conf", with_second_link, "2 links", "redundant corosync link"),
-        ("wrong-bridge-port-corrected", "file-times.txt", with_link_file, "link files", "Pin the NIC names"),
+        ("../overnight/nic-renamed", "file-times.txt", with_link_file, "link files", "Pin the NIC names"),
         ("backup-deadlock-stopped", "jobs.cfg", with_stop_mode, "use stop mode", "in stop mode"),
     ],
 )

@@ -7,6 +7,8 @@ from msgspec.structs import replace
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import RepairFacts, select_facts
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.requirements.task_errors import TaskError
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.rulepack.procedures import ConditionalText
 
 _MOVING_BACK = ("return-to-newer-data", "guest-without-disk")
@@ -17,6 +19,9 @@ _UNMET_REQUIREMENT = "requirement-unmet"
 _RECONNECT = "reconnect-guests"
 _NEW_BRIDGE = "requirement-network"
 _RENAMED = "renamed-node"
+_ENABLE_STORAGE = "requirement-storage-disabled"
+_LOST_SHARE = "share-unavailable"
+_START_ERROR = "guest-start-error"
 _HA_GUESTS = ConditionalText(each="guest_records", when=("is_ha",))
 """Selects the guests that HA moves to the new name of their node and starts there."""
 
@@ -35,7 +40,7 @@ def combine_needs(needs: Sequence[Need], corrections: Collection[str]) -> list[N
     remaining = (need for need in needs if not ends_with_move(need))
     merged = [_absorb(need, replaced[need.subject]) if need.procedure in _MOVING_BACK else need for need in remaining]
     distinct = _without_manual_reconnects([_with_starts_by_ha(need) for need in merged])
-    return list(_inform_ha_errors(distinct, corrections))
+    return list(_inform_ha_errors(_with_one_repair_per_disabled_storage(distinct), corrections))
 
 
 def _absorb(move: Need, replaced: Sequence[Need]) -> Need:
@@ -64,6 +69,27 @@ def _without_manual_reconnects(needs: Sequence[Need]) -> list[Need]:
             remaining[move] = replace(move, findings=(*move.findings, *need.findings))
             del remaining[need]
     return list(remaining.values())
+
+
+def _with_one_repair_per_disabled_storage(needs: Sequence[Need]) -> list[Need]:
+    """Return the needs without those for the outage of a disabled storage, whose repair begins with its server."""
+    remaining = {need: need for need in needs}
+    for enabling in (need for need in needs if need.procedure == _ENABLE_STORAGE):
+        replaced = [need for need in remaining if _is_ended_by_enabling(need, enabling)]
+        remaining[enabling] = _absorb(enabling, replaced)
+        for need in replaced:
+            del remaining[need]
+    return list(remaining.values())
+
+
+def _is_ended_by_enabling(need: Need, enabling: Need) -> bool:
+    """Return whether a need is for the same share, or for a start whose last attempt could not activate the storage."""
+    if need.procedure != _START_ERROR:
+        return need.procedure == _LOST_SHARE and need.subject == enabling.subject
+    storage = Resource(ResourceKind.STORAGE, str(enabling.facts["need.fields.resource"]), str(enabling.facts["node"]))
+    attempts = (match.first for match in need.findings[-1].facts[-1:] if match.first.node == storage.node)
+    errors = (TaskError(attempt.fields.get("reason", ""), ()) for attempt in attempts)
+    return any(error.is_one_of("errors_about_late_storage") and error.names(storage) for error in errors)
 
 
 def _inform_ha_errors(needs: Sequence[Need], corrections: Collection[str]) -> Iterator[Need]:

@@ -26,11 +26,12 @@ from pveforensics.model import Interval
 from pveforensics.model.changes import SECTION_KEY
 from pveforensics.model.dependencies import RequirementPurpose, Resource, ResourceKind
 from pveforensics.outages.symptoms.stopped_guests import GuestSymptom, SymptomFinder, SymptomKind
+from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.network_users import is_inactive_uplink
-from pveforensics.setup.parts import Guest
+from pveforensics.setup.parts import Guest, without_port
 from pveforensics.timebase import FOREVER_US, HOUR
 
 
@@ -86,6 +87,7 @@ def _requirement(view: TimelineIndex, guest: Guest, obstacle: Obstacle) -> Inter
     details = {"guest": guest.sid, "candidate": correction.candidate, "new_value": correction.new_value}
     if is_unapplied:
         details["unapplied"] = "yes"
+    details["server"] = _server_of(view, unmet.resource)
     details |= find_dependent_limit(guest, unmet.key, correction.new_value)
     if correction.removes and (line := unmet.chain[0].evidence):
         details["removes"] = f"{line.line}{{/^{unmet.key}/d}}"  # This is an expression for sed.
@@ -94,6 +96,12 @@ def _requirement(view: TimelineIndex, guest: Guest, obstacle: Obstacle) -> Inter
     is_stranded = is_disk and bool(guest.landed or guest.came_from)
     is_reported = is_stranded or has_own_finding(unmet) or is_inactive_uplink(view, unmet.resource)
     return state_of_obstacle(obstacle, unmet.user.node, details, is_reported=is_reported)
+
+
+def _server_of(view: TimelineIndex, resource: Resource) -> str:
+    """Return the only server of a storage, or an empty string. One of several may be down without harm."""
+    storage = configuration_of_view(view).storage(resource.name) if resource.kind is ResourceKind.STORAGE else None
+    return without_port(storage.servers[0]) if storage and len(storage.servers) == 1 else ""
 
 
 def _is_unapplied_bridge(view: TimelineIndex, resource: Resource) -> bool:

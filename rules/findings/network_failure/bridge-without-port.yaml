@@ -57,7 +57,7 @@ fix:
     while: lasting
 prevent:
   - text: "Pin the NIC names to their MAC addresses with systemd link files, so that an update or a hardware change cannot change them"
-    where: {how: absent}
+    where: {how: absent, renamed_to: {not: ""}}  # A mistyped port is absent too.
 why: |
   A bridge comes up even if its port is missing. Adding or removing a PCI device can rename a NIC. A NIC also disappears
   if it fails, lacks its driver or is passed through to a VM.

@@ -45,7 +45,7 @@ causes:
     for:
       - {weight: 2.5, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, bond_all_slaves_down, nic_tx_hang, network_interface_down], where: {state: {not: up}}, on: same, between: [trouble.start - 30s, trouble.start + 10s]}
       - {weight: 1.0, because: "corosync reported links as down at that time", state: link.down, on: any, between: [trouble.start - 5s, trouble.start + 10s]}
-    decided_by: "the switch logs, the port counters and `ethtool -S` of the cluster interfaces"
+    decided_by: "the switch logs, the counters of the cluster interfaces (`ethtool -S`), and any change to those interfaces or the firewall"
   - name: others-down
     cause: others_down
     prior: -4.0

@@ -48,7 +48,7 @@ causes:
       - {weight: 1.0, because: "corosync reported links as down at that time", state: link.down, on: any, between: [trouble.start - 5s, trouble.start + 10s]}
     against:
       - {weight: 1.5, because: "no sign was detected that the node kept running", absence: {any: [{state: node.running, on: same, between: [trouble.start, trouble.start + 1m]}, {state: node.network_trouble, where: {reporters: {has: "{node}"}}, on: same, between: [trouble.start, trouble.start]}]}, coverage: best_effort}
-    decided_by: "the switch logs, the port counters and `ethtool -S` of the cluster interfaces"
+    decided_by: "the switch logs, the counters of the cluster interfaces (`ethtool -S`), and any change to those interfaces or the firewall"
   - name: others-down
     cause: others_down
     prior: -4.0

@@ -51,7 +51,7 @@ diagnose:
 avoid: []
 fix: []
 prevent:
-  - text: "Reduce the load on the cluster network, or on the node that delays the token"
+  - text: "If the cluster network or the node that delays the token is overloaded, reduce its load"
 why: |
   By default, corosync logs a warning after 75% of the token timeout. The warning does not distinguish packet loss from
   a node that is short of CPU time.

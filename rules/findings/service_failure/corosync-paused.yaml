@@ -49,7 +49,7 @@ diagnose:
 avoid: []
 fix: []
 prevent:
-  - text: "Reduce the load on {node}, for example by rescheduling backups or assigning less memory to its guests"
+  - text: "If {node} was overloaded, reduce its load, for example by rescheduling backups or assigning less memory to its guests"
 why: |
   Corosync needs CPU time at short intervals. If it pauses for longer than the token timeout, the other nodes treat the
   node as failed.

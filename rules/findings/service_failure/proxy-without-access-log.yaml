@@ -34,7 +34,7 @@ fix:
     where: {reason2: [Permission denied, No such file or directory]}
     while: lasting
 prevent:
-  - text: "Check that scripts which clear or move /var/log keep /var/log/pveproxy and its owner www-data"
+  - text: "If a script clears or moves /var/log, make it keep /var/log/pveproxy and its owner www-data"
 why: |
   Each worker of pveproxy runs as www-data and opens the access log when it starts. If that fails, the worker exits and is
   replaced, so the unit stays active although it serves no request.

@@ -26,7 +26,7 @@ diagnose:
     command: "journalctl -u {error.fields.unit}[[ --until {error.end}]] -n 50 --no-pager"
 avoid: []
 fix:
-  - text: "Reload {error.fields.unit} again"
+  - text: "Reload {error.fields.unit} again, unless it has been reloaded or restarted since"
     aim: restore
     on: "{node}"
     command: "systemctl reload {error.fields.unit}"

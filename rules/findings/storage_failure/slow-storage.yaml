@@ -30,7 +30,7 @@ causes:
     for:
       - {weight: 1.5, because: "a disk of the node had I/O errors around that time", state: disk.failing, on: same, between: [store.start - 10m, store.start + 10m]}
       - {weight: 1.5, because: "a storage was offline around that time", state: storage.offline, on: same, between: [store.start - 10m, store.start + 10m]}
-    decided_by: "the device latencies (`iostat -x 5`, `zpool iostat -l 5`) under the same load"
+    decided_by: "the SMART data, the connection and the latency (`iostat -x 5`) of the storage's devices"
   - name: starved
     cause: starved_host
     prior: -0.5
@@ -43,11 +43,9 @@ diagnose:
   - text: "Check the current I/O pressure and disk latency"
     on: "{node}"
     command: "cat /proc/pressure/io; timeout -k 5 20 zpool iostat -l 5 3"
-    expect: "`full avg300` is near 0. A value above 20 means that all active processes wait for I/O more than 20% of the time."
+    expect: "`full avg300` is near 0. A value above 20 means that all active processes wait for I/O more than 20% of the time. If that happens only during backups or scrubs, reschedule them."
 avoid: []
 fix: []
-prevent:
-  - text: "Reduce the load on the storage by rescheduling backups and scrubs, then identify the slow device"
 why: |
   A process that waits for storage I/O makes no progress, so guests appear frozen. If the HA services are blocked, they
   cannot renew their locks or update the watchdog.

@@ -37,7 +37,7 @@ avoid:
     while: lasting
 fix: []
 prevent:
-  - text: "Install and enable the QEMU guest agent in {guests}, so that its shutdown does not depend on the ACPI power button"
+  - text: "If the QEMU guest agent is not running in {guests}, install and enable it, so that a shutdown does not depend on the ACPI power button"
     where: {type: [qmshutdown, qmreboot]}
 why: |
   A task locks its guest until it ends. A shutdown waits for the guest, and a backup waits for its storage, so either can

@@ -41,7 +41,7 @@ fix:
     aim: protect_data
     where: {saved: "", pending: "", reason: {lacks: unable to find VM}}
     acts: ["retry backup"]
-  - text: "Run the backup again once the cause is fixed[[. Its {task.fields.disruptive_mode} mode interrupts running guests]]"
+  - text: "Run the backup again once the cause is fixed[[. Its {task.fields.disruptive_mode} mode interrupts running guests, so choose a maintenance window]]"
     aim: protect_data
     on: "{node}"
     command: "vzdump {task.fields.pending} --storage {task.fields.target} --mode {task.fields.mode} --compress zstd --prune-backups keep-all=1"

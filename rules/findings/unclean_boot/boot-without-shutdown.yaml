@@ -63,7 +63,7 @@ fix:
   - text: "[[Reduce the memory assigned to the guests of {node}. Its memory usage began to rise at about {burden.start}]]"
     aim: prevent
     urgency: again
-  - text: "[[Check the power supply that {node} shares with {end.fields.booted_with} (UPS, PDU, circuit breaker)]]"
+  - text: "[[If {node} shares a power supply (UPS, PDU, circuit breaker) with {end.fields.booted_with}, check it]]"
     aim: prevent
     goal: "shared power supply"
     urgency: cause

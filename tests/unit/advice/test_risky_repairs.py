@@ -156,7 +156,7 @@ def test_stop_mode_is_not_advised_for_a_container_that_ha_keeps_running():
         "alpha/etc/pve/ha/resources.cfg": "ct: 300\n\tstate started\n",
     }
     text = repair_text("repeat-backups", "the job is killed at its first guest", files)
-    assert "Shut down CT 300, and start it again after a backup" in text
+    assert "Shut down CT 300" in text
     assert "CT 300 in stop mode" not in text
 
 

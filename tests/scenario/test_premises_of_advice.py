@@ -1,0 +1,93 @@
+"""Advice appears only with its premise, and the brief keeps the fix that the report knows."""
+
+from pathlib import Path
+
+import pytest
+from edited_node import STORAGES, EditedNode
+from shared_cases import shared_case
+
+from pveforensics.case.document import make_document
+from pveforensics.pipeline import analyze
+from pveforensics.report.brief.content import Brief
+from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.content import ReportContent
+from pveforensics.rulepack import load_pack
+
+FIXTURES = Path(__file__).parents[1] / "fixtures"
+SHARE = "nfs: ssd\n\tserver 192.0.2.9\n\texport /vms\n\tcontent images\n"
+
+
+def recorded(name):
+    return shared_case(FIXTURES / f"{name}.tar.xz")
+
+
+def follow_ups(case):
+    report = ReportContent(make_document(case))
+    return [goal.text for goal in Brief(report, report.lead, Anonymizer(report.doc)).follow_ups]
+
+
+def failed_start(folder, error, *, later_storages=""):
+    node = EditedNode()
+    node.now += 600
+    node.task("qmshutdown", 101)
+    node.running.remove(101)
+    node.task("qmstart", 101, error)
+    if later_storages:
+        node.now += 120
+        node.write(STORAGES, later_storages)
+    return analyze([node.collect(folder)], load_pack(examples=False))
+
+
+@pytest.mark.parametrize(
+    ("error", "option", "role"),
+    [
+        ("storage 'ssd' is not online", "disable", "next"),
+        ("storage 'ssd' is not online", "nodes beta", "next"),
+        ("storage 'ssd' is disabled", "disable", "cause"),
+    ],
+)
+def test_a_storage_setting_explains_only_the_start_that_it_refused(tmp_path, error, option, role):
+    case = failed_start(tmp_path, error, later_storages=f"{SHARE}\t{option}\n")
+    needs = [state.fields for state in case.history.intervals if state.state == "unmet"]
+    assert [need["role"] for need in needs if need.get("guest") == "vm:101"] == [role]
+
+
+@pytest.mark.parametrize(
+    "error",
+    [
+        "storage 'ssd' is not online",
+        "unable to activate storage 'ssd' - directory '/mnt/pve/ssd' does not exist or is unreachable",
+    ],
+)
+def test_one_repair_checks_the_server_enables_its_storage_and_starts_the_guest(tmp_path, error):
+    (repair,) = failed_start(tmp_path, error, later_storages=f"{SHARE}\tdisable\n").repairs
+    expected = ["ping -c 3 192.0.2.9", "pvesm set ssd --disable 0", "qm start 101"]
+    assert [step.command for step in repair.steps if step.command in expected] == expected
+
+
+def test_another_error_keeps_its_repair_next_to_a_disabled_storage(tmp_path):
+    case = failed_start(tmp_path, "no physical interface on bridge 'vmbr0'", later_storages=f"{SHARE}\tdisable\n")
+    assert {repair.procedure for repair in case.repairs} == {"requirement-storage-disabled", "guest-start-error"}
+
+
+@pytest.mark.parametrize(("name", "is_renamed"), [("overnight/nic-renamed", True), ("nights/bridge-port-wrong", False)])
+def test_nic_names_are_pinned_only_after_one_has_changed(name, is_renamed):
+    losses = [finding for finding in recorded(name).findings if finding.rule == "bridge-without-port"]
+    assert {any(remedy.step == "later" for remedy in loss.remedies) for loss in losses} == {is_renamed}
+
+
+@pytest.mark.parametrize(
+    ("error", "name"),
+    [
+        ("no physical interface on bridge 'vmbr0'", "bridge-ports"),
+        ("KVM virtualisation configured, but not available", "virtualization"),
+        ("the flux valve is stuck", "db101"),
+    ],
+)
+def test_the_brief_has_the_fix_of_a_known_start_error_and_else_the_goal(tmp_path, error, name):
+    first = follow_ups(failed_start(tmp_path, error))[0]
+    assert name in first
+
+
+def test_the_brief_has_a_fix_that_names_a_setting():
+    assert "tmpdir" in follow_ups(recorded("drills/backup-without-acls"))[0]
