@@ -57,7 +57,7 @@ def test_the_saved_file_has_the_edits_and_nothing_that_was_removed(editor, tmp_p
     row = remove(sheet.locator("tbody tr").first)
     line = remove(sheet.locator(".line").first)
     story = sheet.locator("section", has_text="What happened").locator(".item")
-    step = sheet.locator("section", has_text="How it was repaired").locator(".item").last
+    step = sheet.locator("section", has_text="What was done").locator(".item").last
     sentence, restored = remove(story.first), step.locator(".words").last.inner_text()
     remove(step)
     step.get_by_role("button", name="Restore").press("Enter")

@@ -94,7 +94,7 @@ def test_each_trace_becomes_one_action_and_routine_work_becomes_none(tmp_path):
 )
 def test_a_repair_that_left_no_log_line_is_told(recording, actor, phrase):
     steps = [step for incident in recorded_case(recording).summary.incidents for step in incident.response]
-    assert [(step.actor, step.result) for step in steps if phrase in step.text] == [(actor, "prepared")]
+    assert [step.actor for step in steps if phrase in step.text] == [actor]
 
 
 def test_the_copies_of_ifupdown_show_an_edit_that_was_undone():

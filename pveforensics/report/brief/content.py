@@ -46,7 +46,6 @@ class BriefStep(NamedTuple):
     at: str | None
     text: str
     style: str
-    is_credited: bool
 
 
 class Brief:
@@ -219,10 +218,7 @@ class Brief:
         # The story has the retries of HA and systemd, and the table has the starts that follow from a boot.
         deeds = [step for step in own if is_credited(step) or not step.automatic]
         steps = select_steps([step for step in deeds if not step.routine or step is deeds[-1]], _MOST_STEPS)
-        return [
-            BriefStep(step.at, self._private.prose(step.short or step.text), style_of(step), is_credited(step))
-            for step in steps
-        ]
+        return [BriefStep(step.at, self._private.prose(step.short or step.text), style_of(step)) for step in steps]
 
     @property
     def notes(self) -> list[LabeledText]:
