@@ -102,6 +102,12 @@ def restore_events(document: schema.Document) -> tuple[model.Event, ...]:
     return tuple(map(_Restorer(document.evidence).event, document.events))
 
 
+def restore_rows(rows: Iterable[schema.OutageRow]) -> list[model.OutageRow]:
+    """Return rows of the table of outages without their evidence."""
+    restorer = _Restorer({})
+    return [restorer.twin(model.OutageRow, row, evidence=()) for row in rows]
+
+
 def _instant(time: str | None) -> Instant | None:
     try:
         return parse_moment(time) if time else None

@@ -716,6 +716,7 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     detection: str = ""
     resolution: str = ""
     earlier: str = ""
+    opening: str = ""
 
 
 class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):

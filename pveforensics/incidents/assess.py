@@ -50,13 +50,20 @@ from pveforensics.incidents.notable import (
     view_undone_stop,
 )
 from pveforensics.incidents.outage_rows import OutageTable, tabulate_outages
-from pveforensics.incidents.outages import is_management_outage, is_outage, outages_of_incident, period_of_failure
+from pveforensics.incidents.outages import (
+    end_of_main_failure,
+    is_management_outage,
+    is_outage,
+    outages_of_incident,
+    period_of_failure,
+)
 from pveforensics.incidents.periods import find_relapses
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
 from pveforensics.incidents.status import status_of_incident
+from pveforensics.incidents.totals import sum_rows
 from pveforensics.model import Case, Criticality, Ending, Finding, FindingRole, ImpactRow, IncidentCategory, Status
 from pveforensics.model.changes import ChangeRole
 from pveforensics.timebase import Instant
@@ -152,7 +159,9 @@ def assess_incident(
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = period.start if period and period.is_of_one_outage else first_sign
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
-    response = find_response(index, view, outages, table.rows_of(view.incident.id), status)
+    rows = table.rows_of(view.incident.id)
+    totals = sum_rows(rows, end_of_main_failure(view, outages, period))
+    response = find_response(index, view, outages, rows, status)
     candidates = index.changes.candidates_for(
         _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)
     )
@@ -167,6 +176,8 @@ def assess_incident(
         outages=outages,
         is_without_downtime=not outage_rows(impact) and rules_out_downtime(index, view.findings, status, table),
         impact=impact,
+        rows=rows,
+        totals=totals if status is Status.RECOVERED else totals._replace(end=None),
         rating=rate_impact(index, view.findings, impact, status),
         at=failed_at or view.start or view.end,
         end=_last_sign(view, impact),

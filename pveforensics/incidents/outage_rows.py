@@ -1,6 +1,6 @@
-"""The table of what was unavailable: one row for each outage, including planned ones. It decides no time itself."""
+"""The table of what was unavailable: one row for each outage, including planned ones."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import groupby
 
@@ -10,7 +10,6 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.close_bounds import is_noticed_at_once, mark_close_bounds
 from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.incident_view import IncidentView
@@ -53,6 +52,8 @@ _SUBJECTS = {
 _CONDITIONS = {(Aspect.SPACE, Effect.FAILING): "full", (Aspect.PRESENT, Effect.UNREACHABLE): "left_cluster"}
 _OF_GUESTS = (Aspect.RUNNING, Aspect.UNPAUSED, Aspect.REACHABLE, Aspect.WRITABLE)
 """The downtime table has these outages of guests, so that both tables agree."""
+_WITH_ONE_STATE = ("node", "quorum", "storage")
+_AS_LOGGED = (Meaning.ITSELF, Meaning.DETECTED)
 _RESTART_S = 5  # Corosync restarts within this time, which nothing notices.
 _PLANNED_SUBJECTS = {NodeState.SHUT_DOWN: "node", NodeState.CLUSTER_STOPPED: "quorum"}
 
@@ -103,8 +104,10 @@ def list_outages(
     """Return the rows in order of time. `owners` has the incident of each finding."""
     observed = (row for group in index.reported.groups for row in _rows_of_group(index, group, owners))
     rows = [*_join_overlaps((*observed, *_rows_of_collected_state(index, owners))), *_planned_rows(index, owners)]
+    by_subject = group_by_key((row.subject, row) for row in rows)
+    rows = [part for own in by_subject.values() for part in _one_state_at_a_time(index, own)]
     rows += (_row_of_guest(index, row, owners) for row in downtimes if row.effect != "unknown")
-    return tuple(sorted(mark_close_bounds(rows), key=lambda row: row.start.us if row.start else FOREVER_US))
+    return tuple(sorted(_mark_close_bounds(rows), key=lambda row: row.start.us if row.start else FOREVER_US))
 
 
 def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, str]) -> Iterator[OutageRow]:
@@ -186,7 +189,7 @@ def _row_of_outage(index: CaseIndex, outage: Outage, subject: str, *, is_ongoing
         basis="inferred" if first.is_inferred else "logged",
         evidence=outage.evidence,
         condition=_CONDITIONS.get((outage.capability.aspect, outage.effect), first.condition),
-        start_close=is_noticed_at_once(outage),
+        start_close=_is_noticed_at_once(outage),
         name=index.name_of_guest(resource.name) if resource.kind is ResourceKind.GUEST else "",
     )
     end = None if is_ongoing else outage.end or Instant(outage.last_sign_us, meaning=Meaning.LAST_LINE)
@@ -221,6 +224,32 @@ def _join_overlaps(rows: Iterable[OutageRow]) -> Iterator[OutageRow]:
             elif row.effect == Effect.DOWN and (row.duration_s or 0) >= (current.duration_s or 0) - _RESTART_S:
                 current = replace(current, effect=row.effect)  # Its other errors only follow from that.
         yield current
+
+
+def _one_state_at_a_time(index: CaseIndex, rows: Sequence[OutageRow]) -> Iterator[OutageRow]:
+    """Yield the rows of one subject without overlaps. A node that is down is not also unreachable."""
+    taken: SpanIndex[OutageRow] = SpanIndex((), lambda row: (row.start_us, row.end_us))
+    is_node = rows[0].kind == "node"
+    for row in sorted(rows, key=lambda row: (is_node and row.effect != Effect.DOWN, row.planned, row.start_us)):
+        if row.start is None or row.start_us >= row.end_us or row.kind not in _WITH_ONE_STATE:
+            yield row
+            continue
+        others = sorted(taken.touching(row.start_us + 1, row.end_us - 1), key=lambda other: other.start_us)
+        for part in list(_outside(index, row, row.start, others)) if others else [row]:
+            taken.add(part)
+            yield part
+
+
+def _outside(index: CaseIndex, row: OutageRow, start: Instant, others: Sequence[OutageRow]) -> Iterator[OutageRow]:
+    """Yield the parts of a row that these rows leave, unless they are only the lag between two logs."""
+    for other in others:
+        if other.start and other.start.seconds_since(start) >= _RESTART_S:
+            yield _with_times(index, row, start, other.start)
+        if other.end is None:
+            return
+        start = max(start, other.end)
+    if row.end is None or row.end.seconds_since(start) >= _RESTART_S:
+        yield _with_times(index, replace(row, duration_s=None), start, row.end)
 
 
 def _is_within(row: OutageRow, earlier: OutageRow) -> bool:
@@ -295,3 +324,21 @@ def _is_pause(index: CaseIndex, downtime: DowntimeRow) -> bool:
     unpaused = Capability(Aspect.UNPAUSED, downtime.guest)
     outage = index.outages.during(unpaused, downtime.start.us) if downtime.start else None
     return outage is not None and outage.effect is Effect.PAUSED
+
+
+def _is_noticed_at_once(outage: Outage) -> bool:
+    """Return whether pvestatd or the kernel logged the failure of a storage. A lack of space shows much later."""
+    first = outage.failures[0]
+    is_logged = first.at.meaning in _AS_LOGGED and not any(line.derived for line in first.evidence)
+    return is_logged and outage.capability.aspect in (Aspect.STORAGE, Aspect.IO)
+
+
+def _mark_close_bounds(rows: Sequence[OutageRow]) -> list[OutageRow]:
+    """Return the rows with all marks. What was noticed at once also dates its own end, and the guests that needed it."""
+    edges = (edge for row in rows if row.start_close for edge in (row.start, row.end))
+    polls = {edge for edge in edges if edge and edge.meaning in _AS_LOGGED}
+    return [replace(row, start_close=_is_close(row.start, polls), end_close=_is_close(row.end, polls)) for row in rows]
+
+
+def _is_close(edge: Instant | None, polls: Collection[Instant]) -> bool:
+    return edge is not None and (edge.meaning is Meaning.LAST_LINE_BEFORE_LOSS or edge in polls)

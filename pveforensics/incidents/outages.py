@@ -115,3 +115,13 @@ def _recovery_of(index: CaseIndex, failure: Finding) -> Instant | None:
         return max(filter(None, returns), default=None) if all(returns) else None
     is_continuous = failure.course is not Course.EVENT and not failure.intermittent
     return failure.end if is_continuous and failure.ending is Ending.RECOVERY else None
+
+
+def end_of_main_failure(view: IncidentView, outages: Sequence[Outage], period: OutagePeriod | None) -> Instant | None:
+    """Return when all that the main failure broke was working again, if the logs date that."""
+    broken = {seen.capability for failure in view.group for seen in failure.observations}
+    last_of_each = {outage.capability: outage.restored_at for outage in outages if outage.capability in broken}
+    ends = list(last_of_each.values()) if all(last_of_each.values()) else []
+    if period and view.depth is Depth.DATA:
+        ends.append(period.end)
+    return max(filter(None, ends), default=None)

@@ -22,17 +22,19 @@ from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.outages import OutagePeriod
 from pveforensics.incidents.periods import FailurePeriod
 from pveforensics.incidents.response import IncidentResponse
+from pveforensics.incidents.totals import Totals
 from pveforensics.model import (
     Finding,
     FindingRole,
     GuestOutage,
     ImpactRow,
     IncidentCategory,
+    OutageRow,
     Status,
 )
 from pveforensics.model.actions import Action
-from pveforensics.model.outages import Depth, Outage
-from pveforensics.timebase import Instant, Meaning
+from pveforensics.model.outages import Outage
+from pveforensics.timebase import Instant
 
 
 class Tier(enum.IntEnum):
@@ -54,6 +56,9 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     roles: tuple[FindingRole, ...]
     guests: tuple[GuestOutage, ...]
     impact: Sequence[ImpactRow]
+    rows: Sequence[OutageRow]
+    totals: Totals
+    """The sum of its rows. It has an end only if the incident has recovered."""
     rating: ImpactRating
     at: Instant | None
     """The time of the main failure. Its cause may have begun much earlier."""
@@ -127,24 +132,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def id(self) -> str:
         """The ID of the incident."""
         return self.view.incident.id
-
-    @property
-    def restored_at(self) -> Instant | None:
-        """When its guests and what its main failure broke were working again, if it is over and the logs date that."""
-        if self.status is not Status.RECOVERED:
-            return None
-        broken = {seen.capability for failure in self.view.group for seen in failure.observations}
-        restorations = [outage.restored_at for outage in self.outages if outage.capability in broken]
-        ends = (
-            *(restorations if all(restorations) else ()),
-            self.period.end if self.period and self.view.depth is Depth.DATA else None,
-            *(row.end for row in self.impact),
-            *(down.down_to for down in self.guests if down.is_repair),
-        )
-        restored: Instant | None = max(filter(None, ends), default=None)
-        if restored is None or restored.meaning is Meaning.OUTPUT or self.response is None:
-            return restored
-        return max([restored, *self.response.returns_of_guests(restored)])
 
     @property
     def faults(self) -> list[Finding]:

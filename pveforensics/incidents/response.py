@@ -1,6 +1,6 @@
 """The response to an incident: its notification, its actions with their results, and its milestones."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -61,14 +61,6 @@ class IncidentResponse(Struct, frozen=True):
         refusals = (judged for judged in self.actions if judged.action.has_succeeded is False)
         was_refused = self.was_start_refused or any(judged.action.verb is Verb.START for judged in refusals)
         return ActionResult.ENDED in results and not was_refused
-
-    def returns_of_guests(self, restored: Instant) -> Iterator[Instant]:
-        """Yield when each repaired guest was back. One that was cut off, or off unnoticed, has no downtime to show it."""
-        for judged in self.actions:
-            disruption = judged.disruption
-            is_of_guest = judged.result is ActionResult.ENDED and bool(disruption.guest)
-            if is_of_guest and disruption.end and (disruption.is_watched or judged.action.at > restored):
-                yield disruption.end
 
 
 def find_response(

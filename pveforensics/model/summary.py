@@ -260,6 +260,7 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     detection: str = ""
     resolution: str = ""
     earlier: str = ""
+    opening: str = ""
 
 
 class OtherProblem(Struct, frozen=True):

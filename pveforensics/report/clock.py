@@ -172,3 +172,14 @@ def timestamp(time: str | None, otherwise: str = "Unknown") -> str:
     """
     us = time_us(time)
     return otherwise if us is None else f"{stamp_words(us)} UTC"
+
+
+def date_recovery(recovery: Instant | None, checked_us: int | None, clock: ReportClock) -> str:
+    """Return what follows the word "Recovered", such as ` at 02:13 CET, last checked at 02:40`."""
+    if recovery is None:
+        return "" if checked_us is None else f", last checked {clock.with_preposition('at', checked_us, has_zone=True)}"
+    clock = clock.for_list((recovery.us, checked_us))
+    ended = clock.with_preposition("by" if recovery.meaning.is_latest else "at", recovery.us, has_zone=True)
+    if checked_us is None or clock.with_zone(max(checked_us, recovery.us)) == clock.with_zone(recovery.us):
+        return f" {ended}"
+    return f" {ended}, last checked {clock.for_day(recovery.us).with_preposition('at', checked_us)}"

@@ -8,22 +8,32 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document
+from pveforensics.case.restore import restore_rows
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_lasting_stop, is_undone_stop
-from pveforensics.model import FindingRole, IncidentCategory, NarrativeRole, Phrase, Purpose, Status, join_names
+from pveforensics.incidents.totals import as_estimate, sum_rows
+from pveforensics.model import (
+    FindingRole,
+    IncidentCategory,
+    NarrativeRole,
+    OutageRow,
+    Phrase,
+    Purpose,
+    Status,
+    join_names,
+)
 from pveforensics.model.case import CAUSE
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
-from pveforensics.report.clock import ReportClock, clock_of, timestamp
+from pveforensics.report.clock import ReportClock, clock_of, date_recovery, timestamp
 from pveforensics.report.completeness import may_hide_something
 from pveforensics.report.data_loss import describe_data_loss
 from pveforensics.report.guest_groups import MOST_UNGROUPED, GuestGroup, group_guests
 from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATEMENTS, STATUSES, label_of
 from pveforensics.report.phrases import as_sentence, known_times, time_us
 from pveforensics.report.prose import times_in
-from pveforensics.report.recovery import RecoveryTime, date_recovery, find_recovery
 from pveforensics.report.repairs import (
     DisplayedRepair,
     RepairSelection,
@@ -34,7 +44,7 @@ from pveforensics.report.repairs import (
 )
 from pveforensics.report.response import describe_note, quote_note, with_notes
 from pveforensics.report.statements import close_questions, find_statements
-from pveforensics.report.unavailable import UnavailableCells, is_of_guest, is_relevant_to_guest, list_unavailable
+from pveforensics.report.unavailable import UnavailableCells, is_relevant_to_guest, list_unavailable
 from pveforensics.report.what_to_do import (
     ActionGroup,
     AdvisedAction,
@@ -43,7 +53,7 @@ from pveforensics.report.what_to_do import (
     group_actions,
 )
 from pveforensics.summary.migration import complete_document, complete_outages
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import SECOND, Instant, Meaning
 
 AnyDocument = Mapping[str, Any] | schema.Document
 
@@ -391,14 +401,20 @@ class ReportContent:
         """Whether something that was not read could change the first screen."""
         return may_hide_something(self.doc, self.lead)
 
-    def recovery_of(self, incident: schema.IncidentSummary | None) -> RecoveryTime | None:
+    def rows_of(self, incident: str) -> list[OutageRow]:
+        """Return the outages of an incident as the model has them, with the bounds that are close taken for times."""
+        return list(map(as_estimate, restore_rows(self.outages_of(incident))))
+
+    def recovery_of(self, incident: schema.IncidentSummary | None) -> Instant | None:
         """Return when an incident was over. For the owner of a guest that was out, only its return counts."""
         if incident is None:
             return None
-        outages = self.outages_of(incident.incident)
-        if self.doc.guest_story and any(map(is_of_guest, outages)):
-            return find_recovery(list(filter(is_of_guest, outages)), None)
-        return find_recovery(outages, incident.milestones.restored)
+        rows = self.rows_of(incident.incident)
+        if self.doc.guest_story and (own := [row for row in rows if row.kind == "guest"]):
+            return sum_rows(own).end
+        # The report stores no bound for this time, so it is exact only if a row says so.
+        restored_us = time_us(incident.milestones.restored)
+        return sum_rows(rows, Instant(restored_us, meaning=Meaning.DETECTED) if restored_us else None).end
 
     def date_status(self, status: str, incident: schema.IncidentSummary | None, clock: ReportClock) -> str:
         """Return the words after the name of a status. A recovery has its own time before that of the check."""

@@ -2,13 +2,13 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from pveforensics.case import schema
-from pveforensics.common.grouping import group_by_key, only_name
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.storage.storage_signs import REFUSALS
-from pveforensics.incidents.durations import bounded_duration, joint_duration
-from pveforensics.model import ImpactRow, join_names
+from pveforensics.incidents.durations import joint_duration
+from pveforensics.model import ImpactRow, OutageRow, join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.impact_table import (
@@ -22,7 +22,8 @@ from pveforensics.report.impact_table import (
 )
 from pveforensics.report.phrases import as_sentence, known_times, time_us
 from pveforensics.summary.rounding import with_minutes
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
+from pveforensics.summary.total_words import describe_range
+from pveforensics.timebase import FOREVER_US, MINUTE
 
 _MOST_NAMED = 4
 _MOST_GUEST_ROWS = 8
@@ -43,6 +44,7 @@ _LABELS = {
     "lock": ("Management of {names}",) * 2,
 }
 """The label of each kind of subject for one name and for several. The table has the kinds in this order."""
+KINDS = ("guest", *_LABELS)
 _EFFECTS = {"quorum": "Lost", "lock": "Locked", "backup": "Failed", "replication": "Failed"}
 _CONDITIONS = {
     "blocked": "I/O blocked",
@@ -61,6 +63,8 @@ _CONDITIONS = {
 COLUMNS = ("labels", "start", "until", "duration", "data_loss", "last_backup")
 """The cells after the effect. Each has its column only if some row has a value."""
 
+_AnyRow = schema.OutageRow | OutageRow
+_Row = TypeVar("_Row", schema.OutageRow, OutageRow)
 _Outages = Sequence[schema.OutageRow]
 
 
@@ -159,23 +163,21 @@ def _is_part_of(row: UnavailableCells, impact: schema.ImpactRow) -> bool:
     return bool(row.times) and (time_us(impact.start) or 0) <= row.times[0] < (time_us(impact.end) or FOREVER_US)
 
 
-def group_outages(
-    outages: Iterable[schema.OutageRow], *, may_be_mistake: bool = False, most_periods: int = _MOST_ROWS
-) -> list[UnavailableCells]:
+def group_outages(outages: Iterable[schema.OutageRow], *, may_be_mistake: bool = False) -> list[UnavailableCells]:
     """Return one row for equal outages, with the guests first. A stop that `may_be_mistake` is not called planned."""
     intent = _INTENTS[may_be_mistake]
     by_kind = group_by_key((kind_of(outage), outage) for outage in outages)
     by_kind["node"] = _without_lost_quorum(by_kind["node"], by_kind["quorum"])
-    rows = [_cells(kind, group, intent) for kind in _LABELS for group in _periods(kind, by_kind[kind], most_periods)]
+    rows = [_cells(kind, group, intent) for kind in _LABELS for group in _periods(kind, by_kind[kind])]
     return [*_rows_of_guests(by_kind["guest"], intent), *rows[:_MOST_ROWS]]
 
 
-def _periods(kind: str, outages: _Outages, most_periods: int) -> list[list[schema.OutageRow]]:
-    """Return the outages of each row. A subject that flapped more than `most_periods` times has one row for all."""
+def _periods(kind: str, outages: _Outages) -> list[list[schema.OutageRow]]:
+    """Return the outages of each row. A subject that flapped very often has one row for all."""
     counts = Counter(outage.subject for outage in outages)
-    flaps = [outage for outage in outages if counts[outage.subject] > most_periods]
-    others = [outage for outage in outages if counts[outage.subject] <= most_periods]
-    return [*(part for group in _by_manner(flaps) for part in _with_same_nodes(group)), *_alike(kind, others)]
+    flaps = [outage for outage in outages if counts[outage.subject] > _MOST_ROWS]
+    others = [outage for outage in outages if counts[outage.subject] <= _MOST_ROWS]
+    return [*(part for group in _by_manner(flaps) for part in with_same_nodes(group)), *_alike(kind, others)]
 
 
 def _without_lost_quorum(of_nodes: _Outages, of_quorum: _Outages) -> list[schema.OutageRow]:
@@ -192,22 +194,6 @@ def overlaps(*outages: schema.OutageRow) -> bool:
     """Return whether outages can have been in progress at the same time."""
     last_start_us = max(time_us(outage.start) or 0 for outage in outages)
     return last_start_us <= min(time_us(outage.end) or FOREVER_US for outage in outages)
-
-
-def join_periods(earlier: UnavailableCells, later: UnavailableCells) -> UnavailableCells:
-    """Return one row for two periods of the same guests, of which the second began when the first ended."""
-    outages = (*earlier.outages, *later.outages)
-    bounds = {outage.bound for outage in outages} - {"exact"} or {"exact"}
-    start_us, end_us = earlier.times[0], later.times[-1]
-    return earlier._replace(
-        effect=earlier.effect
-        if earlier.effect == later.effect
-        else f"{earlier.effect}, then {lower_first(later.effect)}",
-        until=later.until,
-        duration=bounded_duration((end_us - start_us) / SECOND, only_name(bounds) or "about"),
-        times=(start_us, end_us),
-        outages=outages,
-    )
 
 
 def _rows_of_guests(outages: _Outages, intent: str) -> Iterator[UnavailableCells]:
@@ -249,7 +235,7 @@ def is_of_guest(outage: schema.OutageRow) -> bool:
     return kind_of(outage) == "guest"
 
 
-def kind_of(outage: schema.OutageRow) -> str:
+def kind_of(outage: _AnyRow) -> str:
     """Return the kind of the subject, which is `guest` for both VMs and containers."""
     kind = outage.subject.partition(":")[0]
     return "guest" if kind in _GUESTS else kind
@@ -268,7 +254,7 @@ def _alike(kind: str, outages: _Outages) -> list[list[schema.OutageRow]]:
             groups.append([outage])
         else:
             group.append(outage)
-    return [part for group in groups for part in _with_same_nodes(group)] if kind in ("storage", "service") else groups
+    return [part for group in groups for part in with_same_nodes(group)] if kind in ("storage", "service") else groups
 
 
 def _fits_group(outage: schema.OutageRow, group: _Outages) -> bool:
@@ -290,24 +276,24 @@ def _fits(outage: schema.OutageRow, first: schema.OutageRow) -> bool:
     return _manner(outage) == _manner(first) and (first.planned or is_next_job or not is_later)
 
 
-def _with_same_nodes(outages: _Outages) -> Iterator[list[schema.OutageRow]]:
+def with_same_nodes(outages: Sequence[_Row]) -> Iterator[list[_Row]]:
     """Split a group so that each of its storages or services was out on each of its nodes."""
     by_name = group_by_key((_name_of(outage), outage) for outage in outages).values()
     for alike in group_by_key((frozenset(map(_node_of, own)), own) for own in by_name).values():
         yield [outage for own in alike for outage in own]
 
 
-def _split_at_node(outage: schema.OutageRow) -> tuple[str, str]:
+def _split_at_node(outage: _AnyRow) -> tuple[str, str]:
     """Return the subject without its node, and the node. The name of a unit can have an `@` of its own."""
     thing, separator, node = outage.subject.rpartition("@")
     return (thing, node) if separator else (outage.subject, "")
 
 
-def _node_of(outage: schema.OutageRow) -> str:
+def _node_of(outage: _AnyRow) -> str:
     return _split_at_node(outage)[1]
 
 
-def _name_of(outage: schema.OutageRow) -> str:
+def _name_of(outage: _AnyRow) -> str:
     name = _split_at_node(outage)[0]
     if kind_of(outage) != "guest":
         name = name.partition(":")[2]
@@ -317,7 +303,8 @@ def _name_of(outage: schema.OutageRow) -> str:
     return guest_label(name, outage.name) if kind in _GUESTS else name
 
 
-def _label(kind: str, outages: _Outages) -> str:
+def name_subjects(kind: str, outages: Sequence[_AnyRow]) -> str:
+    """Return the label of a row for these outages of one kind."""
     names = sort_names({_name_of(outage) for outage in outages})
     if kind == "guest":
         return join_names(names, None)
@@ -330,9 +317,9 @@ def _cells(kind: str, outages: _Outages, intent: str) -> UnavailableCells:
     first = min(outages, key=lambda outage: time_us(outage.start) or FOREVER_US)
     last = max(outages, key=lambda outage: time_us(outage.end) or 0)
     periods = Counter(outage.subject for outage in outages)
-    duration = joint_duration(list(map(_length_of, outages))) or _longest_estimate(outages)
+    duration = joint_duration(list(map(_length_of, outages))) or _range_of_estimates(outages)
     return UnavailableCells(
-        what=_label(kind, outages),
+        what=name_subjects(kind, outages),
         effect=_describe_effect(first, intent) + _count_periods(periods.values()),
         start=time_cell(first.start, first.start_bound),
         until=ONGOING if first.ongoing else time_cell(last.end, last.end_bound),
@@ -343,15 +330,21 @@ def _cells(kind: str, outages: _Outages, intent: str) -> UnavailableCells:
     )
 
 
-def _longest_estimate(outages: _Outages) -> str:
-    """Return the longest of some durations that are too different for one estimate, unless any can be much longer."""
+def _range_of_estimates(outages: _Outages) -> str:
+    """Return the range of some durations that are too different for one estimate, unless any can be much longer."""
     if any(outage.duration_s is None or outage.bound == "at_least" for outage in outages):
         return ""
-    return f"up to {bounded_duration(max(outage.duration_s or 0 for outage in outages), 'about')}"
+    seconds = [outage.duration_s or 0 for outage in outages]
+    return describe_range(min(seconds), max(seconds), is_exact=False)
+
+
+def name_effect(outage: _AnyRow) -> str:
+    """Return the most exact word for how something was out."""
+    return _CONDITIONS.get(outage.condition) or _EFFECTS.get(kind_of(outage)) or outage.effect.capitalize()
 
 
 def _describe_effect(outage: schema.OutageRow, intent: str) -> str:
-    effect = _CONDITIONS.get(outage.condition) or _EFFECTS.get(kind_of(outage)) or outage.effect.capitalize()
+    effect = name_effect(outage)
     remarks = []
     if outage.during_repair:
         effect += " during the outage"

@@ -36,7 +36,7 @@ def state_main_failure(
     is_of_one_guest = len(view.guests) == len({failure.guests for failure in view.group}) == 1
     if period and period.is_of_one_outage:
         when = _during(view.head, period, times) if with_duration else times.when(period.start)
-    elif is_failed_start(view.head) and is_of_one_guest and incident.restored_at and incident.at:
+    elif is_failed_start(view.head) and is_of_one_guest and incident.totals.end and incident.at:
         when = times.when(incident.at)  # The span of the attempts would read as the downtime.
     else:
         return state_failure(logs, view.group, times)

@@ -10,13 +10,13 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
-from pveforensics.incidents.durations import joint_duration
 from pveforensics.incidents.failures import (
     is_failed_start,
 )
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_rows
 from pveforensics.model import LIKELY, Phrase
 from pveforensics.model.outages import Depth
 from pveforensics.model.wording import (
@@ -35,6 +35,7 @@ from pveforensics.summary.headline_parts import (
     count_headline_words,
     first_that_fits,
     fit_headline,
+    plain_text,
 )
 from pveforensics.summary.recent_changes import headline_sentences
 from pveforensics.summary.remarks import (
@@ -49,7 +50,9 @@ from pveforensics.summary.remarks import (
 )
 from pveforensics.summary.rounding import round_durations
 from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.summary.total_words import describe_guests, describe_length
 from pveforensics.summary.triggers import deed_as_reason, suspected_deed
+from pveforensics.timebase import MINUTE
 
 # Code, quotations and parentheses come first, so that a guest inside them stays as it is.
 _GUEST = re.compile(r"`[^`]*`|“[^”]*”|\([^()]*\)|\b(?P<type>VM|CT) (?P<vmid>\d+)(?![\w'-])(?P<remark> \()?")
@@ -89,11 +92,9 @@ def write_headline(
 
 
 def _do_guests_give_duration(incident: AssessedIncident) -> bool:
-    """Return whether the sentence on the guests has the duration of the outage. That on a lost disk has none."""
-    rows = incident.impact
-    if incident.period is None or any(row.disk_access for row in rows):
-        return False
-    return incident.period.text == joint_duration(rows)
+    """Return whether the sentence on the guests has the duration of the outage."""
+    guests = incident.totals.guests
+    return bool(incident.period and guests and incident.period.text == describe_length(guests))
 
 
 def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart | None:
@@ -179,6 +180,41 @@ def finish_headline(logs: LogContext, incident: AssessedIncident, headline: Sent
     is_long = max([incident.period.seconds if incident.period else 0, *lengths_s]) >= LONG_OUTAGE_S
     rounded = tuple(replace(phrase, text=round_durations(phrase.text)) for phrase in headline) if is_long else headline
     return _add_guest_names(logs, incident, rounded if count_headline_words(rounded) <= MOST_WORDS else headline)
+
+
+def write_opening(logs: LogContext, incident: AssessedIncident, headline: HeadlinePart) -> str:
+    """Return the headline for the brief, which has room to say who was out and for how long, if anybody was."""
+    guests = sum_rows(list(map(as_estimate, incident.rows))).guests
+    if not guests or not incident.is_outage:
+        return ""
+    opening = [phrase for phrase in headline.sentence if phrase not in headline.on_guests]
+    stated = frozenset() if headline.on_guests else headline.stated.guests | _guests_with_stated_duration(incident)
+    lasting = [guest for guest in guests if guest.last.ongoing]
+    restored = [guest for guest in guests if guest.last.end]
+    news = (alike for alike in (lasting, restored) if not stated.issuperset(guest.first.subject for guest in alike))
+    opening += (Phrase(f" {describe_guests(alike, 3)}{_earlier_start(incident, alike)}.") for alike in news)
+    return plain_text(_insert_names(logs, incident, tuple(opening)))
+
+
+def _guests_with_stated_duration(incident: AssessedIncident) -> set[str]:
+    """Return the guests whose own outage is the main failure, so that the first sentence has its length."""
+    head = incident.view.head
+    is_their_outage = head.headline.about == "guests" and head.impact.effect in ("down", "hung")
+    has_length = incident.period is not None and incident.period.is_of_one_outage and not incident.relapses
+    return (
+        {guest for failure in incident.view.group for guest in failure.guests}
+        if is_their_outage and has_length
+        else set()
+    )
+
+
+def _earlier_start(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:
+    """Return when guests went down, if the failure showed only later, as a lock does when it refuses a start."""
+    first = min((guest.first for guest in guests), key=lambda row: row.start_us)
+    is_earlier = first.start_bound == "exact" and first.start_us + MINUTE < incident.start_us
+    holds_for_each = all(guest.first.start_us - first.start_us <= MINUTE for guest in guests)
+    is_news = is_earlier and holds_for_each and not incident.view.failures_under_repair
+    return f", starting at {first.start.utc_words()}" if first.start and is_news else ""
 
 
 def _add_guest_names(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:

@@ -29,13 +29,17 @@ class HeadlinePart(Struct, frozen=True):
 
     sentence: Sentence = ()
     stated: StatedFacts = StatedFacts()
+    on_guests: Sentence = ()
+    """Those of its phrases that say no more than the table of the guests and the box on lost data."""
 
     def __add__(self, other: "HeadlinePart") -> "HeadlinePart":
-        return HeadlinePart((*self.sentence, *other.sentence), self.stated | other.stated)
+        return HeadlinePart(
+            (*self.sentence, *other.sentence), self.stated | other.stated, self.on_guests + other.on_guests
+        )
 
     def followed_by(self, text: str) -> "HeadlinePart":
         """Return the statement with more words that state no further fact."""
-        return HeadlinePart((*self.sentence, Phrase(text)), self.stated)
+        return HeadlinePart((*self.sentence, Phrase(text)), self.stated, self.on_guests)
 
 
 Pairing = tuple[Sequence[HeadlinePart], Sequence[HeadlinePart]]
@@ -59,6 +63,12 @@ def fit_headline(
 def remark(sentence: str, stated: StatedFacts | None = None, *, strong: bool = True) -> HeadlinePart:
     """Return a second sentence."""
     return HeadlinePart((Phrase(f" {sentence}", strong=strong),), stated or StatedFacts())
+
+
+def remark_on_guests(sentence: str, stated: StatedFacts | None = None) -> HeadlinePart:
+    """Return a second sentence that only sums up the table of the guests."""
+    part = remark(sentence, stated)
+    return HeadlinePart(part.sentence, part.stated, part.sentence)
 
 
 def stated_by_failures(failures: Iterable[Finding]) -> StatedFacts:

@@ -10,7 +10,7 @@ from pveforensics.model import Finding, ImpactLevel, IncidentCause, IncidentSumm
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
-from pveforensics.summary.headline import finish_headline
+from pveforensics.summary.headline import finish_headline, write_opening
 from pveforensics.summary.headline_parts import plain_text
 from pveforensics.summary.impact import (
     describe_backup_coverage,
@@ -46,6 +46,7 @@ def summarize_incident(
     view = incident.view
     title = describe(view.group, logs)
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
+    headline = write_own_headline(logs, incident, times)
     summary = IncidentSummary(
         incident=incident.id,
         title=_with_ongoing_failure(logs, incident, title),
@@ -55,7 +56,7 @@ def summarize_incident(
         severity=most_severe(view.problems, view.head).criticality,
         status=incident.status,
         start=incident.at if view.start else None,
-        end=max(filter(None, (last_sign, incident.restored_at)), default=None),
+        end=max(filter(None, (last_sign, incident.totals.end)), default=None),
         nodes=tuple(sort_names(nodes_of(view.group))),
         roles=incident.roles,
         impact=_summarize_impact(incident),
@@ -63,13 +64,14 @@ def summarize_incident(
         impact_reason=justify_rating(incident),
         chart_label=_chart_label(incident),
         narrative=narrative,
-        headline=plain_text(finish_headline(logs, incident, write_own_headline(logs, incident, times).sentence)),
+        headline=plain_text(finish_headline(logs, incident, headline.sentence)),
+        opening=write_opening(logs, incident, headline),
         cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,
         long_standing=incident.long_standing,
     )
-    return add_response(summary, incident.response, incident.restored_at) if incident.response else summary
+    return add_response(summary, incident.response, incident.totals.end) if incident.response else summary
 
 
 def _chart_label(incident: AssessedIncident) -> str:

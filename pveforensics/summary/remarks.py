@@ -6,7 +6,6 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
-from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.failures import (
     REQUIREMENT_RULE,
     is_failed_start,
@@ -27,13 +26,19 @@ from pveforensics.model.wording import (
 )
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.failure_clause import is_one_outage
-from pveforensics.summary.headline_parts import HeadlinePart, StatedFacts, remark, stated_by_failures, stated_by_rows
+from pveforensics.summary.headline_parts import (
+    HeadlinePart,
+    StatedFacts,
+    remark,
+    remark_on_guests,
+    stated_by_failures,
+    stated_by_rows,
+)
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
 from pveforensics.summary.quotes import quote_log
+from pveforensics.summary.total_words import describe_guests, describe_length
 from pveforensics.timebase import SECOND, Instant
 
-_STANDS_OUT = 3
-"""A guest that was out this many times as long as any other is not summed up with them."""
 _OLD_DATA_S = 3600
 """From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
 
@@ -75,7 +80,7 @@ def remark_on_graver_effect(logs: LogContext, incident: AssessedIncident) -> Hea
 
 def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
     """Return the sentences on the affected guests, the fullest first."""
-    impact = list(_impact_options(incident.view, incident.impact))
+    impact = list(_impact_options(incident))
     return [*_blocked_guests(logs, incident), *_kept_down(incident), *_hung_backup(incident, impact), *impact]
 
 
@@ -115,50 +120,44 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     yield from _guests_on_storage(incident)
 
 
-def _impact_options(view: IncidentView, rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
+def _impact_options(incident: AssessedIncident) -> Iterator[HeadlinePart]:
     """Yield the sentence on guests, then without their names, and without the age of their data."""
-    rows = _rows_that_add_news(view, rows)
+    rows = _rows_that_add_news(incident.view, incident.impact)
     # The story says why a guest stays down.
     described = [replace(row, stays_down="") if row.ongoing else row for row in rows]
     stated = stated_by_rows(next(iter(group_by_outcome(rows)), ()))
-    if worst := list(_worst_guest(rows)):
-        yield from worst
-        return
-    yield from _stalled_in_different_ways(rows)
-    for most_names in (3, 1):
-        for sentence in describe_impact(described, most_names)[:1]:
-            yield remark(sentence, stated)
-    yield from (remark(sentence, stated) for sentence in _affected_in_brief(rows))
+    if outage_rows(rows) and (finished := _finished_outages(incident)):
+        yield from finished
+    else:
+        is_in_table = all((row.end or row.ongoing) and not row.restart for row in rows if row.has_known_effect)
+        write = remark_on_guests if is_in_table else remark
+        for most_names in (3, 1):
+            yield from (write(sentence, stated) for sentence in describe_impact(described, most_names)[:1])
+    yield from (remark_on_guests(sentence, stated) for sentence in _affected_in_brief(rows))
     # The impact table gives the age, so a small one need not displace the cause.
     is_slightly_old = all(row.end and 0 < (row.data_age_s or 0) < _OLD_DATA_S for row in rows)
     if rows and is_slightly_old:
         source = "an older replica" if len(rows) == 1 else "older replicas"
-        yield remark(f"{list_guests(row.guest for row in rows)} restarted from {source}.")
-
-
-def _stalled_in_different_ways(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
-    """Yield one sentence on all guests if a storage paused some of them and failed the writes of others."""
-    if len(group_by_outcome(rows)) > 1 and all(row.effect == "hung" and row.end and not is_grave(row) for row in rows):
-        yield remark(f"{list_guests((row.guest for row in rows), 1)} stopped working.")
+        yield remark_on_guests(f"{list_guests(row.guest for row in rows)} restarted from {source}.")
 
 
 def remarks_on_long_outage(incident: AssessedIncident) -> list[HeadlinePart]:
-    """Return the sentences on a guest whose long outage stands out. Unless it is named, that outweighs the reason."""
-    is_long = any(row.affected_s >= LONG_OUTAGE_S for row in incident.impact)
-    return list(_worst_guest(incident.impact)) if is_long and not incident.view.head.is_about("guest") else []
+    """Return the sentences on a long outage of only some of the guests, which outweighs the reason."""
+    guests = incident.totals.guests
+    is_long = any((guest.seconds or 0) >= LONG_OUTAGE_S for guest in guests)
+    stands_out = is_long and len(guests) < len(outage_rows(incident.impact))
+    return _finished_outages(incident) if stands_out and not incident.view.head.is_about("guest") else []
 
 
-def _worst_guest(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
-    """Yield the one guest that was out far longer than all others, if every outage is over and cost no data."""
-    known = sorted((row for row in rows if row.has_known_effect), key=lambda row: row.affected_s, reverse=True)
-    if len(known) < 2 or known != outage_rows(known) or not all(row.end and row.duration_s for row in known):
-        return
-    worst, second, *_ = known
-    if worst.affected_s >= _STANDS_OUT * second.affected_s and not any(map(is_grave, known)):
-        state = "down" if worst.effect == "down" else "unavailable"
-        clause = f"{list_guests([worst.guest])} was {state} for {duration_of(worst)}"
-        yield remark(f"{clause}, the longest of {len(known):,} guests.")
-        yield remark(f"{clause}.")
+def _finished_outages(incident: AssessedIncident) -> list[HeadlinePart]:
+    """Return who was out and for how long, with and without names, if all guests are back with their data."""
+    guests = incident.totals.guests
+    known = [row for row in incident.impact if row.has_known_effect]
+    are_back = known == outage_rows(known) and all(row.end and not is_grave(row) for row in known)
+    if not guests or not are_back or not describe_length(guests):
+        return []
+    ending = " longer than planned." if all(row.omits_planned_stop for row in known) else "."
+    return [remark_on_guests(describe_guests(guests, most_names) + ending) for most_names in (3, 1)]
 
 
 def downtime_in_brief(incident: AssessedIncident) -> Iterator[HeadlinePart]:
@@ -166,8 +165,9 @@ def downtime_in_brief(incident: AssessedIncident) -> Iterator[HeadlinePart]:
     rows = incident.impact
     if is_failed_start(incident.view.head):
         return
-    if len(rows) > 1 and all(row.effect == "down" and row.end and not row.data_age_s for row in rows):
-        yield remark(f"{len(rows):,} guests were down.")
+    count = len(incident.totals.guests)
+    if count > 1 and all(row.effect == "down" and row.end and not row.data_age_s for row in rows):
+        yield remark_on_guests(f"{count:,} guests were down.")
 
 
 def _slight_loss_in_brief(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
@@ -178,8 +178,8 @@ def _slight_loss_in_brief(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
     down = [row for row in rows if row.effect == "down"]
     loss = f"{list_guests(rolled_back, 1)} lost recent writes"
     if len(down) > len(rolled_back):
-        yield remark(f"{len(down):,} guests were down, and {loss}.")
-    yield remark(f"{loss}.")
+        yield remark_on_guests(f"{len(down):,} guests were down, and {loss}.")
+    yield remark_on_guests(f"{loss}.")
 
 
 def _affected_in_brief(rows: Sequence[ImpactRow]) -> Iterator[str]:

@@ -33,10 +33,12 @@ def _round_to_minutes(found: re.Match[str]) -> str:
     exact, bound = _seconds_of(found) / 60, found["bound"] or ""
     if exact < 1:
         return found[0]
-    minutes = math.floor(exact if bound.lower() in _LOWER_BOUNDS else exact + 0.5)
-    breaks_upper_bound = bound.lower() == "up to " and minutes < exact
+    if bound.lower() == "up to ":
+        minutes = math.ceil(exact)
+    else:
+        minutes = math.floor(exact if bound.lower() in _LOWER_BOUNDS else exact + 0.5)
     is_coarse = not bound and abs(minutes - exact) > _NEGLIGIBLE_SHARE * exact
-    hedge = "about " if breaks_upper_bound or is_coarse else ""
+    hedge = "about " if is_coarse else ""
     duration = "1 min" if minutes == 1 else duration_words(60 * minutes)
     return f"{bound}{hedge}{duration}"
 

@@ -7,8 +7,9 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.findings.time_order import end_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failed_start, is_failure
+from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime import is_presumably_down
 from pveforensics.incidents.impact.guests_at_end import find_lasting_disk_loss, find_state_of_guest
@@ -21,6 +22,7 @@ from pveforensics.model import (
     AtEnd,
     Course,
     Criticality,
+    Ending,
     Finding,
     GuestAtEnd,
     GuestState,
@@ -104,9 +106,13 @@ def write_brief_status(
     """Return the status for a reader who has just read the `stated` facts, with totals where these are known."""
     bad, at_end = _describe_problems(index, leading, stated)
     undecided = [row for row in impact if row.undecided and row.observed == "stopped"]
-    good = _describe_totals(index, at_end, leading, stated, has_undecided=bool(undecided))
-    good = good or _describe_working_briefly(index, _without_stated(at_end, stated), status)
-    good += _describe_running_without_storage(index, at_end, stated)
+    unrecovered = [failure for failure in leading if _has_only_fallen_silent(index, failure)]
+    if unrecovered and status is not Status.RECOVERED:
+        # A guest on that storage is listed as running even if it hangs.
+        good = [*_describe_last_sign(unrecovered), *_node_sentences(at_end, _GOOD_NODES, index.count_nodes())]
+    else:
+        good = _describe_totals(index, at_end, leading, stated, has_undecided=bool(undecided))
+        good = good or _describe_working_briefly(index, _without_stated(at_end, stated), status)
     unknown = _describe_unknown(index, _with_guests_in_doubt(at_end, impact))
     if status is Status.ONGOING:
         unknown += describe_unproven_effects(undecided)
@@ -118,6 +124,19 @@ def write_brief_status(
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
     leftovers = _describe_leftovers(index, status, stated)
     return " ".join((*bad, *doubt, *good, *leftovers, *unknown)) or otherwise
+
+
+def _has_only_fallen_silent(index: CaseIndex, failure: Finding) -> bool:
+    """Return whether the errors of a storage that guests may need have stopped without any sign that it works."""
+    is_of_storage = failure.class_ == "storage_failure" and _may_impair_running_guests(failure)
+    return is_of_storage and failure.end is not None and not has_recovered(index, failure)
+
+
+def _describe_last_sign(failures: Sequence[Finding]) -> Iterator[str]:
+    last = max(failures, key=end_us)
+    if last.end and last.ending is not Ending.RECOVERY:
+        subject = f"Storage {last.storages[0]}" if len(last.storages) == 1 else "The storage"
+        yield f"{subject} was last seen failing at {last.end.utc_words()}."
 
 
 def _describe_leftovers(index: CaseIndex, status: Status, stated: StatedFacts) -> Iterator[str]:
@@ -186,13 +205,6 @@ def _may_impair_running_guests(failure: Finding) -> bool:
     return failure.class_ in _IMPAIR_RUNNING_GUESTS and not is_unused_storage
 
 
-def _describe_running_without_storage(index: CaseIndex, at_end: AtEnd, stated: StatedFacts) -> Iterator[str]:
-    """Yield that guests are still running, but only after the headline has said that their storage failed."""
-    cut_off = {guest for guest, state in _qualified_states(index, at_end) if state == "without_storage"}
-    if running := {guest for guest in cut_off & stated.guests if not index.record_of(guest).pause}:
-        yield f"{_name_guests(list(running))} {'is' if len(running) == 1 else 'are'} still running."
-
-
 def _describe_unknown(index: CaseIndex, at_end: AtEnd) -> list[str]:
     nodes = _node_sentences(_without_hosts(at_end), _UNKNOWN_NODES, index.count_nodes())
     hosts = _guests_out_of_reach(index.case.at_end)
@@ -217,7 +229,7 @@ def _describe_doubt(
         return []  # The sentence about that node is the reason.
     losses = (finding for finding in leading if finding.impact.effect == "data_lost")
     if guests := {guest for loss in losses if not has_recovered(index, loss) for guest in loss.guests}:
-        return [f"The logs do not show whether the data of {list_guests(guests)} has been recovered."]
+        return [f"It was not determined whether the data of {list_guests(guests)} has been recovered."]
     return _describe_unknown_outcome(index, leading, has_known_effect=has_known_effect)
 
 
@@ -382,7 +394,7 @@ def _without_described_guests(at_end: AtEnd, groups: Sequence[Sequence[Finding]]
 def _is_shown_by_states(finding: Finding, at_end: AtEnd) -> bool:
     """Return whether the sentences about nodes and guests already say that this failure persists."""
     # An event is ongoing only because it left a node or guest down, and their states say so.
-    if finding.course is Course.EVENT:
+    if finding.course is Course.EVENT or is_lasting_stop(finding):
         return True
     labels = {_label(node) for node in at_end.nodes if node.name in finding.nodes}
     if finding.headline.node_state:

@@ -13,7 +13,7 @@ from pveforensics.incidents.failures import runs_twice
 from pveforensics.incidents.impact.disk_losses import DiskLoss
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.incidents.impact.reported_effects import row_of_findings
-from pveforensics.model import Finding, GuestOutage, GuestState, ImpactRow
+from pveforensics.model import Ending, Finding, GuestOutage, GuestState, ImpactRow
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 IMPAIRMENTS = ("hung", "unreachable")
@@ -32,11 +32,22 @@ _SHUTDOWN_US = 30 * SECOND
 def find_impairments(index: CaseIndex, incident: str, guest: str, failures: Sequence[Finding]) -> list[ImpactRow]:
     """Return the dated periods in order of time. None overlaps another."""
     reporting = (failure for failure in failures if failure.impact.effect in IMPAIRMENTS)
-    reports = [(row_of_findings(index, incident, guest, [failure]), failure) for failure in reporting]
+    own = (part for failure in reporting for part in _parts_about(guest, failure))
+    reports = [(row_of_findings(index, incident, guest, [part]), part) for part in own]
     losses = index.disk_losses(guest, failures)
     reports += ((row_of_disk_loss(index, incident, guest, loss), loss.finding) for loss in losses)
     periods = (part for row, failure in reports for part in _while_running(index, row, failure))
     return _join_overlaps(_until_takeover(period, failures) for period in periods if period.end or period.ongoing)
+
+
+def _parts_about(guest: str, failure: Finding) -> list[Finding]:
+    """Return a finding about several guests that have recovered as one finding for each period of this guest."""
+    if len(failure.guests) == 1 or failure.ending is not Ending.RECOVERY:
+        return [failure]
+    states = [match.first for match in failure.facts if match.first.fields.get("guest") == guest]
+    if not states or not all(state.start and state.end for state in states):
+        return [failure]
+    return [replace(failure, guests=(guest,), start=state.start, end=state.end, intermittent=False) for state in states]
 
 
 def row_of_disk_loss(index: CaseIndex, incident: str, guest: str, loss: DiskLoss) -> ImpactRow:

@@ -77,7 +77,7 @@ def _occurrences_in(
     roots = _roots_of(main, group, causes_of)
     if any(root.class_ == "planned_shutdown" and is_reboot(root) for root in roots):
         return  # Each reboot is work of its own.
-    certain = frozenset((root.rule, root.nodes) for root in roots or main if _is_always_logged(root))
+    certain = frozenset((root.rule, frozenset(root.nodes)) for root in roots or main if _is_always_logged(root))
     cause = _establish_cause(main, [root for root in roots if is_failure(root) and root.class_ != "quorum_loss"])
     for failure in main:
         key = way_of_failing(failure, reported), certain

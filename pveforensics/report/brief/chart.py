@@ -17,7 +17,7 @@ _THINNEST_BAR = 0.6
 class BriefChart(NamedTuple):
     """Positions in percent of the width, so that one chart fits a phone and paper. Keys count rows and steps from 1."""
 
-    bars: dict[int, tuple[float, float]]
+    bars: dict[int, list[tuple[float, float]]]
     """The start and the width of each bar."""
     marks: dict[int, tuple[float, float]]
     """The time of each step, and where its number is. Close numbers are moved apart."""
@@ -28,14 +28,14 @@ class BriefChart(NamedTuple):
 
 def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: ReportClock) -> BriefChart | None:
     """Return the chart, or None if no row has a start and an end."""
-    spans = {number: row.span for number, row in enumerate(rows, 1) if row.span}
+    spans = {number: row.spans for number, row in enumerate(rows, 1) if row.spans}
     if not spans:
         return None
     dated = ((number, time_us(step.at)) for number, step in enumerate(steps, 1))
     marks = [ActionMark(us, number, "") for number, us in dated if us is not None]
     # The ticks of a short axis are less than a minute apart.
     exact_clock = clock.with_rounding(is_rounded=False)
-    canvas = Canvas(NARROW, (row.cells.what for row in rows), _window(rows, marks), exact_clock)
+    canvas = Canvas(NARROW, (row.what for row in rows), _window(rows, marks), exact_clock)
 
     def percent(x: float) -> float:
         return round(100 * (x - canvas.margin) / (canvas.width - canvas.margin), 1)
@@ -46,7 +46,7 @@ def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: Repo
 
     positions = spread_marks(canvas, marks) if marks else []
     return BriefChart(
-        bars={number: stretch(span) for number, span in spans.items()},
+        bars={number: list(map(stretch, own)) for number, own in spans.items()},
         marks={mark.number: (percent(canvas.x(mark.us)), percent(x)) for mark, x in zip(marks, positions, strict=True)},
         ticks=[(percent(tick.x), tick.label) for tick in canvas.ticks() if tick.label],
         legend=_legend(rows),
@@ -54,11 +54,11 @@ def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: Repo
 
 
 def _legend(rows: Sequence[BriefRow]) -> dict[str, str]:
-    return {row.style: BAR_STYLES[row.style] for row in rows if row.span}
+    return {row.style: BAR_STYLES[row.style] for row in rows if row.spans}
 
 
 def _window(rows: Sequence[BriefRow], marks: Sequence[ActionMark]) -> tuple[int, int]:
     """Return the period of the axis, all of which is to scale. A bar that has not ended reaches its edge."""
-    times = [*(edge for row in rows for edge in row.span or ()), *(mark.us for mark in marks)]
-    is_ongoing = any(row.is_ongoing and row.span for row in rows)
+    times = [*(edge for row in rows for edge in row.times), *(mark.us for mark in marks)]
+    is_ongoing = any(row.is_ongoing and row.spans for row in rows)
     return plan_axis(times, max(times) if is_ongoing else FOREVER_US).window

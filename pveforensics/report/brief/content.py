@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.incidents.durations import bounded_duration
 from pveforensics.model import CauseBasis, IncidentCategory, Status, join_names
 from pveforensics.model.case import CAUSE
 from pveforensics.model.wording import guest_label
@@ -12,17 +11,16 @@ from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
 from pveforensics.report.brief.log_lines import find_proofs, select_lines
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
 from pveforensics.report.brief.rows import select_rows
-from pveforensics.report.brief.story import LOSS_SYNONYMS, RepeatFilter, select_causes, select_events, select_questions
+from pveforensics.report.brief.story import RepeatFilter, select_causes, select_events, select_questions
 from pveforensics.report.clock import timestamp
 from pveforensics.report.completeness import may_lack_logs
 from pveforensics.report.content import ReportContent
 from pveforensics.report.data_loss import describe_data_loss, has_lost_data
 from pveforensics.report.drawing.action_marks import style_of
-from pveforensics.report.impact_table import duration_text, model_row, worst_first
+from pveforensics.report.impact_table import worst_first
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import time_us
 from pveforensics.report.response import is_credited, quote_note, response_section, select_steps
-from pveforensics.summary.rounding import round_durations
 from pveforensics.timebase import SECOND
 
 _SHORT_OUTAGE_S = 120
@@ -65,11 +63,10 @@ class Brief:
         self._impact = self._select_impact()
         self.near = time_us(incident.start or incident.end)
         self.status = incident.status if self._is_failure and not self._guest else report.summary.status
-        outages = [] if self._is_old_news else report.outages_of(self._id)
-        rows, self.omitted_rows = select_rows(
-            outages, report.end_of_logs, may_be_mistake=report.may_be_mistake(self._id)
-        )
-        self.rows = [row._replace(cells=row.cells._replace(what=private.label(row.cells.what))) for row in rows]
+        outages = [] if self._is_old_news else report.rows_of(self._id)
+        is_planned_work = not self._is_failure and not report.may_be_mistake(self._id)
+        rows, self.omitted_rows = select_rows(outages, report.end_of_logs, is_planned_work=is_planned_work)
+        self.rows = [row._replace(what=private.label(row.what)) for row in rows]
         clock = report.clock if self._is_lead or self.near is None else report.clock.for_day(self.near)
         self.clock = clock.with_rounding(is_rounded=not self._do_seconds_matter())
         self._recovery = report.recovery_of(incident) if self.status == Status.RECOVERED else None
@@ -79,7 +76,7 @@ class Brief:
 
     def _do_seconds_matter(self) -> bool:
         """Return whether all of the incident was so short that minutes would not tell its times apart."""
-        edges = [edge for row in self.rows for edge in row.span or ()]
+        edges = [edge for row in self.rows for edge in row.times]
         data_age_s = max((row.data_age_s or 0 for row in self._impact), default=0)
         return bool(edges) and max((max(edges) - min(edges)) / SECOND, data_age_s) < _SHORT_OUTAGE_S
 
@@ -102,29 +99,7 @@ class Brief:
         self.causes = (
             repeats.add_new(map(self._private.prose, select_causes(self._incident.cause))) if needs_cause else []
         )
-        repeats.add_new(self._restate_impact())
-        self.headline = list(map(self._as_in_table, (title, *repeats.add_new(remarks))))
-
-    def _restate_impact(self) -> Iterator[str]:
-        """Yield what the box on lost data and the table show, in the words that a headline has for it."""
-        if loss := describe_data_loss(self._impact):
-            yield f"{loss} {sum(map(has_lost_data, self._impact))} guests {LOSS_SYNONYMS}"
-        guests = [row.cells for row in self.rows if row.cells.is_of_guests and not row.cells.is_planned]
-        if guests:
-            yield f"{len({guest for cells in guests for guest in cells.subjects})} guests were down."
-            yield f"This affected {' '.join(cells.what for cells in guests)}."
-
-    def _as_in_table(self, sentence: str) -> str:
-        """Return a sentence with "about" for the longest downtime, if its lower bound is within a poll of the truth."""
-        longest = max(self._impact, key=lambda row: row.duration_s or 0, default=None)
-        if longest is None or longest.bound != "at_least" or longest.ongoing or longest.duration_s is None:
-            return sentence
-        own = [row.cells for row in self.rows if longest.guest in row.cells.subjects]
-        is_estimate = len(own) == 1 and all(outage.bound in ("about", "exact") for outage in own[0].outages)
-        estimate = bounded_duration(model_row(longest).affected_s, "about")
-        exact = duration_text(longest)
-        bound = exact if exact in sentence else round_durations(exact)
-        return sentence.replace(bound, estimate) if is_estimate else sentence
+        self.headline = [title, *repeats.add_new(remarks)]
 
     def _select_impact(self) -> list[schema.ImpactRow]:
         """Return the rows of the incident. The owner of a guest also learns what another incident still costs them."""
@@ -149,7 +124,7 @@ class Brief:
 
     def _split_headline(self) -> list[str]:
         """Return the sentences of the headline. That of the whole report may also count other incidents."""
-        own = self._incident.headline if self._is_failure and not self._guest else ""
+        own = (self._incident.opening or self._incident.headline) if self._is_failure and not self._guest else ""
         sentences = split_sentences(self._private.prose(own or self._report.summary.headline))
         counts_other_stops = self._guest is not None and self._is_failure and len(self._guest.down) > 1
         return sentences[: max(1, len(sentences) - counts_other_stops)] or ["The logs show no incident."]
@@ -195,7 +170,7 @@ class Brief:
     @property
     def impact_text(self) -> str:
         """What is known about the guests, unless the table or an alert says that."""
-        if not self._is_failure or any(row.cells.is_of_guests for row in self.rows) or any(self.alerts):
+        if not self._is_failure or any(row.is_of_guests for row in self.rows) or any(self.alerts):
             return ""
         return " ".join(self._texts(split_sentences(self._incident.impact_reason)))
 

@@ -52,7 +52,7 @@ def _render_frame(title: str, body: Markup) -> str:
 
 def _render_body(report: ReportContent, brief: Brief, *, is_draft: bool = False) -> Markup:
     steps = brief.steps
-    times = [*(edge for row in brief.rows for edge in row.span or ()), *(time_us(step.at) for step in steps)]
+    times = [*(edge for row in brief.rows for edge in row.times), *(time_us(step.at) for step in steps)]
     list_clock = brief.clock.for_list(times)
     story_clock = brief.clock.for_list(time for text in brief.story for time in times_in(text, brief.clock))
     body = template_environment().get_template("brief/body.html.j2")

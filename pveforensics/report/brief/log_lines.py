@@ -10,10 +10,9 @@ from pveforensics.model import NarrativeRole, NarrativeTopic
 from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import time_us
-from pveforensics.report.recovery import RecoveryTime
 from pveforensics.report.safe_text import shorten
 from pveforensics.rulepack.reasons import shorten_command
-from pveforensics.timebase import SECOND
+from pveforensics.timebase import SECOND, Instant
 
 _LONGEST_LINE = 320
 _END_OF_MESSAGE = 24
@@ -26,7 +25,7 @@ _SUDO_CONTEXT = LazyPattern(r"(?:TTY|PWD)=.*?(?= ; COMMAND=)")
 _Lines = Sequence[schema.Evidence]
 
 
-def find_proofs(report: ReportContent, incident: schema.IncidentSummary, recovery: RecoveryTime | None) -> list[_Lines]:
+def find_proofs(report: ReportContent, incident: schema.IncidentSummary, recovery: Instant | None) -> list[_Lines]:
     """Return the lines that could prove the cause, the main failure and the recovery, each with the best first."""
     opening = [sentence for sentence in incident.narrative if sentence.topic != NarrativeTopic.DETAIL][:1]
     of_cause = [*_lines_of(report, opening), *_proof_of(report, incident.cause.finding)]
@@ -37,7 +36,7 @@ def find_proofs(report: ReportContent, incident: schema.IncidentSummary, recover
     return _prefer_logs([*of_faults, of_recovery], report.log_paths)
 
 
-def _lines_of(report: ReportContent, claims: Iterable[schema.NarrativeSentence | RecoveryTime]) -> _Lines:
+def _lines_of(report: ReportContent, claims: Iterable[schema.NarrativeSentence | schema.OutageRow]) -> _Lines:
     return [report.doc.evidence[key] for claim in claims for key in claim.evidence if key in report.doc.evidence]
 
 
@@ -45,10 +44,11 @@ def _proof_of(report: ReportContent, finding_id: str) -> _Lines:
     return [report.doc.evidence[key] for finding in report.look_up([finding_id]) for key in report.proof_of(finding)]
 
 
-def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, recovery: RecoveryTime) -> _Lines:
+def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, recovery: Instant) -> _Lines:
     """Return the lines from the time of the recovery. An outage whose end is only inferred has none."""
     sentences = (sentence for sentence in incident.narrative if sentence.role == NarrativeRole.RECOVERY)
-    lines = (*reversed(_lines_of(report, [recovery])), *_lines_of(report, sentences))
+    ended = (row for row in report.outages_of(incident.incident) if time_us(row.end) == recovery.us)
+    lines = (*reversed(_lines_of(report, ended)), *_lines_of(report, sentences))
     return [line for line in lines if _is_at(line, recovery.us, report)]
 
 

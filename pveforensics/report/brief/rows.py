@@ -1,154 +1,174 @@
-"""Selects the outages that the table of the brief shows, words them for its reader, and gives each its bar."""
+"""The table of the brief, with one row for each subject or for subjects that fared alike."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterator, Sequence
+from itertools import groupby
 from typing import NamedTuple
 
-from msgspec.structs import replace
-
-from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import bounded_duration
-from pveforensics.report.impact_table import ONGOING, UNKNOWN
-from pveforensics.report.phrases import time_us
-from pveforensics.report.unavailable import (
-    UnavailableCells,
-    group_outages,
-    is_of_guest,
-    join_periods,
-    kind_of,
-    overlaps,
-)
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
+from pveforensics.incidents.totals import SubjectTotal, sum_by_subject
+from pveforensics.model import OutageRow
+from pveforensics.model.wording import count_words
+from pveforensics.report.guest_groups import MOST_UNGROUPED
+from pveforensics.report.impact_table import ONGOING, UNKNOWN, lower_first, time_cell
+from pveforensics.report.unavailable import KINDS, name_effect, name_subjects, with_same_nodes
+from pveforensics.summary.total_words import describe_length
+from pveforensics.timebase import FOREVER_US, MINUTE
 
 _MOST_ROWS = 12
-_MOST_PERIODS = 8
+_MOST_ROWS_OF_KIND = 8
+_MOST_BARS = 50
+_MOST_STATES = 3
 _SHORTEST_S = 3
-_RESTART_S = 60
 _REBOOT_S = 300
-_SIMILAR_SHARE = 0.25
 _INTERNALS = ("service", "replication", "lock", "qdevice")
 BAR_STYLES = {"down": "Guest outage", "supporting": "Other outage", "planned": "Planned or requested"}
 
+_Group = list[SubjectTotal]
+
 
 class BriefRow(NamedTuple):
-    """A row of the table. `span` is the period of its bar, if both of its ends are known."""
+    """The cells of a row. `spans` has a bar for each period whose ends are known, and `style` is their CSS class."""
 
-    cells: UnavailableCells
-    span: tuple[int, int] | None
+    what: str
+    effect: str
+    start: str
+    until: str
+    duration: str
+    spans: Sequence[tuple[int, int]]
+    style: str
+    is_ongoing: bool
+    is_of_guests: bool
 
     @property
-    def is_ongoing(self) -> bool:
-        """Whether the outage lasts at the end of the logs."""
-        return self.cells.until == ONGOING
-
-    @property
-    def style(self) -> str:
-        """The CSS class of the bar. That of a guest stands out, because a customer notices it."""
-        if self.cells.is_planned:
-            return "planned"
-        return "down" if self.cells.is_of_guests else "supporting"
+    def times(self) -> list[int]:
+        """The edges of all its bars."""
+        return [edge for span in self.spans for edge in span]
 
 
 def select_rows(
-    outages: Sequence[schema.OutageRow], end_of_logs: int | None, *, may_be_mistake: bool = False
+    outages: Sequence[OutageRow], end_of_logs: int | None, *, is_planned_work: bool = False
 ) -> tuple[list[BriefRow], int]:
     """Return the rows with the guests first, and how many did not fit. What still lasts is left out last."""
-    noticeable = map(_with_close_bounds_as_times, _select_noticeable(outages))
-    table = _join_successive(
-        map(_with_one_duration, group_outages(noticeable, may_be_mistake=may_be_mistake, most_periods=_MOST_PERIODS))
-    )
-    table = _without_restarts(table)
-    by_need = sorted(table, key=lambda cells: (cells.until != ONGOING, not cells.is_of_guests))
-    shown = [BriefRow(cells, _span(cells, end_of_logs)) for cells in table if cells in by_need[:_MOST_ROWS]]
-    return shown, len(table) - len(shown)
+    by_kind = group_by_key((total.first.kind, total) for total in sum_by_subject(_select_noticeable(outages)))
+    by_kind["guest"].sort(key=lambda guest: (guest.first.planned, not guest.last.ongoing, -(guest.seconds or 0)))
+    intent = "planned" if is_planned_work else "requested"
+    table = [_write_row(group, intent, end_of_logs) for kind in KINDS for group in _group_alike(by_kind[kind])]
+    shown = sorted(table, key=lambda row: not row.is_ongoing)[:_MOST_ROWS]
+    return [row for row in table if row in shown], len(table) - len(shown)
 
 
-def _select_noticeable(outages: Sequence[schema.OutageRow]) -> Sequence[schema.OutageRow]:
+def _select_noticeable(outages: Sequence[OutageRow]) -> Sequence[OutageRow]:
     """Leave out what is over and adds nothing to the downtime of the guests and nodes."""
-    were_guests_out = any(is_of_guest(row) and not row.planned for row in outages)
-    by_subject = group_by_key((row.subject, row) for row in outages)
+    failed = {row.subject for row in outages if not row.planned}
+    were_guests_out = any(row.kind == "guest" and not row.planned for row in outages)
+    of_nodes = group_by_key((row.subject, row) for row in outages if row.kind == "node" and not row.condition)
+    losses = (row for row in outages if row.kind == "quorum" and not row.during_repair)
+    # A row for only some of the losses of quorum would say that there were no others.
+    does_quorum_add = any(not _ends_with(loss, of_nodes[loss.subject.replace("quorum:", "node:")]) for loss in losses)
 
-    def is_needless(row: schema.OutageRow) -> bool:
-        if _is_momentary(row):
+    def is_needless(row: OutageRow) -> bool:
+        if row.planned and row.subject in failed:
             return True
-        if row.during_repair and kind_of(row) not in ("guest", "node"):
-            return (row.duration_s or 0) < _REBOOT_S
-        if kind_of(row) == "quorum" or row.condition == "left_cluster":
-            of_node = by_subject.get(row.subject.replace("quorum:", "node:"), ())
-            return were_guests_out and any(_ends_with(row, node) for node in of_node if not node.condition)
-        is_single_run = kind_of(row) == "backup" and row.duration_s is None
-        return (is_single_run or kind_of(row) in _INTERNALS) and (were_guests_out or row.planned)
+        if row.condition == "left_cluster":
+            return row.subject.replace("node:", "quorum:") in failed or _ends_with(row, of_nodes[row.subject])
+        if row.kind == "quorum" and were_guests_out and not does_quorum_add:
+            return not row.ongoing
+        return not row.ongoing and _is_detail(row, were_guests_out=were_guests_out)
 
-    return [row for row in outages if row.ongoing or not is_needless(row)] or outages
+    return [row for row in outages if not is_needless(row)] or outages
 
 
-def _is_momentary(row: schema.OutageRow) -> bool:
-    return row.duration_s is not None and row.duration_s < _SHORTEST_S and row.bound != "at_least"
+def _is_detail(row: OutageRow, *, were_guests_out: bool) -> bool:
+    if row.kind == "guest":
+        return False
+    if row.duration_s is not None and row.duration_s < _SHORTEST_S and row.bound != "at_least":
+        return True
+    if row.during_repair and row.kind != "node":
+        return (row.duration_s or 0) < _REBOOT_S
+    is_single_run = row.kind == "backup" and row.duration_s is None
+    return (is_single_run or row.kind in _INTERNALS) and (were_guests_out or row.planned)
 
 
-def _ends_with(loss: schema.OutageRow, of_node: schema.OutageRow) -> bool:
+def _ends_with(loss: OutageRow, of_node: Sequence[OutageRow]) -> bool:
     """Return whether a node was back in the cluster about when it was back at all."""
-    delay_us = (time_us(loss.end) or 0) - (time_us(of_node.end) or FOREVER_US)
-    return overlaps(loss, of_node) and delay_us <= MINUTE
+    return any(row.start_us <= loss.end_us <= row.end_us + MINUTE for row in of_node)
 
 
-def _with_one_duration(cells: UnavailableCells) -> UnavailableCells:
-    """Return a row of subjects whose exact durations hardly differ with "about" in place of "up to"."""
-    seconds = [round(row.duration_s or 0) for row in cells.outages if row.bound == "exact" and row.duration_s]
-    are_all_exact = len(seconds) == len(cells.outages) == len(cells.subjects)
-    if are_all_exact and 0 < max(seconds) - min(seconds) <= max(seconds) * _SIMILAR_SHARE:
-        return cells._replace(duration=bounded_duration(max(seconds), "about"))
-    return cells
+def _group_alike(totals: Sequence[SubjectTotal]) -> Iterator[_Group]:
+    """Yield the subjects of one kind that share a row. If there would be too many rows, their times may differ."""
+    by_manner = group_by_key(((_describe_effect(total, ""), total.last.ongoing), total) for total in totals).values()
+    groups = [group for alike in by_manner for group in _group_by_time(alike)]
+    if len(groups) > _MOST_ROWS_OF_KIND:
+        groups = list(by_manner)
+    for group in groups:
+        by_subject = {total.first.subject: total for total in group}
+        for rows in with_same_nodes([total.first for total in group]):
+            yield [by_subject[row.subject] for row in rows]
 
 
-def _with_close_bounds_as_times(row: schema.OutageRow) -> schema.OutageRow:
-    """Return a row in which only the duration says that times within a poll of the truth are not exact."""
-    is_start_close = row.start_close or row.start_bound in ("exact", "about", "detected")
-    is_end_close = row.end_close or row.end_bound in ("exact", "about", "detected")
-    is_estimate = is_start_close and is_end_close and row.bound != "exact" and row.end is not None
-    return replace(
-        row,
-        start_bound="exact" if is_start_close else row.start_bound,
-        end_bound="exact" if is_end_close else row.end_bound,
-        bound="about" if is_estimate else row.bound,
+def _group_by_time(totals: Sequence[SubjectTotal]) -> list[_Group]:
+    groups: list[_Group] = []
+    for total in totals:
+        if group := next((group for group in groups[-_MOST_ROWS:] if _coincide(group[0], total)), None):
+            group.append(total)
+        else:
+            groups.append([total])
+    return groups
+
+
+def _coincide(one: SubjectTotal, other: SubjectTotal) -> bool:
+    return max(abs(one.first.start_us - other.first.start_us), abs(one.last.end_us - other.last.end_us)) <= MINUTE
+
+
+def _write_row(group: _Group, intent: str, end_of_logs: int | None) -> BriefRow:
+    first = min((total.first for total in group), key=lambda row: row.start_us or FOREVER_US)
+    last = max((total.last for total in group), key=lambda row: row.end_us)
+    is_of_guests = first.kind == "guest"
+    are_too_many = is_of_guests and len(group) > MOST_UNGROUPED
+    style_of_failure = "down" if is_of_guests else "supporting"
+    return BriefRow(
+        what=count_words(len(group), "guest")
+        if are_too_many
+        else name_subjects(first.kind, [total.first for total in group]),
+        effect=_describe_effect(group[0], intent),
+        start=time_cell(first.start.iso() if first.start else None, first.start_bound),
+        until=ONGOING if last.ongoing else time_cell(last.end.iso() if last.end else None, last.end_bound),
+        duration=describe_length(group) or UNKNOWN,
+        spans=list(_find_spans(group, end_of_logs))[-_MOST_BARS:],
+        style="planned" if first.planned else style_of_failure,
+        is_ongoing=last.ongoing,
+        is_of_guests=is_of_guests,
     )
 
 
-def _join_successive(table: Iterable[UnavailableCells]) -> list[UnavailableCells]:
-    """Return the rows with one for guests that went from one kind of outage directly into another."""
-    joined: list[UnavailableCells] = []
-    latest: dict[frozenset[str], int] = {}
-    for cells in table:
-        position = latest.get(frozenset(cells.subjects))
-        if position is not None and _continues(joined[position], cells):
-            joined[position] = join_periods(joined[position], cells)
-        else:
-            latest[frozenset(cells.subjects)] = len(joined)
-            joined.append(cells)
-    return joined
+def _describe_effect(total: SubjectTotal, intent: str) -> str:
+    """Return words such as `Hung (inferred), then stopped` or `Down 3 times`."""
+    first = total.first
+    was_impaired = first.kind == "guest" and first.effect != "down"
+    of_rows = ([_name_state(row, was_impaired=was_impaired) for row in period] for period in total.periods)
+    states = [state for of_period in of_rows for state, _ in groupby(of_period)]
+    runs = [state + _count_times(len(list(run))) for state, run in groupby(states)]
+    effect = ", then ".join((runs[0], *map(lower_first, runs[1:])))
+    if len(runs) > _MOST_STATES:
+        effect = f"Unavailable{_count_times(len(total.periods))}"
+    if first.planned:
+        return f"{effect} ({intent if first.effect in ('down', 'paused') else 'expected'})"
+    return f"{effect} during the outage" if all(row.during_repair for row in total.rows) else effect
 
 
-def _without_restarts(table: Sequence[UnavailableCells]) -> list[UnavailableCells]:
-    """Leave out the short restart that repaired a guest whose failure has a row. The steps have it."""
-    restarts = [cells for cells in table if cells.is_of_guests and all(map(_is_restart, cells.outages))]
-    failed = {guest for cells in table if cells not in restarts for guest in cells.subjects}
-    return [cells for cells in table if cells not in restarts or not failed.issuperset(cells.subjects)]
+def _count_times(count: int) -> str:
+    return {1: "", 2: " twice"}.get(count, f" {count:,} times")
 
 
-def _is_restart(row: schema.OutageRow) -> bool:
-    return row.during_repair and not row.ongoing and row.duration_s is not None and row.duration_s < _RESTART_S
+def _name_state(row: OutageRow, *, was_impaired: bool) -> str:
+    name = "Stopped" if was_impaired and row.effect == "down" and row.during_repair else name_effect(row)
+    return f"{name} (inferred)" if row.basis == "inferred" else name
 
 
-def _continues(earlier: UnavailableCells, later: UnavailableCells) -> bool:
-    are_failures_of_guests = later.is_of_guests and not (earlier.is_planned or later.is_planned)
-    if not are_failures_of_guests or len(earlier.times) != 2 or len(later.times) != 2:
-        return False
-    return abs(later.times[0] - earlier.times[1]) <= _SHORTEST_S * SECOND
-
-
-def _span(cells: UnavailableCells, end_of_logs: int | None) -> tuple[int, int] | None:
-    start = cells.times[0] if cells.times else None
-    if start is None or UNKNOWN in (cells.start, cells.until):
-        return None
-    end = end_of_logs if cells.until == ONGOING else cells.times[-1]
-    return None if end is None else (start, max(start, end))
+def _find_spans(group: _Group, end_of_logs: int | None) -> Iterator[tuple[int, int]]:
+    """Yield the bars of a row. Each covers the same period of all its subjects."""
+    for periods in zip(*(total.periods for total in group), strict=False):
+        start_us = min(period[0].start_us for period in periods)
+        end_us = end_of_logs if periods[0][-1].ongoing else max(period[-1].end_us for period in periods)
+        if start_us and end_us is not None and end_us < FOREVER_US:
+            yield start_us, max(start_us, end_us)

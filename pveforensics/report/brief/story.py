@@ -45,8 +45,6 @@ _FILLERS = frozenset(
         "etc/pve",
     }
 )
-LOSS_SYNONYMS = "lost recent writes or data, restarted from an older replica or replicas, with data that was old"
-"""The words in which a headline says no more than the box on lost data."""
 
 
 class RepeatFilter:

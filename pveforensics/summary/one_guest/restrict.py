@@ -22,6 +22,7 @@ from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.impact.impact_rows import complete_row
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.status import status_of_incident
+from pveforensics.incidents.totals import sum_rows
 from pveforensics.model import (
     AdvisedStep,
     Case,
@@ -134,8 +135,11 @@ def _select_incidents(
         if not rows and not problems:
             continue
         status = status_of_incident(scope, incident.view, rows)
+        own = [row for row in incident.rows if row.kind != "guest" or row.subject == guest]
         yield replace(
             incident,
+            rows=own,
+            totals=incident.totals._replace(guests=sum_rows(own).guests),
             guests=tuple(outage for outage in incident.guests if outage.guest == guest),
             impact=rows,
             status=status,

@@ -8,20 +8,22 @@ from shared_cases import shared_case
 
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
+from pveforensics.case.restore import restore_rows
+from pveforensics.incidents.totals import as_estimate, sum_rows
 from pveforensics.model import NotRead, WallClock
 from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.brief.rows import select_rows
 from pveforensics.report.brief.story import RepeatFilter
-from pveforensics.report.clock import ReportClock
+from pveforensics.report.clock import ReportClock, date_recovery
 from pveforensics.report.completeness import may_hide_something
 from pveforensics.report.content import ReportContent, list_known_problems
 from pveforensics.report.html import report_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.recovery import date_recovery, find_recovery
 from pveforensics.sources.saved_text.own_outputs import is_own_output
+from pveforensics.timebase import parse_moment
 
 
 def at(time, day=14):
@@ -30,7 +32,8 @@ def at(time, day=14):
 
 def outage(subject, start, end, **fields):
     seconds = (time_us(end) - time_us(start)) / 1e6
-    return schema.OutageRow(subject=subject, start=start, end=end, duration_s=seconds, **fields)
+    (row,) = restore_rows([schema.OutageRow(subject=subject, start=start, end=end, duration_s=seconds, **fields)])
+    return as_estimate(row)
 
 
 def brief_of(document):
@@ -52,7 +55,7 @@ def fenced():
         ("for 33 min 40 s from 2026-03-14 02:10:59 UTC", "for 34 min from 02:10"),
         ("112 s, 2 min 18 s and 41 s", "2 min, about 2 min and 41 s"),
         ("at least 5 min 50 s", "at least 5 min"),
-        ("up to 5 min 50 s, or up to 5 min 10 s", "up to 6 min, or up to about 5 min"),
+        ("up to 5 min 50 s, or up to 5 min 10 s", "up to 6 min, or up to 6 min"),
         ("59 min 50 s", "1 h"),
         ("“timeout after 90 s” and 0.125 s", "“timeout after 90 s” and 0.125 s"),
     ],
@@ -74,7 +77,7 @@ def test_rounding_keeps_bounds_true_and_quotations_unchanged(exact, rounded):
 )
 def test_the_status_has_the_return_of_the_last_guest_and_then_the_check(end, fields, checked, words):
     outages = [outage("node:oak", at("02:00"), at("02:05")), outage("vm:100", at("02:00"), end, **fields)]
-    assert date_recovery(find_recovery(outages, at("02:05")), time_us(checked), CLOCK) == words
+    assert date_recovery(sum_rows(outages, parse_moment(at("02:05"))).end, time_us(checked), CLOCK) == words
     assert is_own_output(f"oak failed.\n\nStatus: Recovered{words}.\n\nWHAT TO DO\n".encode())
 
 
@@ -84,22 +87,21 @@ def test_only_a_bound_within_a_poll_is_about(is_close, duration):
         "storage:nas@oak", at("02:00"), at("02:30"), start_bound="latest", bound="at_least", start_close=is_close
     )
     (row,), _ = select_rows([lost], None)
-    assert row.cells.duration == duration
+    assert row.duration == duration
 
 
-@pytest.mark.parametrize(("stopped", "effects"), [("02:30", ["Hung, then down"]), ("02:32", ["Hung", "Down"])])
-def test_only_periods_without_a_gap_share_a_row(stopped, effects):
-    hung = outage("vm:100", at("02:00"), at("02:30"), effect="hung")
-    rows, _ = select_rows([hung, outage("vm:100", at(stopped), at("02:34"), effect="down")], None)
-    assert [row.cells.effect for row in rows] == effects
-
-
-@pytest.mark.slow
-def test_the_box_on_lost_data_replaces_no_other_part_of_the_headline(fenced):
-    headline = "gamma hung. During the repair, VM 105 ran twice. VM 105 (shop) lost recent writes."
-    incidents = [replace(incident, headline=headline) for incident in fenced.summary.incidents]
-    brief = brief_of(replace(fenced, summary=replace(fenced.summary, incidents=incidents)))
-    assert brief.headline == ["gamma hung.", "During the repair, VM 105 ran twice."]
+@pytest.mark.parametrize(
+    ("first", "again", "cells", "bars"),
+    [
+        ("hung", "02:30", ("Hung, then down", "34 min"), 1),
+        ("hung", "02:32", ("Hung, then down", "32 min in all"), 2),
+        ("down", "02:32", ("Down twice", "32 min in all"), 2),
+    ],
+)
+def test_a_guest_has_one_row_with_a_bar_for_each_period(first, again, cells, bars):
+    earlier = outage("vm:100", at("02:00"), at("02:30"), effect=first)
+    (row,), _ = select_rows([earlier, outage("vm:100", at(again), at("02:34"), effect="down")], None)
+    assert ((row.effect, row.duration), len(row.spans)) == (cells, bars)
 
 
 @pytest.mark.slow

@@ -1,0 +1,131 @@
+"""Sums the rows of an incident. The headline, the status and the brief read their numbers from here."""
+
+from collections.abc import Iterable, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.durations import bound_of_edges
+from pveforensics.model import OutageRow
+from pveforensics.timebase import SECOND, Instant, Meaning
+
+_SAME_MOMENT_US = 3 * SECOND
+"""Two programs log one change of state up to this far apart."""
+_CLOSE_BOUNDS = ("exact", "about", "detected")
+
+
+class SubjectTotal(NamedTuple):
+    """All rows of one subject. Those that follow each other without a pause are one period."""
+
+    periods: Sequence[Sequence[OutageRow]]
+    seconds: float | None
+    """For how long it was out, or None if that is unknown for any period."""
+    bound: str
+
+    @property
+    def rows(self) -> list[OutageRow]:
+        """Its rows in order of time."""
+        return [row for period in self.periods for row in period]
+
+    @property
+    def first(self) -> OutageRow:
+        """The row that has its start."""
+        return self.periods[0][0]
+
+    @property
+    def last(self) -> OutageRow:
+        """The row that has its end."""
+        return self.periods[-1][-1]
+
+    @property
+    def is_bystander(self) -> bool:
+        """Whether it was out only because of what people did during the outage, and is back."""
+        return all(row.during_repair and not row.ongoing for row in self.rows)
+
+
+class Totals(NamedTuple):
+    """The sum of an incident."""
+
+    guests: Sequence[SubjectTotal] = ()
+    """The guests that were out, the longest first. Those that a reboot stopped count only if there are no others."""
+    end: Instant | None = None
+    """When everything worked again, if that is known."""
+
+
+def sum_rows(rows: Sequence[OutageRow], main_end: Instant | None = None) -> Totals:
+    """Return the sum of the rows of one incident. `main_end` is the recovery of its main failure, which may have no row."""
+    failures = [row for row in rows if not row.planned]
+    guests = sum_by_subject(row for row in failures if row.kind == "guest" and row.effect != "failing")
+    victims = [guest for guest in guests if not guest.is_bystander] or guests
+    return Totals(sorted(victims, key=lambda guest: -(guest.seconds or 0)), _find_end(failures or rows, main_end))
+
+
+def sum_by_subject(rows: Iterable[OutageRow]) -> list[SubjectTotal]:
+    """Return the total of each subject. The rows are in order of time."""
+    return [_sum_subject(own) for own in group_by_key((row.subject, row) for row in rows).values()]
+
+
+def _sum_subject(rows: Sequence[OutageRow]) -> SubjectTotal:
+    periods = [[rows[0]]]
+    for earlier, later in pairwise(rows):
+        if later.start and abs(later.start_us - earlier.end_us) <= _SAME_MOMENT_US:
+            periods[-1].append(later)
+        else:
+            periods.append([later])
+    bounds = set(map(_bound_of_period, periods)) - {"exact"} or {"exact"}
+    lengths = [row.duration_s for row in rows if row.duration_s is not None]
+    # A lower bound and an upper bound add up to no estimate.
+    is_known = len(lengths) == len(rows) and not bounds >= {"at_least", "at_most"}
+    bound = next(bound for bound in ("at_least", "at_most", "about", "exact") if bound in bounds)
+    return SubjectTotal(periods, sum(lengths) if is_known else None, bound)
+
+
+def _bound_of_period(rows: Sequence[OutageRow]) -> str:
+    """Return how the length of a period is to be read. It does not depend on when one state became the next."""
+    first, last = rows[0], rows[-1]
+    if first is last or last.ongoing:
+        return last.bound
+    bound = bound_of_edges(first.start_bound, last.end_bound)
+    return "about" if bound == "exact" and "about" in (first.bound, last.bound) else bound
+
+
+def _find_end(rows: Sequence[OutageRow], main_end: Instant | None) -> Instant | None:
+    """Return the end of the main failure, unless that is unknown or something vital came back after it."""
+    awaited = [row for row in rows if row.kind == "guest" or (row.during_repair and row.kind == "node")]
+    awaited += filter(_is_loss_of_management, rows) if main_end else ()
+    if main_end and all(row.end is None or row.end.us <= main_end.us for row in awaited):
+        same = (end for end in map(_return_of, rows) if end and abs(end.us - main_end.us) < SECOND)
+        return min(same, key=lambda end: (end.meaning.is_latest, -end.us), default=main_end)
+    # The return from a reboot does not show that the failure itself was over.
+    shows_end = main_end is not None or not all(row.during_repair for row in awaited)
+    returns = [_return_of(total.last) for total in sum_by_subject(awaited if shows_end else rows)]
+    return max(filter(None, returns), default=None) if all(returns) else None
+
+
+def _is_loss_of_management(row: OutageRow) -> bool:
+    is_of_management = row.kind == "web" or row.subject.startswith("service:pve-cluster@")
+    return is_of_management and row.end is not None and row.end_bound == "exact"
+
+
+def _return_of(row: OutageRow) -> Instant | None:
+    """Return when the subject of a row worked again. The last of its errors does not show that."""
+    if row.end is None or row.end_bound == "earliest":
+        return None
+    is_unmarked_bound = row.end_bound == "latest" and not row.end.meaning.is_latest
+    return row.end.meant_as(Meaning.DETECTED) if is_unmarked_bound else row.end
+
+
+def as_estimate(row: OutageRow) -> OutageRow:
+    """Return a row for a reader who wants minutes. Only its duration says that times within a poll are not exact."""
+    is_start_close = row.start_close or row.start_bound in _CLOSE_BOUNDS
+    is_end_close = row.end_close or row.end_bound in _CLOSE_BOUNDS
+    is_estimate = is_start_close and is_end_close and row.bound != "exact" and row.end is not None
+    return replace(
+        row,
+        start_bound="exact" if is_start_close else row.start_bound,
+        end=row.end.meant_as(Meaning.ITSELF) if row.end and is_end_close else row.end,
+        end_bound="exact" if is_end_close else row.end_bound,
+        bound="about" if is_estimate else row.bound,
+    )

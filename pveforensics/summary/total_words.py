@@ -1,0 +1,59 @@
+"""Words the totals of an incident. It sees no finding, so it cannot give a number that the table lacks."""
+
+from collections.abc import Sequence
+
+from pveforensics.incidents.durations import bounded_duration
+from pveforensics.incidents.totals import SubjectTotal
+from pveforensics.model.wording import list_guests
+from pveforensics.timebase import duration_words
+
+_STATES = ("down", "paused", "unreachable")
+_ALIKE_S = 15
+_ALIKE_SHARE = 0.03
+
+
+def describe_guests(guests: Sequence[SubjectTotal], most_names: int) -> str:
+    """Return a clause such as `6 guests were down for 7 to 10 min`. Either all of them are back or none is."""
+    rows = [row for guest in guests for row in guest.rows]
+    state = next((state for state in _STATES if all(row.effect == state for row in rows)), "unavailable")
+    if state == "down" and any(row.basis == "inferred" for row in rows):
+        state = "presumably down"
+    singular, plural = ("has been", "have been") if guests[0].last.ongoing else ("was", "were")
+    names = list_guests((guest.first.subject for guest in guests), most_names)
+    clause = f"{names} {singular if len(guests) == 1 else plural} {state}"
+    length = describe_length(guests)
+    return f"{clause} for {length}" if length else clause
+
+
+def describe_length(totals: Sequence[SubjectTotal]) -> str:
+    """Return a duration or a range that holds for each subject, or nothing if there is none."""
+    seconds = [total.seconds for total in totals if total.seconds is not None]
+    bounds = {total.bound for total in totals}
+    if len(seconds) < len(totals) or bounds >= {"at_least", "at_most"}:
+        return ""
+    if "at_least" in bounds:
+        length = bounded_duration(min(seconds), "at_least")
+    elif "at_most" in bounds and max(totals, key=lambda total: total.seconds or 0).bound != "about":
+        length = bounded_duration(max(seconds), "at_most")
+    else:
+        length = describe_range(min(seconds), max(seconds), is_exact=bounds == {"exact"})
+    return f"{length} in all" if any(len(total.periods) > 1 for total in totals) else length
+
+
+def describe_range(shortest_s: float, longest_s: float, *, is_exact: bool) -> str:
+    """Return words such as `81 s`, `about 9 min 5 s` or `7 to 10 min`."""
+    if is_exact and duration_words(shortest_s) == duration_words(longest_s):
+        return duration_words(longest_s)
+    fewest, most = round(shortest_s / 60), round(longest_s / 60)
+    negligible_s = max(min(_ALIKE_S, shortest_s), _ALIKE_SHARE * longest_s)
+    if longest_s - shortest_s <= negligible_s or fewest == most > 1:
+        return bounded_duration(longest_s, "about")
+    if fewest in (0, most) and is_exact:
+        return bounded_duration(longest_s, "at_most")
+    if fewest == most:
+        return bounded_duration(longest_s, "about")
+    if not fewest:
+        return f"{duration_words(shortest_s)} to {most:,} min"
+    if most < 60:
+        return f"{fewest} to {most} min"
+    return f"{duration_words(60 * fewest)} to {duration_words(60 * most)}"
