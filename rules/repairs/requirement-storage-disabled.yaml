@@ -5,7 +5,7 @@ unless: need.fields.role=dormant
 subject: "{need.fields.resource} on {node}"
 answers: [storage-offline, guest-start-failed]
 stage: storage
-goal: Check that {node} can reach the server or disk of storage {need.fields.resource}. Then enable the storage.
+goal: Check that {node} can reach the server or disk of storage {need.fields.resource}. Then enable the storage, and start the guests that need it.
 steps:
   - include: check-before-enabling
     given: {storage: "{need.fields.resource}", server: "{need.fields.server}"}

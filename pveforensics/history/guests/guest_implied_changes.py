@@ -3,7 +3,7 @@
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
-from itertools import zip_longest
+from itertools import pairwise, zip_longest
 
 from msgspec.structs import replace
 
@@ -31,7 +31,7 @@ from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.finished_tasks import start_of_task_index
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event, Interval
+from pveforensics.model import BootManner, Event, Interval
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
@@ -56,7 +56,22 @@ def with_implied_changes(view: TimelineIndex, logged: Sequence[GuestChange]) -> 
     starts = (*_starts_at_boot(view, logged), *_restarts_by_backups(view, logged))
     changes = sorted((*logged, *starts), key=lambda change: change.at.us)
     ends = (*_ends_of_units(view, changes), *_stops_after_end_of_log(view, changes))
-    return sorted((*_backdate_late_cleanups(changes), *ends), key=lambda change: change.at.us)
+    changes = sorted((*_backdate_late_cleanups(changes), *ends), key=lambda change: change.at.us)
+    return sorted((*changes, *_stops_with_node(view, changes)), key=lambda change: change.at.us)
+
+
+def _stops_with_node(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
+    """Yield the stop of each guest that a shutdown did not get to, as when it hung. No guest outlives its node."""
+    telling = (change for change in changes if change.what not in (GuestChangeKind.ORDER, GuestChangeKind.SEEN))
+    for own in group_by_key((change.guest, change) for change in telling).values():
+        for earlier, later in pairwise(own):
+            if not (earlier.what is later.what is GuestChangeKind.STARTED and earlier.node == later.node):
+                continue
+            boot = view.boot_at(earlier.node, earlier.at)
+            if boot and boot.end and boot.manner is BootManner.CLEAN and boot.end < later.at and later.to == "boot":
+                yield GuestChange(
+                    boot.end, later.guest, GuestChangeKind.STOPPED, later.node, evidence=boot.evidence[:1]
+                )
 
 
 def _stops_after_end_of_log(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
