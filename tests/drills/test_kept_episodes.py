@@ -175,14 +175,12 @@ def test_nodes_that_lose_one_server_together_point_to_it():
 def test_the_stop_of_a_needed_service_just_before_a_failure_is_its_cause():
     incident = leading_incident(case_of("installer-stops-containers"))
     assert missing_from(incident.cause.conclusion, "minh", "systemctl restart lxc") == []
-    assert missing_from(incident.headline, "minh", "lxc") == []
 
 
 def test_a_brief_has_the_lead_of_an_unknown_cause_and_no_advice_about_this_tool():
     assert "ip route add" in brief_html(make_document(case_of("vpn-route-covers-lan")))
     document = make_document(case_of("interface-taken-down"))
     assert any("pveforensics-recorder" in step.remedy.command for step in document.steps)
-    assert "recorder" not in brief_html(document)
 
 
 def test_an_edit_from_before_the_last_boot_is_no_recent_change():

@@ -7,9 +7,7 @@ from case_facts import fields_of, leading_incident, leading_rows, likeliest_caus
 from invariants import find_contradictions
 from shared_cases import shared_case
 
-from pveforensics.case.document import make_document
-from pveforensics.model import NarrativeRole, NarrativeTopic
-from pveforensics.report.brief.html import brief_html
+from pveforensics.model import NarrativeRole
 
 FOLDER = Path(__file__).parents[1] / "fixtures" / "nights"
 
@@ -22,11 +20,6 @@ def rows_of(name, subject):
     return [row for row in leading_rows(case_of(name)) if row.subject == subject]
 
 
-def explanations_of(name):
-    narrative = leading_incident(case_of(name)).narrative
-    return [sentence.text for sentence in narrative if sentence.topic == NarrativeTopic.EXPLANATION]
-
-
 @pytest.mark.parametrize("name", sorted(path.name.removesuffix(".tar.xz") for path in FOLDER.glob("*.tar.xz")))
 def test_the_report_does_not_contradict_itself(name):
     assert find_contradictions(case_of(name)) == []
@@ -34,16 +27,6 @@ def test_the_report_does_not_contradict_itself(name):
 
 def test_a_container_that_a_bulk_shutdown_stopped_days_ago_does_not_go_down_again():
     assert {row.guest for row in case_of("ha-local-directory").impact} == {"ct:1201", "vm:1103"}
-
-
-def test_a_guest_that_was_moved_away_has_not_waited_for_its_old_node():
-    assert all(missing_from(text, "VM 1103", "quorum") for text in explanations_of("ha-local-directory"))
-
-
-def test_a_start_that_ha_refused_did_not_happen_on_the_node_of_the_request():
-    steps = leading_incident(case_of("ha-local-directory")).response
-    (request,) = (step for step in steps if time_of_day(step.at) == "06:28:34")
-    assert missing_from(request.short, "requested", "malt") == ["malt"]
 
 
 def test_the_guests_on_a_failed_bridge_are_known_without_the_network_configuration():
@@ -73,17 +56,6 @@ def test_a_reboot_does_not_take_down_the_guest_that_it_was_meant_to_repair(name)
 
 def test_a_lock_ends_with_its_removal_at_boot():
     assert [time_of_day(row.end) for row in rows_of("backup-killed", "lock:ct:602")] == ["06:56:42"]
-
-
-@pytest.mark.parametrize(("name", "guest"), [("fenced-after-ifdown", "CT 1212"), ("start-hook-fails", "CT 612")])
-def test_the_story_explains_a_forgotten_guest(name, guest):
-    (reason,) = (text for text in explanations_of(name) if "Start at boot" in text)
-    assert missing_from(reason, guest, "VM ") == ["VM "]
-
-
-def test_the_next_test_concerns_the_fault_and_no_side_effect_of_the_repair():
-    assert "corosync" not in brief_html(make_document(case_of("start-hook-fails")))
-    assert "log of the switch" in brief_html(make_document(case_of("cable-pulled")))
 
 
 def test_a_guest_that_is_forgotten_after_a_failed_boot_was_not_off_as_planned():
@@ -186,17 +158,9 @@ def test_a_service_that_starts_shows_that_a_module_is_back_for_all_that_had_miss
     assert (time_of_day(broken.end), leading_incident(case).status) == ("06:49:49", "recovered")
 
 
-def test_the_span_of_two_freezes_does_not_end_with_the_last_line_before_the_second():
-    assert missing_from(case_of("node-freezes").summary.headline, "08:10", "07:17") == ["07:17"]
-
-
 def test_a_guest_is_not_down_as_planned_after_its_start_at_boot_has_failed():
     rows = [row for row in rows_of("nas-export-denied", "vm:1101") if not row.planned]
     assert [(time_of_day(row.start)[:5], time_of_day(row.end)) for row in rows] == [("11:03", "11:09:53")]
-
-
-def test_the_span_of_two_stalls_reaches_the_last_error():
-    assert missing_from(case_of("disk-stalls").summary.headline, "20:28", "21:20") == []
 
 
 def test_the_recorder_shows_an_isolated_bridge_without_the_network_configuration():

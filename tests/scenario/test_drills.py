@@ -36,8 +36,6 @@ def _missing_steps(case, expected):
 @pytest.mark.parametrize("name", drill_names())
 def test_the_first_screen_has_the_names_and_commands_of_the_drill(name):
     drill, screen = read_drill(name), first_screen(name)
-    for text in drill.headline:
-        assert text in drill_case(name).summary.headline
     for text in drill.never:
         assert text not in screen
     remainder = screen

@@ -1,0 +1,88 @@
+"""A report says no more than was true, and lists what was done. `fixtures/mixed/README.md` describes the recordings."""
+
+from pathlib import Path
+
+import pytest
+from case_facts import leading_incident, leading_rows
+from drill.truth import Truth, read_json
+from invariants import find_contradictions
+from shared_cases import shared_case
+
+from pveforensics.incidents.totals import sum_by_subject
+from pveforensics.timebase import SECOND
+
+FOLDER = Path(__file__).parents[1] / "fixtures" / "mixed"
+NAMES = sorted(path.name.removesuffix(".truth.json") for path in FOLDER.glob("*.truth.json"))
+UNNOTICED_S = 150
+"""The kernel reports a stalled task only after two minutes."""
+
+each_recording = pytest.mark.parametrize("name", NAMES)
+
+
+def case_of(name):
+    return shared_case(FOLDER / f"{name}.tar.xz")
+
+
+def truth_of(name):
+    return read_json(FOLDER / f"{name}.truth.json", Truth)
+
+
+def steps_at(name, action):
+    steps = (step for step in leading_incident(case_of(name)).response if not step.automatic)
+    return [step for step in steps if action.at - 5 <= step.at.us / SECOND <= action.until + 5]
+
+
+def totals_of(name):
+    return {total.first.subject: total for total in sum_by_subject(leading_rows(case_of(name)))}
+
+
+@each_recording
+def test_the_status_is_true_and_the_report_does_not_contradict_itself(name):
+    assert leading_incident(case_of(name)).status == ("recovered" if truth_of(name).healthy_at_end else "ongoing")
+    assert find_contradictions(case_of(name)) == []
+
+
+@each_recording
+def test_no_useless_attempt_is_credited(name):
+    steps = [
+        step for action in truth_of(name).actions if action.role == "false_start" for step in steps_at(name, action)
+    ]
+    assert steps
+    assert [step.text for step in steps if step.result.is_credited] == []
+
+
+@pytest.mark.parametrize("name", ["flaky-nas-dies", "nas-drops-three-times", "nas-full", "storage-only-disabled"])
+def test_each_request_for_an_affected_guest_is_listed(name):
+    work = (action for action in truth_of(name).actions if action.role in ("false_start", "repair"))
+    requests = [action for action in work if action.text.startswith("POST") and "/status/" in action.text]
+    assert requests
+    assert [request.text for request in requests if not steps_at(name, request)] == []
+
+
+@each_recording
+def test_each_guest_has_its_measured_downtime_and_none_of_it_is_planned(name):
+    truth = truth_of(name)
+    measured = {}
+    for outage in truth.outages:
+        if outage.kind in ("vm", "ct") and not outage.planned and outage.start > truth.fault.at - 60:
+            seconds = min(outage.end_or_never, truth.after_at) - outage.start
+            measured[outage.subject] = measured.get(outage.subject, 0) + seconds
+    guests = {subject: total for subject, total in totals_of(name).items() if total.first.kind == "guest"}
+    assert {guest: total.seconds for guest, total in guests.items()} == pytest.approx(
+        measured, abs=UNNOTICED_S, rel=0.05
+    )
+    assert not any(row.planned for total in guests.values() for row in total.rows)
+
+
+def test_three_dropouts_are_three_periods_of_each_subject():
+    assert {len(total.periods) for total in totals_of("nas-drops-three-times").values()} == {3}
+
+
+def test_a_guest_that_hung_and_was_stopped_has_one_open_period():
+    (period,) = totals_of("storage-only-disabled")["vm:107"].periods
+    assert [(row.effect, row.ongoing) for row in period] == [("hung", False), ("down", True)]
+
+
+def test_the_return_of_the_link_is_the_only_credited_step():
+    steps = leading_incident(case_of("switch-recovers-after-restart")).response
+    assert [(step.automatic, step.actor) for step in steps if step.result.is_credited] == [(True, None)]
