@@ -17,7 +17,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-fast golden check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-fast golden timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -55,10 +55,15 @@ golden: $(DEV)
 
 check: lint types contracts rules
 
-# Run the linters, and test the packages and rules that changed since this branch left BASE. This uses the checkout.
+# Run the linters, the golden files, the rule examples, the fast tests, and all tests of what changed since this branch
+# left BASE. This uses the checkout.
 BASE ?= main
 quick: lint types contracts
 	@PYTHONPATH=$(CURDIR) $(BIN)/python .ci/quick.py $(BASE)
+
+# Run all tests, and list those that are too slow for `make quick`. Use an idle machine.
+timings: system $(DEV)
+	@PYTHONPATH=$(CURDIR) $(BIN)/python -P -m pytest -q -n auto --dist worksteal -p timings --store-timings
 
 lint: $(DEV)
 	$(BIN)/ruff check .

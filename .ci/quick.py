@@ -1,4 +1,4 @@
-"""Runs the tests of what changed since a base commit, for `make quick`.
+"""Runs the golden files, the rule examples, the fast tests and the tests of what changed, for `make quick`.
 
 usage: python .ci/quick.py [BASE]
 """
@@ -10,12 +10,11 @@ import sys
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
-from pveforensics.errors import PveForensicsError
-from pveforensics.rulepack import RulePack, load_pack
-from pveforensics.rulepack.clauses import EventClause, Rule, VerdictClause, all_clauses
-
 CHECKOUT = Path(__file__).resolve().parents[1]
 SCENARIOS = "tests/scenario/test_scenarios.py"
+ALWAYS = ("tests/golden", "tests/rules/test_catalogue.py", "tests/rules/test_examples.py")
+WITH_PROCESSES = ("tests/browser", "tests/collector", "tests/fuzz", "tests/releases", "tests/serve")
+"""Even a fast test in these directories needs a slow fixture, such as a browser or a server."""
 CODE_CHECKS = ("tests/unit/test_complexity.py", "tests/unit/test_names.py", "tests/unit/test_field_names.py")
 RECONSTRUCTION_PACKAGES = ("index", "setup", "outages", "outlook", "stages")
 
@@ -93,65 +92,26 @@ def _test_files(pattern: str) -> Iterator[str]:
     return (path.relative_to(CHECKOUT).as_posix() for path in (CHECKOUT / "tests").rglob(pattern))
 
 
-def choose_rules(changed: Collection[str], pack: RulePack) -> list[str]:
-    """Return the IDs in the changed files, and those of the rules that use a signature or question in them."""
-    root = Path(pack.folders[0])
-
-    def is_changed(path: str) -> bool:
-        return f"rules/{Path(path).relative_to(root).as_posix()}" in changed
-
-    def reads_changed_kind(entry: object) -> bool:
-        events = (clause for clause in all_clauses(entry) if isinstance(clause, EventClause))
-        return any(kinds.intersection(clause.kinds) for clause in events)
-
-    signatures = [signature for signature in pack.signatures if is_changed(signature.path)]
-    kinds = {signature.kind for signature in signatures}
-    affected = {entry.id for entry in pack.entries if is_changed(entry.path) or reads_changed_kind(entry)}
-    rules = (rule.id for rule in pack.rules if affected.intersection((rule.id, *_questions_of(rule))))
-    benign = (entry.id for entry in pack.benign if entry.id in affected)
-    stories = (story.id for story in pack.stories if is_changed(story.path))
-    repairs = _with_including({repair.id for repair in pack.procedures if is_changed(repair.path)}, pack)
-    return sorted({*rules, *benign, *stories, *repairs, *(signature.id for signature in signatures)})
+def choose_options(changed: Collection[str]) -> list[str]:
+    """Return the options of pytest that select the tests."""
+    whole = [*ALWAYS, *choose_tests(changed)]
+    unaffected = (folder for folder in WITH_PROCESSES if not any(_overlap(folder, path) for path in whole))
+    return [*(f"--slow-only-in={path}" for path in whole), *(f"--ignore={folder}" for folder in unaffected)]
 
 
-def _with_including(changed: set[str], pack: RulePack) -> set[str]:
-    """Return the repairs that are among these procedures or include one. A fragment has no examples of its own."""
-    including = {repair.id for repair in pack.procedures if any(step.include in changed for step in repair.steps)}
-    if not changed.issuperset(including):
-        return _with_including(changed | including, pack)
-    return {repair.id for repair in pack.procedures if repair.goal and repair.id in changed}
-
-
-def _questions_of(rule: Rule) -> list[str]:
-    asked = [clause.question for clause in all_clauses(rule) if isinstance(clause, VerdictClause)]
-    return [*asked, rule.causes] if isinstance(rule.causes, str) else asked
-
-
-def choose_commands(changed: Collection[str]) -> Iterator[list[str]]:
-    """Yield the arguments of Python for each check. Raises RulePackError if a changed rule cannot be loaded."""
-    if any(name.startswith("rules/") for name in changed):
-        yield ["-m", "pveforensics", "rules", "lint"]
-        if identities := choose_rules(changed, load_pack(examples=False)):
-            yield ["-m", "pveforensics", "rules", "test", *identities]
-    if tests := choose_tests(changed):
-        yield ["-m", "pytest", "-q", *tests]
+def _overlap(one: str, other: str) -> bool:
+    return one.startswith(other) or other.startswith(one)
 
 
 def main(base: str = "main") -> int:
-    """Run all checks, even after one has failed, and return the exit code."""
+    """Run the tests, and return the exit code."""
     try:
         changed = changed_files(base)
     except (OSError, subprocess.CalledProcessError):
         sys.exit(f"Git cannot list the changes since {base}. Name another commit with: make quick BASE=COMMIT")
-    print(f"Files changed since {base}: {len(changed)}", flush=True)
-    codes = []
-    try:
-        for arguments in choose_commands(changed):
-            print(f"python {shlex.join(arguments)}", flush=True)
-            codes.append(subprocess.call([sys.executable, *arguments], cwd=CHECKOUT))
-    except PveForensicsError as error:
-        sys.exit(str(error))
-    return int(any(codes))
+    arguments = ["-m", "pytest", "-q", "-n", "auto", "--dist", "worksteal", "-p", "timings", *choose_options(changed)]
+    print(f"Files changed since {base}: {len(changed)}\npython {shlex.join(arguments)}", flush=True)
+    return subprocess.call([sys.executable, *arguments], cwd=CHECKOUT)
 
 
 if __name__ == "__main__":

@@ -1,11 +1,10 @@
-"""`make quick` selects the tests and rules that belong to the changed files."""
+"""`make quick` selects the fast tests, and all that belong to the changed files."""
 
 import subprocess
 
 import pytest
 import quick
-
-from pveforensics.rulepack import load_pack
+import timings
 
 
 @pytest.mark.parametrize(
@@ -35,23 +34,13 @@ def test_every_package_has_its_own_test_directory():
 
 
 def test_every_listed_test_exists():
-    listed = [*quick.CODE_CHECKS, *(test for tests in quick.TESTS_BY_PREFIX.values() for test in tests)]
+    listed = [
+        *quick.ALWAYS,
+        *quick.WITH_PROCESSES,
+        *quick.CODE_CHECKS,
+        *(test for tests in quick.TESTS_BY_PREFIX.values() for test in tests),
+    ]
     assert [test for test in listed if not (quick.CHECKOUT / test).exists()] == []
-
-
-def test_changed_rule_files_select_their_entries_and_the_rules_that_use_them():
-    pack = load_pack(examples=False)
-
-    def choose(entry):
-        return quick.choose_rules([entry.path.replace(pack.folders[0], "rules")], pack)
-
-    rule = next(rule for rule in pack.rules if rule.id == "self-fence")
-    assert choose(rule) == [rule.id]
-    questions = {question.id: question for question in pack.questions}
-    assert rule.id in choose(questions["boot-end"])
-    assert rule.id in choose(questions[rule.causes])
-    signature = next(signature for signature in pack.signatures if signature.kind == "watchdog_expired")
-    assert {signature.id, "self-fence"} <= set(choose(signature))
 
 
 def test_committed_edited_and_new_files_count_but_later_work_on_the_base_does_not(tmp_path):
@@ -75,10 +64,13 @@ def test_committed_edited_and_new_files_count_but_later_work_on_the_base_does_no
     assert quick.changed_files("main", tmp_path) == ["committed", "edited", "new file"]
 
 
-def test_a_changed_fragment_selects_the_repairs_that_include_it():
-    changed = ["rules/repairs/guard-directories.yaml", "rules/stories/oom-kill.yaml"]
-    assert quick.choose_rules(changed, load_pack(examples=False)) == [
-        "file-system-read-only",
-        "oom-kill",
-        "share-stale",
-    ]
+@pytest.mark.parametrize(("changed", "has_server"), [("README.md", False), ("pveforensics/serve/server.py", True)])
+def test_the_golden_files_always_run_and_a_server_only_for_its_own_changes(changed, has_server):
+    options = quick.choose_options([changed])
+    assert "--slow-only-in=tests/golden" in options
+    assert ("--slow-only-in=tests/serve" in options, "--ignore=tests/serve" in options) == (has_server, not has_server)
+
+
+def test_a_function_is_slow_by_the_mean_of_its_cases():
+    durations_s = {"a.py::many[1]": 0.15, "a.py::many[2]": 0.01, "a.py::one": 0.2}
+    assert timings.find_slow_functions(durations_s) == ["a.py::one"]
