@@ -96,6 +96,13 @@ def _as_table_row(attribute: Mapping[str, Any]) -> str:
     return f"{attribute.get('id')} {attribute.get('name')} - {normalized} - {raw.get('string') or raw.get('value')}"
 
 
+def _endurance_used(report: Mapping[str, Any]) -> object:
+    """Return the percentage of its life that a SATA SSD has used according to its device statistics, or None."""
+    pages = report.get("ata_device_statistics", {}).get("pages", [])
+    rows = (row for page in pages for row in page.get("table", []))
+    return next((row.get("value") for row in rows if row.get("name") == "Percentage Used Endurance Indicator"), None)
+
+
 def read_json(page: DocumentPage) -> DocumentReading:
     """Return the same snapshot for the JSON output as `read` does for the text."""
     report = _smart_report(page)
@@ -105,6 +112,7 @@ def read_json(page: DocumentPage) -> DocumentReading:
         "firmware": report.get("firmware_version") or report.get("scsi_revision"),
         "warning": log.get("critical_warning"),
         "used": log.get("percentage_used") or report.get("scsi_percentage_used_endurance_indicator"),
+        "endurance_used": _endurance_used(report),
         "grown_defects": report.get("scsi_grown_defect_list"),
         "media_errors": log.get("media_errors"),
     }
