@@ -80,6 +80,7 @@ files:  # Display names of files, keyed by the type of command output or configu
   zpool_events: 'output of `zpool events -v`'
   edac_counters: 'list of EDAC counters'
   fabric_neighbors: 'list of OpenFabric neighbors'
+  sdn_zone: 'status of the SDN zones'
   watchdog_bootstatus: 'boot status of a hardware watchdog'
   osd_devices: 'output of `ceph-volume lvm list`'
   ceph_pools: 'output of `ceph osd pool ls detail`'
@@ -155,7 +156,7 @@ states:
     removed: {seen_by: any}
     kept_fenced: {seen_by: any}
     fallen_in_turn: {fields: guest}
-    kernel_fault: {fields: function module comm kernel rebooted scattered}
+    kernel_fault: {fields: function module comm kernel rebooted scattered places}
     paused: {fields: ms threshold}
     bmc_record: {fields: what part record}
     hung: {fields: by reset_by unit}
@@ -261,7 +262,7 @@ states:
     offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backing_up hung_backup overcommitted writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
     without_inodes: {fields: storage mount, shown_by: inodes}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed guest_io writing}
-    degraded: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
+    degraded: {fields: storage kind source pool ids also holds how devices unusable phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     still_full: {fields: storage percent, shown_by: pvesm_status}
     unmounted: {fields: storage path mount mount_known closed_by, shown_by: df}
@@ -326,7 +327,7 @@ states:
     breaks_off: {}
     summed_up: {}
     unfinished: {fields: guest operation}
-    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped undated_end tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped resume_failed undated_end tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

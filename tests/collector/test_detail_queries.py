@@ -50,8 +50,10 @@ def bundle(tmp_path_factory):
         "var/log/daemon.log": "".join(
             f"Mar 15 09:5{minute}:00 alpha corosync-qdevice[1611]: Connect timeout\n" for minute in range(5)
         ),
+        "etc/pve/sdn/zones.cfg": "simple: crumbs\n",
     }
     stubs = {
+        "pvesh": """case $2 in */sdn/zones) echo '[{"status": "error", "zone": "crumbs"}]' ;; esac""",
         "corosync-cmapctl": f"""case $* in
 -m*) {printing(SLOW_LINK)};;
 '' | 'totem. '*) echo 'totem.key (str) = opensesame' ;;
@@ -74,7 +76,7 @@ def test_every_output_is_read_reported_and_redacted(bundle):
     summaries = " ".join(finding.summary for finding in plain.findings)
     assert "12 corrected and 0 uncorrected. The errors were on DIMM_A2." in summaries
     redacted = msgspec.json.encode(pveforensics.analyze(bundle, redact=True).document).decode()
-    for name in ("flourbox", "doughvoter", "ovenpool", "ZC1ABCD7", "toyeast"):
+    for name in ("flourbox", "doughvoter", "ovenpool", "ZC1ABCD7", "toyeast", "crumbs"):
         assert name in summaries
         assert name not in redacted
 

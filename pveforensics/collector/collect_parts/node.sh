@@ -662,7 +662,7 @@ disk_commands() {
         head -n 64 >"$work/disks"
     while read -r disk type; do
         run "smartctl-$(printf %s "${disk#/dev/}${type:+-$type}" | tr /, '[-*]')" 10 \
-            smartctl -n standby -H -i -A -l error ${type:+-d "$type"} "$disk"
+            smartctl -n standby -H -i -A -l error -l devstat ${type:+-d "$type"} "$disk"
     done <"$work/disks"
 }
 
@@ -734,6 +734,9 @@ system_commands() {
     run pveversion 20 pveversion -v
     run_pve pvesr-list 20 pvesr list
     run_pve storage-usage 20 pvesh get /cluster/resources --type storage --output-format json-pretty # As pvestatd last reported it.
+    if [ -s "$gathered/etc/pve/sdn/zones.cfg" ]; then
+        run_pve sdn-zones 20 pvesh get /nodes/localhost/sdn/zones --output-format json-pretty
+    fi
 }
 
 # These share a group, so that a hung storage gets only one query at a time.

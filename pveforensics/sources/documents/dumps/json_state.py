@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.dates import time_in_file_name
 from pveforensics.sources.documents.dumps.ha_status import row_of_status
+from pveforensics.sources.documents.dumps.sdn_zones import read_zones, zone_of
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 from pveforensics.timebase import SECOND
@@ -173,7 +174,9 @@ def _node_list(value: Any, page: DocumentPage) -> DocumentReading:
     nodes = [row for row in map(as_texts, entries_of(value)) if row.get("type", "node") == "node" and "node" in row]
     online = {"online": "yes", "offline": "no"}
     rows = ({**row, "name": row["node"], "online": online.get(row.get("status", ""), "")} for row in nodes)
-    return _reading("node_list", page, {}, [_with_citation(row, page) for row in rows])
+    reading = _reading("node_list", page, {}, [_with_citation(row, page) for row in rows])
+    zones = read_zones((entry for entry in entries_of(value) if entry.get("status") == "error"), page)
+    return replace(reading, snapshots=(*reading.snapshots, *zones.snapshots))
 
 
 def _with_citation(row: dict[str, str], page: DocumentPage) -> dict[str, str]:
@@ -277,6 +280,7 @@ _MAKERS: tuple[tuple[Callable[[Any], bool], _Maker], ...] = (
         ),
         _node_list,
     ),
+    (lambda value: any(map(zone_of, entries_of(value))), lambda value, page: read_zones(entries_of(value), page)),
 )
 """Pairs of a test that recognizes a JSON value by its keys, and the function that reads it."""
 
