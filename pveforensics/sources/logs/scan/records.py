@@ -40,6 +40,7 @@ From twice as many, they are counted by ten minutes. A daemon may repeat an erro
 
 MOST_RECORDS = 300_000
 _SEPARATOR = "boot_separator"
+_MOUNT_POINT = re.compile(r"/mnt/pve/[\w.-]+")
 _TWIN = re.compile(
     r"(?:(?P<level>emerg|alert|crit|error|warning|notice|info|debug) +)?(?P<body>\[[A-Z]+ *\].*)", re.DOTALL
 )
@@ -189,7 +190,7 @@ class LogRecords:
             # A storm is folded whatever its text. Other lines are folded only into a record with the same message.
             message = () if is_storm else (line.message,)
             widths_in_minutes = (1, 10) if message and earlier_records >= 2 * HABIT else (1,)
-            # Folding the errors of different pool members or peers would hide all but the first.
+            # Folding the errors of different pool members, peers or mounts would hide all but the first.
             member = _member_of(match)
             keys = [
                 (signature.id, line.host, line.program, boot, member, _minutes_of_stamp(line.stamp, width), *message)
@@ -269,8 +270,10 @@ def is_leveled(program: str, message: str) -> bool:
 
 
 def _member_of(match: re.Match[str]) -> tuple[str, ...]:
-    """Return the pool member or the peer address that a line is about."""
-    return tuple(match[name] for name in ("vdev", "addr") if name in match.re.groupindex)
+    """Return the pool member, the peer address or the mounted storage that a line is about."""
+    members = tuple(match[name] for name in ("vdev", "addr") if name in match.re.groupindex)
+    mount = _MOUNT_POINT.search(match.string)
+    return (*members, mount[0]) if mount else members
 
 
 def _minutes_of_stamp(stamp: WrittenStamp | None, width: int) -> tuple[str, int] | None:
