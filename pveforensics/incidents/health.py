@@ -42,7 +42,7 @@ def is_failing(index: CaseIndex, finding: Finding, nodes: Mapping[str, NodeAtEnd
         return False
     # Command output and configuration show the state at the time of collection.
     if not index.is_from_logs(finding):
-        return True
+        return finding.ending is not Ending.RECOVERY
     if _has_stopped_with_its_node(finding, nodes) or _are_outages_over(finding, index.outages):
         return False
     if finding.start is None:

@@ -6,7 +6,7 @@ from typing import Literal
 
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.log_context import LogContext
-from pveforensics.model import Finding, join_names
+from pveforensics.model import Ending, Finding, join_names
 from pveforensics.model.action_wording import name_resource
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.wording import list_guests, list_nodes, name_guests, start_with_nodes
@@ -42,6 +42,8 @@ _WORKING_AGAIN = {
 
 def write_clause(group: Sequence[Finding], tense: Tense, logs: LogContext) -> str:
     """Return a clause such as `alpha and beta lost quorum`; empty if the rule has no phrase in that tense."""
+    if tense == "present" and all(each.start is None and each.ending is Ending.RECOVERY for each in group):
+        return ""  # A later output of the same session shows that this state is over.
     headline = group[0].headline
     singular, plural = {
         "past": (headline.says, headline.many),

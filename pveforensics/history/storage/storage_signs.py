@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import first_field
 from pveforensics.index.command_outputs import thin_pool_fault
@@ -26,7 +26,7 @@ class StorageSign(NamedTuple):
 
     `how` refines the state: `suspended` or `missing` for a pool, `disk` if a single disk slows it, or the reason why a
     server refuses access. `devices` are the failed or slow devices of a pool. `unusable` names the failed or missing
-    devices of a pool that is suspended or faulted. `how` is `device_event` if zed reports a device fault, which leaves
+    devices that `zpool status` lists. `how` is `device_event` if zed reports a device fault, which leaves
     the state of the pool open, and `stalled` if the journal of the storage's file system hangs.
     """
 
@@ -341,13 +341,8 @@ _ACTIVE = 4
 
 def read_storage_reports(view: TimelineIndex, node: str) -> Iterator[Report]:
     """Yield a sign, with its evidence, for each storage problem that the node's command output shows."""
-    # A terminal session in which a pool is repaired shows it several times. The last output counts.
-    pools = {
-        (dump.evidence[0].path, dump.fields.get("pool")): dump
-        for dump in view.snapshots_of(node, "zpool_status", "zpool_list")
-    }
-    for dump in pools.values():
-        yield from _pool_of_dump(dump)
+    for outputs in _outputs_by_pool(view, node):
+        yield from _pool_of_dump(outputs[-1], view.snapshots_of(node, "disk_health"))
     for dump in view.snapshots_of(node, "pvesm_status"):
         yield from _storages_of_dump(dump)
     for dump in view.snapshots_of(node, "lvs"):
@@ -365,6 +360,26 @@ def read_storage_reports(view: TimelineIndex, node: str) -> Iterator[Report]:
         yield from _full_mounts_of_dump(dump)
     for dump in view.snapshots_of(node, "mdstat"):
         yield from _md_array_of_dump(dump)
+
+
+def _outputs_by_pool(view: TimelineIndex, node: str) -> list[list[Snapshot]]:
+    """Return the outputs about each pool in each file. A terminal session with a repair shows a pool several times."""
+    dumps = view.snapshots_of(node, "zpool_status", "zpool_list")
+    return list(group_by_key(((dump.evidence[0].path, dump.fields.get("pool")), dump) for dump in dumps).values())
+
+
+def read_repaired_pools(view: TimelineIndex, node: str) -> Iterator[Report]:
+    """Yield the first fault of each pool that the same terminal session finally shows as healthy."""
+    for *earlier, last in _outputs_by_pool(view, node):
+        faults = [fault for dump in earlier if _has_failed_device(dump) for fault in _pool_of_dump(dump)]
+        if faults and is_healthy_pool(last):
+            sign, lines = faults[0]
+            yield sign, (*lines, *line_of_field(last, "state"))
+
+
+def _has_failed_device(dump: Snapshot) -> bool:
+    states = {row.get("state") for row in dump.rows if row.get("role") == "device"}
+    return not states.isdisjoint(("FAULTED", "UNAVAIL", "REMOVED", "DEGRADED"))
 
 
 def _storages_of_dump(dump: Snapshot) -> Iterator[Report]:
@@ -449,7 +464,7 @@ def is_healthy_pool(dump: Snapshot) -> bool:
     return dump.fields.get("state") == "ONLINE" and not any(_pool_of_dump(dump))
 
 
-def _pool_of_dump(dump: Snapshot) -> Iterator[Report]:
+def _pool_of_dump(dump: Snapshot, smart_reports: Sequence[Snapshot] = ()) -> Iterator[Report]:
     """Yield the problems that `zpool status` shows for one pool: a slow disk, and an offline or degraded state.
 
     The problems have no time. The only date in that output is that of a scrub, which does not date them.
@@ -460,11 +475,12 @@ def _pool_of_dump(dump: Snapshot) -> Iterator[Report]:
     bad = _bad_devices(dump, devices)
     listed = ", ".join(f"{row.get('name')} {_state_of_device(row)}" for row in bad[:4])
     pool = _zfs_pool(dump.fields.get("pool", ""), "degraded", "dump", devices=listed)
+    pool = pool._replace(unusable=_unusable_devices(devices, smart_reports))
     state_line = line_of_field(dump, "state") if state != "ONLINE" else ()
     lines = distinct_lines(*state_line, *lines_of_rows(dump, *bad[:4]), *dump.evidence)
     if state in {"SUSPENDED", "UNAVAIL", "FAULTED"}:
         how = "suspended" if state == "SUSPENDED" else "faulted"
-        yield pool._replace(state="offline", how=how, unusable=_unusable_devices(devices)), lines
+        yield pool._replace(state="offline", how=how), lines
     # A device that is OFFLINE was taken out on purpose, so it is no fault unless the pool is degraded.
     elif state == "DEGRADED" or any(row["state"] != "OFFLINE" for row in bad):
         is_rebuilding = "resilver in progress" in dump.fields.get("scan", "")
@@ -491,10 +507,29 @@ def _fault_of_pool(state: str, bad: Sequence[Mapping[str, str]]) -> str:
     return "errors" if all(row["state"] == "ONLINE" for row in bad) else "device"
 
 
-def _unusable_devices(devices: Sequence[Mapping[str, str]]) -> str:
+def _unusable_devices(devices: Sequence[Mapping[str, str]], smart_reports: Sequence[Snapshot]) -> str:
     """Return the names of the devices that `zpool status` lists as failed or missing."""
-    names = [row["name"] for row in devices if row.get("state") in ("FAULTED", "UNAVAIL", "REMOVED")]
-    return join_names(names, 3)
+    failed = (row for row in devices if row.get("state") in ("FAULTED", "UNAVAIL", "REMOVED"))
+    return join_names([_identify_device(row, smart_reports) for row in failed], 3)
+
+
+_FORMER_PATH = LazyPattern(r"\bwas (?P<path>/dev/\S+)")
+
+
+def _identify_device(row: Mapping[str, str], smart_reports: Sequence[Snapshot]) -> str:
+    """Return the name by which a failed pool member can be found. ZFS lists a missing one by its GUID.
+
+    The kernel name of a disk that is missing or has a foreign label may now belong to a healthy one. A serial number is
+    therefore looked up only for a disk that ZFS has taken out of service for its errors.
+    """
+    name, note = row["name"], row.get("note", "")
+    if former := _FORMER_PATH.search(note):
+        path = former["path"].removesuffix("/old")
+        directory, _, link = path.rpartition("/")
+        return _PARTITION.sub("", link) if directory == "/dev/disk/by-id" else f"{name} (formerly {path})"
+    disk = _PARTITION.sub("", name.removeprefix("/dev/"))
+    serial = only_name({report.fields.get("serial", "") for report in smart_reports if report.fields["dev"] == disk})
+    return f"{name} (serial number {serial})" if serial and "too many errors" in note else name
 
 
 _COUNT = LazyPattern(r"(\d+(?:\.\d+)?)([KMGTP]?)")

@@ -28,6 +28,7 @@ from pveforensics.history.storage.storage_signs import (
     WAITS,
     WINDOWS_SHARE,
     StorageSign,
+    read_repaired_pools,
     read_storage_reports,
     read_storage_sign,
 )
@@ -106,6 +107,7 @@ def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         fields = {**_describe_trouble(view, node, sign, newest_time(view)), "count": "1", "closed_by": ""}
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
     found = _confirm_startup_outages(found, found)
+    found += _pools_repaired_in_sessions(view, node, tuple(found))
     dated = {(each.subject, each.state) for each in found if _replaces_undated_sign(each)}
     dated |= _full_thin_pools(found)
     # LVM reports a missing disk in one line, and names its volume group in another.
@@ -114,6 +116,16 @@ def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         each for each in found if each.fields["storage"] != "LVM" or each.fields["how"] not in faults_with_name - {""}
     )
     return [each for each in distinct if each.start is not None or (each.subject, each.state) not in dated]
+
+
+def _pools_repaired_in_sessions(view: TimelineIndex, node: str, known: Iterable[Interval]) -> Iterator[Interval]:
+    """Yield the undated faults of pools whose recovery the order of the outputs shows, unless they are `known`."""
+    subjects = {trouble.subject for trouble in known}
+    for sign, lines in read_repaired_pools(view, node):
+        fields = {**_describe_trouble(view, node, sign, newest_time(view)), "count": "1", "closed_by": ClosedBy.UP}
+        subject = f"storage:{fields['storage']}@{node}"
+        if subject not in subjects:
+            yield Interval(subject, sign.state, None, None, fields, lines)
 
 
 def _end_missed_polls(outage: Interval) -> Interval:

@@ -9,11 +9,13 @@ headline:
   says: "was {store.fields.how}"
   since: "has been {store.fields.how}"
   now: "is {store.fields.how}"
+  because: "[[{store.fields.unusable} became unusable]]"
   detail: "[[{store.fields.devices}]]"
   reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] was {store.fields.how}"
 phrases:
   store.fields.closed_by:
     back: "The devices were online again at {store.end}."
+    up: "A later output shows that the pool is online again."
     resilvered: "A resilver finished at {store.end}."
     quiet: "The logs do not show a repair."
     boot_end: "The logs do not show a repair before the node went down."
@@ -37,7 +39,7 @@ find:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 diagnose:
-  - text: "Check which device failed and whether the pool is resilvering"
+  - text: "Check the state of each device, and whether the pool is resilvering"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -v"
     expect: "every device is `ONLINE`. If the output shows `resilver in progress`, wait for the resilver to finish."
