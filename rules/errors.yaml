@@ -814,8 +814,8 @@
 
 - id: mount-source-missing
   means: missing
-  match: 'No such file or directory - Failed to mount "(?P<path>/[^"]+)"|directory ''(?P<path_>/[^'']+)'' does not exist$'
-  because: "{error.fields.path} could not be mounted due to a missing path"
+  match: 'No such file or directory - Failed to mount "(?P<path>(?P<source>/[^"]+))"|directory ''(?P<path_>(?P<directory>/[^'']+))'' does not exist$'
+  because: "[[{error.fields.source} could not be mounted due to a missing path]][[the directory {error.fields.directory} did not exist]]"
   sample: 'No such file or directory - Failed to mount "/srv/scans" onto "/usr/lib/x86_64-linux-gnu/lxc/rootfs/scans"'
   fix:
     - text: "Restore {error.fields.path}[[ on {node}]], or correct or remove the mount entry of the container. An `lxc.mount.entry` also needs an existing target or the option `create`"
@@ -849,6 +849,12 @@
   match: 'Configuration file ''nodes/[^/'']+/(?:qemu-server|lxc)/\d+\.conf'' does not exist|unable to find configuration file for (?:VM|CT) \d+'
   general: true
   sample: "Configuration file 'nodes/alpha/qemu-server/130.conf' does not exist"
+
+- id: exited-on-target
+  means: unavailable
+  match: 'resume failed - VM (?P<vmid>\d+) (?:not running|qmp command ''[\w-]+'' failed - client closed connection)'
+  because: "its QEMU process exited on the target"
+  sample: "tunnel replied 'ERR: resume failed - VM 101 not running' to command 'resume 101'"
 
 - id: guest-already-running
   means: exists

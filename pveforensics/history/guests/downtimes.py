@@ -44,6 +44,7 @@ from pveforensics.history.guests.guest_witnesses import (
     last_report,
     witness_of_run,
 )
+from pveforensics.history.guests.migration_losses import losses_in_migrations
 from pveforensics.history.guests.moves import find_stays, last_migrations
 from pveforensics.history.guests.running_guests import listed_at_end, running_at_end
 from pveforensics.history.guests.sampled_guests import SampledGuest
@@ -84,7 +85,8 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return `guest:<vm|ct>:<id>` down, frozen, hosted, running and listed, and `node:<n>` bearing and fallen_in_turn."""
     deaths = find_node_deaths(view)
     ends = [death for death in deaths if death.sure]
-    changes = with_implied_changes(view, (*guest_kills(view), *guest_changes(view), *guest_sightings(view)))
+    kills = (*guest_kills(view), *losses_in_migrations(view))
+    changes = with_implied_changes(view, (*kills, *guest_changes(view), *guest_sightings(view)))
     changes = without_second_copies(view, changes)
     guests, frozen = _follow_guests(view, changes, deaths)
     if recorded := recorded_changes(view, changes, [down for guest in guests.values() for down in guest.found]):

@@ -82,7 +82,7 @@ class GuestChangeKind(enum.StrEnum):
     ENDED = "ended"  # Its process ended for any reason, according to qmeventd.
     UNIT_ENDED = "unit_ended"  # Its process ended for any reason, according to systemd.
     SEEN = "seen"  # A replication job or a listing found it running.
-    KILLED = "killed"  # `to` is `killed` for the OOM killer and `crashed` for a crash of QEMU.
+    KILLED = "killed"  # `to` is `killed` for the OOM killer, `crashed` for QEMU, and `ended` for a failed migration.
 
 
 PROCESS_ENDED = (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED)

@@ -383,7 +383,10 @@ def _apply_end(guest: TrackedGuest, change: GuestChange) -> None:
 
 
 def _apply_kill(guest: TrackedGuest, change: GuestChange) -> None:
-    """Apply an OOM kill or a crash of QEMU, which is unplanned whatever was ordered before."""
+    """Apply an OOM kill, a crash of QEMU or a loss in a migration, which is unplanned whatever was ordered before."""
+    if change.to == "ended":
+        guest.source = ""  # The migration has left no process to fall back on.
+        guest.orders.pop("move", None)
     if _is_on_migration_target(guest, change):
         guest.home = guest.source
         return

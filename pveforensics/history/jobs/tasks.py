@@ -29,6 +29,7 @@ _DETAILS = (
     "restart_reason",
     "stopped_for_s",
     "guest_stopped",
+    "resume_failed",
     "undated_end",
     *START_DETAILS,
 )

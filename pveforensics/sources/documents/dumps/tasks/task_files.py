@@ -24,11 +24,11 @@ from pveforensics.sources.documents.dumps.json_state import as_texts, entries_of
 from pveforensics.sources.documents.dumps.tasks.task_text import (
     TaskText,
     details_of_failed_start,
+    details_of_lost_guest,
     failed_restart,
     failure_times,
     finished_backups,
     guests_with_failed_backup,
-    has_lost_guest,
     is_named_after_task,
     names_of_guests,
     notifications_of_job,
@@ -228,7 +228,7 @@ def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[st
     if fields["type"] in ("qmstart", "vzstart", "vzreboot"):
         return details_of_failed_start(lines)
     if fields["type"] != "vzdump":
-        return {"guest_stopped": "yes"} if has_lost_guest(lines) else {}
+        return details_of_lost_guest(lines)
     has_end = any(line.startswith("INFO: Backup job finished with errors") for line in lines)
     is_undated = has_end and not fields.get("starttime")
     return {"stopped_for_s": seconds_stopped(lines), "undated_end": "yes" if is_undated else ""}

@@ -59,7 +59,10 @@ _FAILED_START = LazyPattern(
     r"command '(?P<tool>qm|pct|lxc-start|systemctl)\b\D*(?P<vmid>\d{3,9})\b[^']*' failed: exit code"
 )
 _ONLINE_AGAIN = LazyPattern(r"^INFO: guest is online again after (\d{1,9}) seconds")
-_GONE_IN_MIGRATION = LazyPattern(r"query migrate failed: VM \d+ not running")
+_GONE_IN_MIGRATION = LazyPattern(
+    r"(?:query migrate failed:|resume failed -) VM \d+ not running"
+    r"|resume failed - VM \d+ qmp command '[\w-]+' failed - client closed connection"
+)
 
 _LINES_AT_EACH_END = 400
 """The number of lines that are examined at each end of a log. The middle holds only progress reports."""
@@ -391,9 +394,12 @@ def seconds_stopped(lines: Sequence[str]) -> str:
     return only_name(pauses)
 
 
-def has_lost_guest(lines: Sequence[str]) -> bool:
-    """Return whether a live migration found that its VM was no longer running."""
-    return any(map(_GONE_IN_MIGRATION.search, lines[-_LINES_AT_EACH_END:]))
+def details_of_lost_guest(lines: Sequence[str]) -> dict[str, str]:
+    """Return `guest_stopped` if a live migration found its VM gone, and `resume_failed` if that was on the target."""
+    found = next(filter(None, map(_GONE_IN_MIGRATION.search, lines[-_LINES_AT_EACH_END:])), None)
+    if found is None:
+        return {}
+    return {"guest_stopped": "yes", "resume_failed": "yes" if found[0].startswith("resume") else ""}
 
 
 def guests_with_failed_backup(lines: Sequence[str]) -> tuple[str, ...]:
