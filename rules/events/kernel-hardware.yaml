@@ -195,7 +195,7 @@
   kind: hardware.error_part
   says: The firmware identified the component that reported a hardware error.
   program: [kernel]
-  match: '\[Hardware Error\]:\s+(?:fru_text: (?P<part>\S.*)|DIMM location: (?P<part2>\S.*?)\s*$)'
+  match: '\[Hardware Error\]:\s+(?:fru_text: (?P<part>\S.*)|DIMM location: (?P<part2>\S.*?)\s*$|device_id: (?P<device>[0-9a-f]{4}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]))'
   versions: all
   source: 'torvalds/linux:drivers/firmware/efi/cper.c'
   severity: info
@@ -203,6 +203,9 @@
     - line: 'Mar  4 02:14:31 alpha kernel: {7}[Hardware Error]:  fru_text: B1'
       fields:
         part: 'B1'
+    - line: 'Mar  4 02:14:31 alpha kernel: {7}[Hardware Error]:   device_id: 0000:3b:00.1'
+      fields:
+        device: '0000:3b:00.1'
   not:
     - 'Mar  4 02:14:31 alpha kernel: {7}[Hardware Error]:   section_type: memory error'
 - id: kernel-firmware

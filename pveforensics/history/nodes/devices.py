@@ -133,24 +133,31 @@ def _kernel_faults(view: TimelineIndex, node: str) -> Iterator[Interval]:
     `rebooted` states whether that boot has ended.
     """
     reports = _fault_reports(view, node)
-    is_scattered = _are_scattered(view, node, reports)
+    places = _count_places(view, node, reports)
     for report in reports:
         fields, lines = _read_fault_report(report)
-        fields["scattered"] = "yes" if is_scattered else "no"
+        fields["scattered"] = "yes" if places >= _SCATTERED_PLACES else "no"
+        fields["places"] = str(places)
         at = report[0].at
         fields["rebooted"] = "yes" if boot_end_after(view, node, at) is not None else "no"
         yield Interval(f"node:{node}", "kernel_fault", at, at, fields, lines)
 
 
-def _are_scattered(view: TimelineIndex, node: str, reports: list[list[Event]]) -> bool:
-    """Return whether several boots had their first fault in unrelated code. Later ones may follow from the first."""
-    first_by_boot: dict[object, dict[str, str]] = {}
+def _count_places(view: TimelineIndex, node: str, reports: list[list[Event]]) -> int:
+    """Return in how many modules or functions faults began. Those that closely follow another may result from it."""
+    places: set[str | None] = set()
+    latest_by_boot: dict[object, int] = {}
     for report in reports:
         fields, _ = _read_fault_report(report)
-        # An excerpt may lack the boots, but another kernel version implies one.
-        first_by_boot.setdefault((boot_end_after(view, node, report[0].at), fields.get("kernel")), fields)
-    places = {fields.get("module") or fields.get("function") for fields in first_by_boot.values()}
-    return len(places - {None, "sysrq_handle_crash"}) >= _SCATTERED_PLACES
+        at = report[0].at
+        at_us = at.us if at else 0
+        # An excerpt may lack the boots, but another kernel version implies one, and the kernel numbers its oopses.
+        boot = boot_end_after(view, node, at), fields.get("kernel")
+        is_first = boot not in latest_by_boot or any("[#1]" in event.text for event in report)
+        if is_first or at_us - latest_by_boot[boot] > HOUR:
+            places.add(fields.get("module") or fields.get("function"))
+        latest_by_boot[boot] = at_us
+    return len(places - {None, "sysrq_handle_crash"})
 
 
 def _fault_reports(view: TimelineIndex, node: str) -> list[list[Event]]:
@@ -158,12 +165,19 @@ def _fault_reports(view: TimelineIndex, node: str) -> list[list[Event]]:
     reports: list[list[Event]] = []
     previous: Event | None = None
     for event in view.events_of(node, _FAULT, _LOCATION, _MODULE, _PROCESS, _TRACE_END):
-        if reports and _is_same_report(reports[-1][0].at, event.at):
+        if reports and _continues_report(reports[-1], event):
             reports[-1].append(event)
         elif event.kind == _FAULT or _is_repeated_location(previous, event):
             reports.append([event])
         previous = event
     return reports
+
+
+def _continues_report(report: list[Event], event: Event) -> bool:
+    """Return whether a line belongs to a report. Without times, a fault that follows a location begins the next one."""
+    if event.at is None and event.kind == _FAULT and any(line.kind == _LOCATION for line in report):
+        return False
+    return _is_same_report(report[0].at, event.at)
 
 
 def _is_repeated_location(previous: Event | None, event: Event) -> bool:

@@ -1,9 +1,9 @@
 id: hardware-error-corrected
 class: hardware_error
-title: "{node} corrected a hardware error[[ in component {part.fields.part}]]"
-summary: "The hardware of {node} corrected an error[[ at {error.start}]][[ in component {part.fields.part}]][[ ({error.fields.label})]]. A corrected error does not damage data.[[ At collection, the memory error counts since the last boot were {counters.fields.corrected} corrected and {counters.fields.uncorrected} uncorrected.]][[ The errors were on {counters.fields.modules}.]]"
+title: "{node} corrected a hardware error[[ in PCIe device {part.fields.device}]][[ in memory module {part.fields.part2}]][[ in component {part.fields.part}]]"
+summary: "The hardware of {node} corrected an error[[ at {error.start}]][[ in PCIe device {part.fields.device}]][[ in memory module {part.fields.part2}]][[ in component {part.fields.part}]][[ ({error.fields.label})]]. A corrected error does not damage data.[[ At collection, the memory error counts since the last boot were {counters.fields.corrected} corrected and {counters.fields.uncorrected} uncorrected.]][[ The errors were on {counters.fields.modules}.]]"
 headline:
-  says: "corrected a hardware error[[ in component {part.fields.part}]]"
+  says: "corrected a hardware error[[ in PCIe device {part.fields.device}]][[ in memory module {part.fields.part2}]][[ in component {part.fields.part}]]"
   many: "corrected hardware errors"
   consequence: "A corrected error does not damage data."
 course: event
@@ -16,14 +16,19 @@ per: node
 merge: 1d
 find:
   - {as: error, event: [hardware.error_corrected, memory_error], where: {kind: {not: [UE, FATAL]}}, on: same}
-  - {as: part, event: hardware.error_part, on: same, between: [error.start - 2s, error.start + 2s], optional: true}
+  - as: part  # Some firmware writes the kind of error where the name of the part belongs.
+    any:
+      - {event: hardware.error_part, where: {device: {not: ""}}, on: same, between: [error.start - 2s, error.start + 2s]}
+      - {event: hardware.error_part, where: {part: "", part2: {lacks: not present}}, on: same, between: [error.start - 2s, error.start + 2s]}
+      - {event: hardware.error_part, where: {part2: "", part: {lacks: err}}, on: same, between: [error.start - 2s, error.start + 2s]}
+    optional: true
   - {as: seldom, absence: {event: memory_error, where: {kind: CE}, count: 5, on: same, between: [error.start - 1d, error.start + 1d]}, coverage: best_effort}
   - {as: counters, snapshot: edac_counters, on: same, pick: last, optional: true}
 diagnose:
   - text: "Check the error counts of the memory modules"
     on: "{node}"
     command: "grep . /sys/devices/system/edac/mc/mc*/dimm*/dimm_ce_count /sys/devices/system/edac/mc/mc*/dimm*/dimm_label; dmidecode -t memory"
-    where: {counters.fields.uncorrected: ""}
+    where: {counters.fields.uncorrected: "", part.fields.device: ""}
     expect: "counts that do not rise. A module with a rising count is failing, while a single corrected error is harmless."
   - text: "Find the slot and part number of {counters.fields.modules}"
     on: "{node}"
@@ -34,6 +39,9 @@ avoid: []
 fix: []
 prevent:
   - text: "Replace the memory module if its errors continue"
+    where: {part.fields.device: ""}
+  - text: "Reseat or replace PCIe device {part.fields.device} if its errors continue"
+    where: {part.fields.device: {not: ""}}
 why: |
   ECC memory corrects single-bit errors automatically. Repeated errors in one module indicate that it is failing.
 not_to_confuse:

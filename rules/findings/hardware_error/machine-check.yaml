@@ -1,10 +1,11 @@
 id: machine-check
 class: hardware_error
-title: "{node} reported a hardware error"
+title: "{node} reported a hardware error[[ in PCIe device {part.fields.device}]][[ in memory module {part.fields.part2}]][[ in component {part.fields.part}]]"
 summary: "The kernel of {node} logged a machine check or a hardware error record from the firmware[[, starting at {error.start}]]."
 headline:
-  says: "reported a hardware error"
-  reason: "the node[[ {elsewhere}]] had a hardware error"
+  says: "reported a hardware error[[ in PCIe device {part.fields.device}]][[ in memory module {part.fields.part2}]][[ in component {part.fields.part}]][[ on CPU {error.fields.cpu} (bank {error.fields.bank})]]"
+  many: "reported hardware errors"
+  reason: "the node[[ {elsewhere}]] had a hardware error[[ in PCIe device {part.fields.device}]][[ in memory module {part.fields.part2}]][[ in component {part.fields.part}]]"
 course: event
 criticality: high
 severity_reason: "a hardware error that is not reported as corrected can crash the node or corrupt data"
@@ -15,16 +16,35 @@ merge: 1h
 find:
   - {as: error, event: [hardware_error, hardware.machine_check], on: same}
   - {as: grave, absence: {any: [{event: hardware.error_corrected, on: same, between: [error.start - 2s, error.start + 2s]}, {event: memory_error, where: {kind: CE}, on: same, between: [error.start - 2s, error.start + 2s]}]}, coverage: best_effort}
+  - as: part  # Some firmware writes the kind of error where the name of the part belongs.
+    any:
+      - {event: hardware.error_part, where: {device: {not: ""}}, on: same, between: [error.start - 2s, error.start + 2s]}
+      - {event: hardware.error_part, where: {part: "", part2: {lacks: not present}}, on: same, between: [error.start - 2s, error.start + 2s]}
+      - {event: hardware.error_part, where: {part2: "", part: {lacks: err}}, on: same, between: [error.start - 2s, error.start + 2s]}
+    optional: true
 diagnose:
+  - text: "Identify PCIe device {part.fields.device} and its slot. If it is a port, check the device that is connected to it"
+    on: "{node}"
+    command: "lspci -v -s {part.fields.device}; lspci -tv"
+    where: {part.fields.device: {not: ""}}
+  - text: "Find the slot and part number of memory module {part.fields.part2}"
+    on: "{node}"
+    command: "dmidecode -t memory"
+    where: {part.fields.part2: {not: ""}}
   - text: "Review the hardware error messages to identify the component"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --since {error.start} --no-pager | grep -i 'hardware error' | head -n 100"
+    where: {part.fields.device: "", part.fields.part2: "", part.fields.part: ""}
   - text: "Check the BMC event log of {node} for power, temperature, hardware and reset events"
 avoid: []
 fix:
   - text: "Migrate the guests away from {node}, then test its memory, CPUs and fans"
     aim: prevent
     standalone: "Shut down the guests of {node}, then test its memory, CPUs and fans"
+    where: {part.fields.device: ""}
+  - text: "Update the firmware of PCIe device {part.fields.device}. If the error recurs, reseat or replace the device in a maintenance window"
+    aim: prevent
+    where: {part.fields.device: {not: ""}}
 prevent:
   - text: "Update the firmware and CPU microcode of {node}, which can fix known causes of machine checks"
 why: |

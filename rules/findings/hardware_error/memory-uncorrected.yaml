@@ -3,12 +3,12 @@ class: hardware_error
 title: "The memory of {node} had an uncorrected error"
 summary: "{node} reported a memory error that was not corrected[[ at {error.start}]][[: {error.fields.label}]].[[ At collection, the memory error counts since the last boot were {counters.fields.corrected} corrected and {counters.fields.uncorrected} uncorrected.]][[ The errors were on {counters.fields.modules}.]]"
 headline:
-  says: "had an uncorrected memory error"
+  says: "had an uncorrected memory error[[ on {error.fields.label}]]"
   since: "has had at least one uncorrected memory error"
   since_many: "have had uncorrected memory errors"
   now: "has had an uncorrected memory error"
   now_many: "have had uncorrected memory errors"
-  reason: "the node[[ {elsewhere}]] had an uncorrected memory error"
+  reason: "the node[[ {elsewhere}]] had an uncorrected memory error[[ on {error.fields.label}]]"
 course: fault
 intermittent: true
 criticality: high

@@ -24,11 +24,11 @@ causes:
     prior: 0.0
     for:
       - {weight: 2.0, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check], on: same}
-      - {weight: 1.3, because: "several boots had an oops in unrelated code", state: node.kernel_fault, where: {scattered: "yes"}, on: same}
+      - {weight: 1.3, because: "several oopses occurred in unrelated code", state: node.kernel_fault, where: {scattered: "yes"}, on: same}
     decided_by: "the result of a memory test"
 diagnose:
-  - text: "Test the memory of {node} with Memtest86+ in a maintenance window, because the oopses occurred in unrelated code"
-    where: {scattered: "yes"}
+  - text: "Test the memory of {node} with Memtest86+ in a maintenance window, because the oopses occurred in different places"
+    where: {places: {above: 1}}
   - text: "Review the oops, whose first lines name the function and the modules involved"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel --since {oops.start} --no-pager | head -n 60"

@@ -30,6 +30,7 @@ find:
           - {state: node.outlived_log, on: same, between: [ended.start, ended.start]}
       - {state: node.ended, on: same, between: [ended.start, ended.start]}
     optional: true
+  - {as: part, event: hardware.error_part, on: same, between: [panic.start - 10s, panic.start + 1s], optional: true}
 start: crash.start
 proof: [panic, place]
 phrases:
@@ -48,7 +49,7 @@ causes:
     for:
       - {weight: 2.0, because: "the hardware reported errors", event: [hardware_error, memory_error, hardware.machine_check], on: same, between: [panic.start - 1d, panic.start]}
     asks_for: bmc_log
-    decided_by: "the BMC's event log and the result of a memory test"
+    decided_by: "the BMC's event log and the result of a hardware test"
 diagnose:
   - text: "Check who or what wrote to /proc/sysrq-trigger on {node}, or sent SysRq from its console"
     on: "{node}"
@@ -57,11 +58,12 @@ diagnose:
     on: "{node}"
     command: "ls -l /var/lib/systemd/pstore /sys/fs/pstore"
     expect: "files named `dmesg-...` if a crash was recorded. Add them to the bundle."
+    where: {part.fields.device: "", part.fields.part2: "", part.fields.part: ""}  # Otherwise, the record has been read.
 avoid: []
 fix: []
 prevent:
   - text: "If the fault began with a new kernel, boot the previous kernel once (`proxmox-boot-tool kernel pin` with its version and `--next-boot`, then `proxmox-boot-tool refresh`) and report the bug"
-    where: {reason: {not: "sysrq triggered crash"}}
+    where: {reason: {not: "sysrq triggered crash"}, part.fields.device: "", part.fields.part2: "", part.fields.part: ""}
     follows_check: true
 why: |
   A kernel panic stops the node and all of its guests. If `kernel.panic` is set, the node reboots automatically.

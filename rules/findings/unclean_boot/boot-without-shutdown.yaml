@@ -5,6 +5,7 @@ summary: "{node} went down {end.fields.cut}.[[ Its last record before that is fr
 headline:
   says: "went down {end.fields.cut}"
   reason: "the node[[ {elsewhere}]] went down {end.fields.cut}"
+  lead: "[[The error record of the firmware names PCIe device {part.fields.device}.]][[The error record of the firmware names memory module {part.fields.part2}.]][[The error record of the firmware names component {part.fields.part}.]]"
   consequence: "[[{end.fields.booted_with} booted again within seconds of it.]][[ The task list shows that {listed.node} booted again.]][[ After the boot, the clock of {clock.node} was wrong by more than a day.]]"
 phrases:
   end.fields.cut: {"": "unexpectedly (unclean shutdown)", "yes": "in the middle of a shutdown"}
@@ -19,6 +20,13 @@ find:
   - {as: unexplained, absence: {event: forced_reboot_typed, on: same, between: [end.start - 1m, end.end]}, coverage: best_effort}
   - {as: unheard, absence: {state: node.unreachable, where: {manner: clean}, on: same, between: [end.start + 30s, end.end]}, coverage: best_effort}
   - {as: marker, event: [journal_unclean, filesystem_recovery, syslog_nul_bytes, pstore_record, hardware_error_previous_boot, previous_reset_reason], on: same, between: [end.start, end.end + 10m], optional: true}
+  - {as: firmware, event: hardware_error_previous_boot, on: same, between: [end.end - 5s, end.end + 1m], optional: true}
+  - as: part
+    any:
+      - {event: hardware.error_part, where: {device: {not: ""}}, on: same, between: [firmware.start, firmware.start + 2s]}
+      - {event: hardware.error_part, where: {part: "", part2: {lacks: not present}}, on: same, between: [firmware.start, firmware.start + 2s]}
+      - {event: hardware.error_part, where: {part2: "", part: {lacks: err}}, on: same, between: [firmware.start, firmware.start + 2s]}
+    optional: true
   - {as: word, state: node.last_word, on: same, between: [end.start - 1m, end.end], pick: last, optional: true}
   - {as: bmc, state: node.bmc_record, where: {what: {not: fan}}, on: same, between: [end.start - 10m, end.end + 10m], optional: true}
   - {as: burden, state: node.burdened, where: {how: memory}, on: same, between: [end.start - 30m, end.end], optional: true}
