@@ -36,11 +36,20 @@ from pveforensics.model import Event, Interval, NodeClock
 from pveforensics.rulepack.errors import look_up_error, what_error_means
 from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
 from pveforensics.setup.dated import setup_of
-from pveforensics.sources.documents.dumps.tasks.task_text import step_after_backup
+from pveforensics.sources.documents.dumps.tasks.task_text import START_DETAILS, step_after_backup
 from pveforensics.sources.identity import UNKNOWN
-from pveforensics.sources.task_types import CONSOLE_TASKS, NO_FAILURE, NO_RESULT, REPLACING_TASKS, STOPPING_TASKS
+from pveforensics.sources.task_types import (
+    CONSOLE_TASKS,
+    NO_FAILURE,
+    NO_RESULT,
+    REBOOTING_TASKS,
+    REPLACING_TASKS,
+    STARTING_TASKS,
+    STOPPING_TASKS,
+)
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning, TimeBasis
 
+_ATTEMPTS = STARTING_TASKS | REBOOTING_TASKS
 _EXCERPT_S = 30 * 60
 """A complete log that extends this far before or after an error was not cut out for that error."""
 _START_RETRY_US = 15 * MINUTE
@@ -74,13 +83,49 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
         failure = replace(task, start=_start_on_clock_of_end(view, task))
         if task.type == "vzdump":
             failure = _with_lines_of_backup(view, failure)
-        if task.type == "vzstart" and is_vague(task.reason):
+        if task.type in ("vzstart", "vzreboot") and is_vague(task.reason):
             failure = replace(failure, reason=_error_of_hook(view, node, failure) or task.reason)
         if not is_outside_window(view, failure):
             failures.append(mark_ordinary_work(view, failure))
+    failures = _with_errors_of_retries(view, failures)
     parts = [part for failure in _join_guest_backup_logs(failures) for part in _split_off_written(view, failure)]
     for failure in (*parts, *_later_errors_without_task(view, node, parts)):
         yield _failure_interval(failure, _guests_of_undated_errors(view, node))
+
+
+def _with_errors_of_retries(view: TimelineIndex, failures: list[NodeTask]) -> list[NodeTask]:
+    """Give each start without a reason that of the next attempt that failed in the same way, such as one with `--debug`.
+
+    A reason is never passed on to a later attempt, because whoever read it may have corrected that fault.
+    """
+    explained = list(failures)
+    starts = (
+        (task.start.us, position) for position, task in enumerate(failures) if task.start and task.type in _ATTEMPTS
+    )
+    retries: dict[str, NodeTask] = {}
+    for _, position in sorted(starts, reverse=True):
+        task = failures[position]
+        retry = retries.get(task.guest)
+        if not is_vague(task.reason):
+            retries[task.guest] = task
+        elif retry is not None and _is_same_failure(view, task, retry):
+            stating = [line for line in retry.evidence if retry.reason in line.text]
+            lines = distinct_lines(*task.evidence[:1], *stating[:1], *task.evidence[1:])
+            failed_step = {name: retry.details[name] for name in START_DETAILS if name in retry.details}
+            details = {**task.details, **failed_step}
+            explained[position] = replace(task, reason=retry.reason, evidence=lines, details=details)
+    return explained
+
+
+def _is_same_failure(view: TimelineIndex, task: NodeTask, retry: NodeTask) -> bool:
+    """Return whether two starts, within a day and without a success in between, failed at the same step."""
+    if task.start is None or retry.start is None or retry.start.us - task.start.us > DAY:
+        return False
+    successes = _successes_by_id(view, task.node).get(task.tid)
+    between = successes.between(task.start.us, retry.start.us) if successes else ()
+    if task.status != retry.status or any(success.type in _ATTEMPTS for success in between):
+        return False
+    return all(task.details[name] == retry.details.get(name) for name in START_DETAILS if name in task.details)
 
 
 def _has_failed(task: NodeTask) -> bool:
@@ -357,16 +402,17 @@ def _hook_messages(view: TimelineIndex, node: str) -> Mapping[str, list[Event]]:
 
 def mark_ordinary_work(view: TimelineIndex, task: NodeTask) -> NodeTask:
     """Set the detail `ordinary` if a failed task was an invalid request (`refused`) or then succeeded (`repeated`)."""
+    known = look_up_error(task.reason)
+    error_id = known.meaning.id if known else ""
+    # This refusal shows that the guest runs, whoever asked for the start.
+    if error_id == "guest-already-running" and task.type in STARTING_TASKS:
+        return replace(task, details={**task.details, "ordinary": "refused"})
     # A failed backup leaves a gap between restore points, and HA makes no typing mistakes.
     is_unattended = PURPOSES.get(task.type) == "backup" or task.details.get("started_by") == "ha"
     failed_at = task.end or task.start
     if is_unattended or "guest_stopped" in task.details or failed_at is None:
         return task
-    known = look_up_error(task.reason)
-    error_id = known.meaning.id if known else ""
-    # This refusal shows that the guest runs. It is the question only if it was pasted alone.
-    is_running = error_id == "guest-already-running" and len(tasks_of_node(view, task.node)) > 1
-    if not is_running and _is_picked_by_user(view, task.node, failed_at):
+    if _is_picked_by_user(view, task.node, failed_at):
         return task
     if not {"*", task.type}.isdisjoint(TASK_TABLE["invalid_requests"].get(error_id, "").split()):
         return replace(task, details={**task.details, "ordinary": "refused"})

@@ -1,7 +1,7 @@
 id: guest-task-unfinished
 class: task_failure
 title: "The {task.fields.operation} of {guests}[[ on {node}]] did not finish"
-summary: "The {task.fields.operation} of {guests}[[ on {node}]] began[[ at {task.start}]], and had no result more than ten minutes later. Such a task usually takes seconds."
+summary: "The {task.fields.operation} of {guests}[[ on {node}]] began[[ at {task.start}]], and had no result more than ten minutes later. Such a task usually takes seconds or minutes."
 headline:
   subject: "The {task.fields.operation} of {guests}[[ on {node}]]"
   says: "began but did not finish"

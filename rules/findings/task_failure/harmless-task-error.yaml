@@ -43,10 +43,10 @@ examples:
         2026-03-14T02:30:00+00:00 alpha systemd[1]: Starting man-db.service - Daily man-db regeneration...
         2026-03-14T03:00:00+00:00 alpha sshd[5100]: Disconnected from user root 192.0.2.12 port 40122
     expect: {fires: {nodes: [alpha], criticality: info}}
-  - name: only that error was pasted
+  - name: only a refusal was pasted
     lines:
       alpha: |
-        2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:qmstart:101:root@pam: VM 101 already running
+        2026-03-14T02:10:00+00:00 alpha pvedaemon[1500]: <root@pam> end task UPID:alpha:00001A01:00011000:69B4C378:qmreboot:101:root@pam: VM 101 not running
     expect: {could_not_check: true}
   - name: a start on an undefined storage
     lines:
