@@ -24,6 +24,7 @@ from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return
 from pveforensics.summary.stories.guests import GuestPart, StartSettings
+from pveforensics.summary.stories.preludes import tell_earlier_disk_errors, tell_first_stop
 from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses, tell_shutdowns
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
 from pveforensics.summary.triggers import deed_as_reason
@@ -150,11 +151,13 @@ class _Narration:
         # A trigger comes first even if its effect is dated by an earlier sign of life.
         events = [*tell_failure_under_repair(index, incident), *background.tell_trigger(incident)]
         setbacks = [*tell_relapses(incident), *tell_shutdowns(incident, self._covered)]
-        events += merge_by_time([*chain, effects, *consequences, setbacks, self._tell_recovery(), restarts])
+        stops = list(tell_first_stop(incident))
+        events += merge_by_time([stops, *chain, effects, *consequences, setbacks, self._tell_recovery(), restarts])
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
+        disk_errors = tell_earlier_disk_errors(index, incident, self._covered)
         afterward = (*background.tell_overwritten_data(incident), *background.tell_related(index, incident))
-        return [*events[:end], *still_down, *self._next_obstacles, *events[end:], *afterward]
+        return [*events[:end], *still_down, *self._next_obstacles, *events[end:], *afterward, *disk_errors]
 
     def _tell_chain(self) -> list[list[Statement]]:
         """Return the passages from the first fault to the main failure. Each story may cover earlier ones."""

@@ -1,0 +1,86 @@
+"""Tells what is logged before a failure, as an order of events and without claiming a cause."""
+
+from collections.abc import Collection, Iterator
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import failure_time, is_failed_start
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import Evidence, Finding, GuestOutage, NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model.wording import list_guests, sort_names
+from pveforensics.summary.stories.statements import Statement
+from pveforensics.summary.times import opening_time, sentence_time
+from pveforensics.timebase import DAY, Instant
+
+_PURPOSES = {"reboot": "for a requested reboot", "backup": "for a backup", "stop": "on request"}
+_DISK_RULES = frozenset(
+    {"disk-errors", "disk-vanished", "several-disks-fail", "disks-fail-behind-one-controller", "disk-controller-fails"}
+)
+_MOST_DEVICES = 6
+
+
+class _DiskError(NamedTuple):
+    at: Instant
+    line: Evidence
+    fault: Finding
+
+
+def tell_first_stop(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield what had stopped the guests that then could not be started."""
+    earlier = _stops_before_failed_starts(incident)
+    for request, alike in group_by_key((stop.interval.fields.get("request"), stop) for stop in earlier).items():
+        if request not in _PURPOSES:
+            continue
+        guests = {stop.guest for stop in alike}
+        at = min(stop.down_from for stop in alike if stop.down_from)
+        opening = opening_time(at) if len(alike) == 1 else f"Starting {sentence_time(at)}"
+        mode = " in stop mode" if request == "backup" and _has_backup_in_stop_mode(incident) else ""
+        was = "was" if len(guests) == 1 else "were"
+        text = f"{opening}, {list_guests(guests)} {was} stopped {_PURPOSES[request]}{mode}."
+        lines = [line for stop in alike for line in stop.interval.evidence[:1]]
+        yield Statement(NarrativeRole.MECHANISM, text, lines, "stopped", at, topic=NarrativeTopic.EXPLANATION)
+
+
+def _stops_before_failed_starts(incident: AssessedIncident) -> list[GuestOutage]:
+    failed_at = failure_time(incident.view.head)
+    refused = {guest for failure in filter(is_failed_start, incident.view.findings) for guest in failure.guests}
+    stops = (down for down in incident.guests if down.guest in refused and not down.is_repair)
+    return [stop for stop in stops if failed_at and stop.down_from and stop.down_from <= failed_at]
+
+
+def _has_backup_in_stop_mode(incident: AssessedIncident) -> bool:
+    matches = (match for finding in incident.view.findings for match in finding.facts)
+    return any(match.first.fields.get("mode") == "stop" for match in matches)
+
+
+def tell_earlier_disk_errors(
+    index: CaseIndex, incident: AssessedIncident, covered: Collection[str]
+) -> Iterator[Statement]:
+    """Yield the disk errors that a node logged in the last day before it hung or went down."""
+    head = incident.view.head
+    if head.start is None or len(head.nodes) != 1 or not (head.is_node_end or head.class_ == "kernel_crash"):
+        return
+    errors = [error for error in _disk_errors_before(index, head.nodes[0], head.start) if error.fault.id not in covered]
+    if not errors:
+        return
+    devices = sort_names({name for error in errors for name in _devices_of(error.fault)})
+    where = f" on {join_names(devices, _MOST_DEVICES)}" if devices else ""
+    text = (
+        f"Before this failure, {head.nodes[0]} had logged disk errors{where}, starting {sentence_time(errors[0].at)}."
+    )
+    lines = (errors[0].line, errors[-1].line)
+    yield Statement(NarrativeRole.MECHANISM, text, lines, "disk errors", topic=NarrativeTopic.EXPLANATION)
+
+
+def _disk_errors_before(index: CaseIndex, node: str, failed_at: Instant) -> list[_DiskError]:
+    since_us = failed_at.us - DAY
+    near = index.dated_findings.touching(since_us, failed_at.us)
+    faults = (finding for finding in near if finding.rule in _DISK_RULES and finding.nodes == (node,))
+    errors = (_DiskError(line.at, line, fault) for fault in faults for line in fault.evidence if line.at)
+    return sorted((error for error in errors if since_us <= error.at.us <= failed_at.us), key=lambda error: error.at.us)
+
+
+def _devices_of(fault: Finding) -> list[str]:
+    states = (match.first.fields for match in fault.facts)
+    return list(filter(None, (state.get("devs") or state.get("dev") or state.get("device") for state in states)))
