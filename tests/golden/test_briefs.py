@@ -3,7 +3,9 @@
 from pathlib import Path
 
 import pytest
+from brief_numbers import find_foreign_numbers
 from brief_text import brief_text
+from invariants import LAWS_OF_ROWS
 from shared_cases import shared_case
 from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
 
@@ -25,5 +27,8 @@ class TextFile(SingleFileSnapshotExtension):
 
 @pytest.mark.parametrize("name", sorted(RECORDINGS))
 def test_brief(name, snapshot):
-    page = brief_html(make_document(shared_case(RECORDINGS[name])))
-    assert brief_text(page) == snapshot(extension_class=TextFile)
+    case = shared_case(RECORDINGS[name])
+    text = brief_text(brief_html(make_document(case)))
+    assert text == snapshot(extension_class=TextFile)
+    assert list(find_foreign_numbers(text, case)) == []
+    assert [fault for law in LAWS_OF_ROWS for fault in law(case)] == []

@@ -33,7 +33,7 @@ def _missing_steps(case, expected):
     ]
 
 
-@pytest.mark.parametrize("name", drill_names())
+@pytest.mark.parametrize("name", [name for name in drill_names() if read_drill(name).screen or read_drill(name).never])
 def test_the_first_screen_has_the_names_and_commands_of_the_drill(name):
     drill, screen = read_drill(name), first_screen(name)
     for text in drill.never:
