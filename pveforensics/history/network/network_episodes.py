@@ -261,7 +261,23 @@ def _culprit_of_burst(view: TimelineIndex, signs: list[NetworkSign], known_losse
     """Return the nodes that the signs of one burst are attributed to."""
     if members := setup_of(view).members(signs[0].at):
         known_losses = replace(known_losses, names=tuple(member.name for member in members))
-    return _last_peer_lost(view, signs, known_losses) or find_culprit(signs, known_losses)
+    special = _last_peer_lost(view, signs, known_losses) or _isolated_without_id(view, signs)
+    return special or find_culprit(signs, known_losses)
+
+
+def _isolated_without_id(view: TimelineIndex, signs: list[NetworkSign]) -> Culprit | None:
+    """Return the node of unknown ID that lost several peers, while all other logs show the loss of one further ID.
+
+    That ID is its own. Taken for another node, it would put the blame on every ID, and so on the healthy peers.
+    """
+    ends = {(sign.reporter, name) for sign in signs for pair in sign.pairs if sign.reporter in pair for name in pair}
+    lost = group_by_key((reporter, name) for reporter, name in ends if name != reporter)
+    for node in sorted(lost.keys() - view.numbered):
+        lost_by_others = {name for reporter, names in lost.items() if reporter != node for name in names}
+        is_one_id = len(lost_by_others) == 1 and all(map(is_id_name, lost_by_others))
+        if is_one_id and len(lost[node]) > 1 and lost_by_others.isdisjoint(lost[node]):
+            return _blame([node], "isolated")
+    return None
 
 
 def _last_peer_lost(view: TimelineIndex, signs: list[NetworkSign], known_losses: KnownLosses) -> Culprit | None:
