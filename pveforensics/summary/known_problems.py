@@ -8,7 +8,7 @@ from pveforensics.incidents.failures import is_failed_start, nodes_of
 from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import AdvisedStep, Course, Finding, Phrase
+from pveforensics.model import AdvisedStep, Course, Finding, Phrase, Status
 from pveforensics.model.wording import date_words, list_nodes, local_time, name_guests
 from pveforensics.summary.clauses import as_sentence, describe, write_clause
 from pveforensics.summary.headline import write_headline
@@ -47,6 +47,9 @@ def _date_problem(logs: LogContext, incident: AssessedIncident, start: Instant) 
     days = len({local_time(moment, logs.clock).date() for moment in starts})
     if days > 1:
         return f"{describe(group, logs)} on {days} different days, starting on {date}"
+    head = incident.view.head
+    if incident.status is Status.UNKNOWN and head.course is Course.OUTAGE and not head.jobs:
+        return f"{describe(group, logs)}, without a confirmed recovery {since}"
     if lasting := write_clause(group, "perfect", logs):
         return f"{lasting} {since}"
     return f"{describe(group, logs)}, without a recovery {since}"

@@ -396,7 +396,7 @@ def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None
         return None
     series = _restarts_of_last_week(unexplained)
     restarts = series if len(series) > 1 else last_round(unexplained)
-    count = f" This happened {len(series)} times." if len(series) > 1 else ""
+    count = _count_restarts(index, restarts, unexplained)
     # Each restart lies between the last line before it and the first line after it.
     starts = [restart.start for restart in restarts if restart.start is not None]
     ends = [restart.end for restart in restarts if restart.end is not None]
@@ -408,6 +408,20 @@ def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None
         when = times.before(max(ends)) if ends else ()
     headline = (Phrase(describe(restarts, index), strong=True), *when, Phrase(f".{count}"))
     return Opening(headline, Status.UNKNOWN, findings=restarts)
+
+
+def _count_restarts(index: CaseIndex, shown: Sequence[Finding], restarts: Sequence[Finding]) -> str:
+    """Return a sentence on how often nodes restarted in the period of the headline and in all, or an empty string."""
+    nodes = {restart.nodes for restart in shown}
+    alike = [restart for restart in restarts if restart.nodes in nodes and restart.rule == shown[-1].rule]
+    # Only the newest restarts have a finding.
+    ends = (end for names in nodes for name in names for end in index.intervals(f"node:{name}", "ended"))
+    total = max(len(alike), sum(end.fields.get("manner") == "unknown" for end in ends))
+    is_series = len(shown) > len(nodes)
+    if total <= len(shown):
+        return f" This happened {len(shown)} times." if is_series else ""
+    recent = f"{len(shown)} times in that period, and " if is_series else ""
+    return f" This happened {recent}{total} times in all."
 
 
 def _restarts_of_last_week(restarts: Sequence[Finding]) -> list[Finding]:

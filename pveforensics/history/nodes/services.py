@@ -36,7 +36,7 @@ from pveforensics.setup.service_table import (
     units_with,
 )
 from pveforensics.sources.documents.dumps.unit_status import LISTS_FAILED
-from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
 
 _PROGRAM = LazyPattern(r"^/usr/s?bin/([\w-]+)$")
 _HA_UNITS = units_with(ServiceRole.HA)
@@ -382,7 +382,9 @@ def _close_outage(view: TimelineIndex, node: str, outage: Episode) -> Interval:
     alive = _next_sign_of_life(view, node, unit, outage.last) if outage.last else None
     if alive is not None and (end is None or alive.us < end.us):
         outage.fields["restarted"] = "yes"
-        return outage.as_interval(alive, ClosedBy.ALIVE)
+        # A log of errors lacks the start, which can have been at any time before this line.
+        is_bound = all(log.has_only_errors for log in view.coverage_of(node))
+        return outage.as_interval(alive.meant_as(Meaning.DETECTED) if is_bound else alive, ClosedBy.ALIVE)
     if unit == AUTOSTART and (made_up_for := _close_failed_autostart(view, node, outage, end)):
         return made_up_for
     if end is not None:

@@ -107,7 +107,8 @@ def _introduced_command(line: str) -> tuple[str, str] | None:
 _SHOWS_LOG = LazyPattern(r"\b(?:journalctl|dmesg|systemctl status)\b|/var/log/")
 _ONLY_ERRORS = LazyPattern(
     r"\bjournalctl\b[^|]*\s(?:-[a-z]{0,4}p ?|--priority[ =])(?:\w+\.\.)?(?:emerg|alert|crit|err|warning|[0-4])(?![\w.])"
-    r"|\be?grep(?: -[iEa]+)* ['\"]?(?:(?i:err|error|fail|failed|crit|warn|warning)\\?\|?)+['\"]?(?: |$)"
+    r"|(?:\bz?e?grep(?: -[iEaehnP]+)*|\bjournalctl\b[^|]*\s(?:-g|--grep))[ =](?!.*(?i:start))"
+    r"['\"(]*(?:[\w .-]+\\?\|)*(?i:err|fail|crit|warn|fatal)"
 )
 _RESTARTS_NETWORK = LazyPattern(
     r"(?:sudo )?(?:systemctl (?:restart|reload) networking|(?:service |/etc/init\.d/)networking re"
