@@ -21,10 +21,7 @@ def losses_in_migrations(view: TimelineIndex) -> Iterator[GuestChange]:
 
 def _loss_during(view: TimelineIndex, task: NodeTask, start: Instant, end: Instant) -> GuestChange | None:
     """Return the loss of a VM if the task states it, or if both processes ended. Every migration ends one of them."""
-    changes = [change for change in changes_by_guest(view).get(task.guest, ()) if start <= change.at <= end.plus(1)]
-    # The start in the UPID is hours off if the time zone of the log is only assumed.
-    ordered_at = max((change.at for change in changes if change.to == "move"), default=start)
-    changes = [change for change in changes if change.at >= ordered_at]
+    changes = _changes_during(view, task.guest, start, end)
     if any(change.to == "stop" and change.node == task.node for change in changes):
         return None
     exits = {change.node: change for change in reversed(changes) if change.what in PROCESS_ENDED}
@@ -38,6 +35,13 @@ def _loss_during(view: TimelineIndex, task: NodeTask, start: Instant, end: Insta
     return GuestChange(
         logged.at if logged else end, task.guest, GuestChangeKind.KILLED, owner, to="ended", evidence=lines
     )
+
+
+def _changes_during(view: TimelineIndex, guest: str, start: Instant, end: Instant) -> list[GuestChange]:
+    changes = [change for change in changes_by_guest(view).get(guest, ()) if start <= change.at <= end.plus(1)]
+    # The start in the UPID is hours off if the time zone of the log is only assumed.
+    ordered_at = max((change.at for change in changes if change.to == "move"), default=start)
+    return [change for change in changes if change.at >= ordered_at]
 
 
 def _was_handed_over(task: NodeTask, exits: Mapping[str, GuestChange]) -> bool:
