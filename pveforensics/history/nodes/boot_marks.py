@@ -29,6 +29,9 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant, Meaning
 
+_MOST_LISTED_BOOTS = 100
+"""Without a log, this many of the newest recorded boots count."""
+
 STRONG = frozenset({"boot_started", "boot_cmdline", "boot_separator", "boot_record"})
 """Markers that only a boot leaves: the kernel's first lines, journal separators, and rows of wtmp or the boot list."""
 
@@ -486,11 +489,11 @@ def _is_boot_outside_logs(view: TimelineIndex, node: str, at: Instant, signs: li
 
     `signs` are the sorted times at which the node is known to have been running. The boot must be within a day of that
     range, at a time that no log covers. If a log covers the time and shows no boot, the clock of the record is wrong.
-    For a node without logs, the last 30 recorded boots are reported.
+    For a node without logs, only the latest recorded boots are reported.
     """
     if not signs:
         # Without logs, only the latest boots are reported, because the records may go back for years.
-        return at in [row.at for row in recorded_boots(view, node)[-30:]]
+        return at in [row.at for row in recorded_boots(view, node)[-_MOST_LISTED_BOOTS:]]
     is_near = signs[0].us - DAY <= at.us <= signs[-1].us + DAY
     return is_near and not view.covered(node, at.plus(-60), at.plus(60))
 
