@@ -130,7 +130,7 @@ esac""",
     "smartctl": """case $* in
 --scan) printf '%s # a disk\\n' '/dev/sda -d scsi' '/dev/bus/0 -d megaraid,0' '/dev/bus/0 -d megaraid,1'; exit ;;
 *'-d megaraid,1 /dev/bus/0') health='FAILED!' ;;
-*'-d megaraid,0 /dev/bus/0' | *'error /dev/sda') health=PASSED ;;
+*'-d megaraid,0 /dev/bus/0' | *'-l devstat /dev/sda') health=PASSED ;;
 *) exit 2 ;;
 esac
 printf 'smartctl 7.4\\nSMART overall-health self-assessment test result: %s\\n' $health""",

@@ -10,6 +10,8 @@ check:
 course: fault
 headline:
   says: "had {sdn.fields.count} {sdn.fields.failed} in the error state"
+  since: "has had {sdn.fields.count} {sdn.fields.failed} in the error state"
+  since_many: "have had {sdn.fields.count} {sdn.fields.failed} in the error state"
   now: "has {sdn.fields.count} {sdn.fields.failed} in the error state"
   now_many: "have {sdn.fields.count} {sdn.fields.failed} in the error state"
 criticality: medium
