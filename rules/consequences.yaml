@@ -1121,7 +1121,7 @@
 
 - causes: [fencing, unclean_boot, kernel_crash, node_lost]
   effects: ha_replication_mismatch
-  effect_rules: [came-back, newer-data, running-on-two]
+  effect_rules: [came-back, ran-on-old, newer-data, running-on-two]
   shared: other
   within: 15m
   after_recovery: 3m
@@ -1146,7 +1146,7 @@
 # A job that keeps failing is retried, and so logs its error, at least every 30 minutes.
 - causes: replication_failure
   effects: ha_replication_mismatch
-  effect_rules: [came-back, newer-data]
+  effect_rules: [came-back, ran-on-old, newer-data]
   cause_rules: [job-failed, target-, transfer-broke, replication-held]
   shared: guest
   within: 30m
@@ -1155,7 +1155,7 @@
 
 - causes: [replication_failure, replication_divergence]
   effects: ha_replication_mismatch
-  effect_rules: [came-back, newer-data]
+  effect_rules: [came-back, ran-on-old, newer-data]
   except_rules: [job-failed, target-, transfer-broke, replication-held]
   shared: guest
   standing: true

@@ -184,6 +184,7 @@ states:
     flagged: {fields: unit status vmid}
     stopped: {fields: closed_by}
     hung: {fields: sign stopped_by waiting, shown_by: collect_manifest process_waits}
+    stalled: {fields: name unit closed_by}
     suspended: {fields: unit, shown_by: process_waits}
     blocked: {fields: unit how sign count closed_by}
 
@@ -243,7 +244,8 @@ states:
     excluded: {fields: guest how rule is_group nodes why, seen_by: any}
     unplaced: {fields: sid node source, seen_by: any}
     incomplete_snapshot: {fields: guest snapshot lock, shown_by: guest_config}
-    restored: {fields: guest vmid name node_before node_after by jobid age age_s last disks data allowed returned overwritten was_due migrated_at blocked saved saved_in volumes_listed shared_disks job_basis closed_by, seen_by: any}
+    restored: {fields: guest vmid name node_before node_after by jobid age age_s last disks data allowed returned overwritten was_due migrated_at blocked saved saved_in volumes_listed shared_disks job_basis diverged_at closed_by, seen_by: any}
+    ran_on_replica: {fields: guest vmid name node_before node_after age data jobid diverged_at closed_by, seen_by: any}
     on_unused_replica: {fields: guest node_before node_after jobid, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
     kept_apart: {fields: guest other rule, shown_by: ha_rules}
@@ -259,7 +261,7 @@ states:
     unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar emptied_at_boot option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes unapplied server, shown_by: guest_config}
 
   storage:
-    offline: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backing_up hung_backup overcommitted writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    offline: {fields: storage lost_by kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backing_up hung_backup overcommitted writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
     without_inodes: {fields: storage mount, shown_by: inodes}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed guest_io writing}
     degraded: {fields: storage kind source pool ids also holds how devices unusable phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
@@ -273,6 +275,7 @@ states:
 
   bridge:
     without_port: {fields: bridge port how renamed_to new_kernel unconfigured successor iface file number unused address guests partly count closed_by}
+    not_created: {fields: bridge address closed_by}
     lost_guest: {fields: bridge guest restarted closed_by}
     regained_guest: {fields: bridge guest closed_by}
     cuts_off_guests: {fields: guest_ports bridge how restarted port host tag vlans guests, shown_by: ip_addresses}

@@ -110,3 +110,61 @@ def test_runs_after_a_manual_return_do_not_show_that_the_old_node_was_overwritte
     states = {state.subject: state for state in losses_of(cluster.analyze(rules=False))}
     assert states["guest:vm:100@alpha"].fields["overwritten"] == "possibly"
     assert states["guest:vm:100@alpha"].end == states["guest:vm:100@gamma"].start
+
+
+NO_BASE = "100-0: got unexpected replication job error - No common base snapshot on volume(s) tank:vm-100-disk-0"
+
+
+def returned_from_replica(*refusals):
+    """Return a cluster whose guest ran on beta from its recovery until 1700, and was then moved back by hand."""
+    cluster = ChangingCluster()
+    cluster.add_guest(VMID, "gamma", "tank")
+    cluster.add_job(VMID, "gamma", "beta")
+    cluster.fence_gamma(VMID)
+    cluster.write("ha/resources.cfg", "# none\n", 1650)
+    for node, at in refusals:
+        cluster.say(node, at, "pvescheduler", NO_BASE)
+    cluster.task("beta", 1700, "qmshutdown", VMID)
+    cluster.move_file(VMID, "gamma", 1720)
+    cluster.task("gamma", 1740, "qmstart", VMID)
+    return cluster
+
+
+def test_a_guest_that_returns_to_its_intact_disks_loses_only_its_time_away():
+    cluster = returned_from_replica(("gamma", 300), ("gamma", 1800))
+    cluster.replicate(VMID, "gamma", 2000)
+    case = cluster.analyze()
+
+    failover, move_back = case.guest_outages
+    away_s = move_back.down_from.seconds_since(failover.down_to)
+    assert [row.data_age_s for row in case.impact] == [pytest.approx(away_s, abs=1)]
+    assert case.summary.status == "recovered"
+
+
+def test_the_writes_on_the_replica_stay_protected_after_the_return():
+    case = returned_from_replica(("gamma", 300), ("gamma", 1800)).analyze()
+    assert [each.nodes for each in case.findings if each.rule == "came-back-with-old-data"] == [("gamma",)]
+
+
+@pytest.mark.parametrize(
+    ("refusals", "last_run", "is_intact"),
+    [
+        ([("gamma", 300), ("beta", 1502)], "failed", True),
+        ([("gamma", 300), ("beta", 1502)], "unknown", False),
+        ([("gamma", 1800)], "unknown", False),
+        ([("gamma", 300), ("gamma", 1800)], "succeeded", False),
+    ],
+)
+def test_the_original_disks_are_intact_only_if_no_run_can_have_succeeded(refusals, last_run, is_intact):
+    cluster = returned_from_replica(*refusals)
+    if last_run != "unknown":
+        cluster.replicate(VMID, "beta", 1500)
+    if last_run == "failed":
+        path = "beta/var/log/pve/replicate/100-0"
+        start = cluster.files[path].splitlines(keepends=True)[0]
+        cluster.files[path] = start + start.replace("start replication job", "end replication job with error: failed")
+
+    states = {
+        state.state for state in cluster.analyze(rules=False).history.intervals if state.subject == "guest:vm:100@beta"
+    }
+    assert states & {"ran_on_replica", "restored"} == {"ran_on_replica" if is_intact else "restored"}

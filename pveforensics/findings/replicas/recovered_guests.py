@@ -2,7 +2,6 @@
 
 import math
 from collections.abc import Container, Iterator, Sequence
-from itertools import pairwise
 
 from msgspec.structs import replace
 
@@ -17,16 +16,19 @@ from pveforensics.findings.replicas.data_on_old_node import (
 )
 from pveforensics.history.guests.data_ages import (
     RecoveredGuest,
+    Recovery,
     find_recovery,
     find_takeover,
+    follow_returns,
     name_of_guest,
     recovered_by,
+    refusals_before,
 )
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest, since_last_run
 from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Interval, join_names
+from pveforensics.model import ClosedBy, Evidence, Interval, join_names
 from pveforensics.outages.symptoms.replication_runs import GRACE_S, INTERVALS
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.earlier.guests import RESTORES, tasks_since
@@ -35,6 +37,7 @@ from pveforensics.setup.schedules import longest_interval
 from pveforensics.timebase import Instant, duration_words, upper_bound_words
 
 _LEFT_OVER_FIELDS = ("guest", "vmid", "name", "node_before", "node_after", "age", "data")
+_RETURN_FIELDS = (*_LEFT_OVER_FIELDS, "jobid", "diverged_at")
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
@@ -43,12 +46,19 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     The state is `restored` for a replica and `left_over` for a disk that no job updates. It ends if the guest is later
     restored from a backup. `overwritten` is `yes` once the guest has been replicated back to the old node, and
     `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
+    The state is `ran_on_replica` instead if the guest is proven to have returned to its intact disks.
     """
     diverged_jobs = _jobs_without_common_snapshot(intervals)
     for down, found in _recoveries(view, configuration, intervals):
         subject = f"guest:{found.sid}@{found.after}"
         end = next((restore.end for restore in tasks_since(view, found.job.vmid, down.end, *RESTORES)), None)
         fields = _recovery_fields(view, configuration, found)
+        if found.intact_by:
+            fields = {name: fields[name] for name in _RETURN_FIELDS} | {"closed_by": ClosedBy.BACK}
+            yield Interval(
+                subject, "ran_on_replica", down.end, found.back_at, fields, (*down.evidence, *found.intact_by)
+            )
+            continue
         if found.left_over:
             if not _is_back_on_own_disks(configuration, found):
                 fields = {name: fields[name] for name in _LEFT_OVER_FIELDS}
@@ -59,9 +69,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         if fields["overwritten"] == "possibly" and end is None:
             end = found.back_at or max(filter(None, (found.returned, down.end)))
             fields["closed_by"] = ClosedBy.QUIET
-        synced = (sync.evidence for sync in configuration.syncs_of(found.job.vmid) if sync.last is not None)
-        of_job = distinct_lines(next(synced, None), found.job.evidence or next(iter(found.evidence), None))
-        lines = (*of_job, *down.evidence)
+        lines = (*_lines_of_job(configuration, found), *down.evidence)
         if migration := find_overwriting_migration(view, found):
             migrated_at, event = migration
             fields["migrated_at"] = migrated_at.utc_words()
@@ -69,18 +77,16 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         yield Interval(subject, "restored", down.end, end, fields, lines)
 
 
-def _recoveries(
-    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
-) -> Iterator[tuple[Interval, RecoveredGuest]]:
+def _lines_of_job(configuration: Configuration, found: RecoveredGuest) -> Sequence[Evidence]:
+    synced = (sync.evidence for sync in configuration.syncs_of(found.job.vmid) if sync.last is not None)
+    return distinct_lines(next(synced, None), found.job.evidence or next(iter(found.evidence), None))
+
+
+def _recoveries(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Recovery]:
     """Yield each downtime that ended on older local data, with the time of a manual return to the old node."""
     recoveries = [(down, found) for down in intervals if (found := find_recovery(view, down))]
     recoveries += _takeovers(view, configuration, intervals, {(found.sid, down.end) for down, found in recoveries})
-    recoveries.sort(key=lambda pair: pair[0].end.us if pair[0].end else 0)
-    for own in group_by_key((found.sid, (down, found)) for down, found in recoveries).values():
-        for (down, found), (_, later) in pairwise(own):
-            is_return = later.is_by_hand and (later.before, later.after) == (found.after, found.before)
-            yield down, found._replace(back_at=later.left_by) if is_return else found
-        yield own[-1]
+    return follow_returns(view, recoveries)
 
 
 def _takeovers(
@@ -88,7 +94,7 @@ def _takeovers(
     configuration: Configuration,
     intervals: Sequence[Interval],
     restarts: Container[tuple[str, Instant | None]],
-) -> Iterator[tuple[Interval, RecoveredGuest]]:
+) -> Iterator[Recovery]:
     """Yield each start on a replica that is none of the `restarts`, because the guest was still running elsewhere."""
     for twice in (interval for interval in intervals if interval.state == "doubled"):
         guest = configuration.guests.get(twice.fields["guest"])
@@ -123,6 +129,8 @@ def _recovery_fields(view: TimelineIndex, configuration: Configuration, found: R
     age = math.ceil(found.age) if found.age is not None else None
     age_text = upper_bound_words(age) if age is not None else ""
     differing_ages = found.disks if len(set(found.disks.values())) > 1 else {}
+    is_return = found.away_s is not None
+    refusals = [] if is_return else refusals_before(view, found)
     return {
         "guest": sid,
         "vmid": job.vmid,
@@ -133,15 +141,16 @@ def _recovery_fields(view: TimelineIndex, configuration: Configuration, found: R
         "jobid": job.id,
         "age": age_text,
         "age_s": f"{age:.0f}" if age is not None else "",
-        "last": found.last.utc_words() if found.last is not None else "",
+        "last": found.last.utc_words() if found.last is not None and not is_return else "",
+        "diverged_at": refusals[0][0].utc_words() if refusals else "",
         # A later sync may be missing from the bundle, and the loss is often dated by its detection.
         "data": f"data up to {age_text} old" if age_text else "data of unknown age",
-        "allowed": _exceeded_interval(job, age),
+        "allowed": "" if is_return else _exceeded_interval(job, age),
         "disks": ", ".join(
             f"{key} up to {upper_bound_words(seconds + found.unseen_s)}" for key, seconds in differing_ages.items()
         ),
         **_fields_of_old_node(view, configuration, found),
-        "job_basis": found.basis.value,
+        "job_basis": "own_disks" if is_return else found.basis.value,
         "shared_disks": join_names(list(_shared_volumes(configuration, sid)), None),
     }
 

@@ -1,19 +1,22 @@
 """How old the data was with which a guest restarted after a recovery onto a replica or a leftover disk."""
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_listings import listed_names
 from pveforensics.history.guests.lost_nodes import seconds_unseen, when_node_returned, when_node_was_lost
 from pveforensics.history.guests.moves import Move, MoveKind, moves_of
 from pveforensics.history.nodes.states import unproven_fence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Evidence, Interval
+from pveforensics.model import Event, Evidence, Interval
 from pveforensics.setup.basis import Basis
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Replica, ReplicationJob
-from pveforensics.timebase import Instant
+from pveforensics.timebase import FOREVER_US, Instant
+
+_NO_COMMON_BASE = ("repl-no-common-base", "repl-no-common-base-old")
 
 
 class RecoveredGuest(NamedTuple):
@@ -38,17 +41,29 @@ class RecoveredGuest(NamedTuple):
     basis: Basis = Basis.SHOWN
     evidence: tuple[Evidence, ...] = ()
     is_by_hand: bool = False
+    moved_at: Instant | None = None
+    """The earliest time at which it can have written on `after`."""
     back_at: Instant | None = None
     """When it ran on `before` again, if it got there without a migration and so without its disks."""
+    intact_by: tuple[Evidence, ...] = ()
+    """The lines that prove that no replication had touched its disks on `before` by then."""
+    away_s: float | None = None
+    """If this move is such a return to intact disks, how long it ran on the replica. It lacks only those writes."""
 
     @property
     def age(self) -> float | None:
         """The greatest possible age of the data in seconds: of the oldest disk, or else since the last known run."""
+        if self.away_s is not None:
+            return self.away_s
         if self.disks:
             return max(self.disks.values()) + self.unseen_s
         if self.lost is None or self.last is None:
             return None
         return self.lost.seconds_since(self.last) + self.unseen_s
+
+
+Recovery = tuple[Interval, RecoveredGuest]
+"""A downtime, and the older local data on which it ended."""
 
 
 def find_data_ages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
@@ -58,9 +73,72 @@ def find_data_ages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterat
             yield index, {"name": name_of_guest(view, sid)}
             if move := moves_of(view, sid).during(down):
                 yield index, {"moved": move.kind.value}
-            recovered = find_recovery(view, down)
-            if recovered is not None and recovered.age is not None:
-                yield index, {"data_age_s": str(math.ceil(recovered.age))}
+    recoveries = [(down, found) for down in intervals if (found := find_recovery(view, down))]
+    positions = {id(down): index for index, down in enumerate(intervals)} if recoveries else {}
+    for down, recovered in follow_returns(view, recoveries):
+        if recovered.age is not None and not recovered.intact_by:
+            yield positions[id(down)], {"data_age_s": str(math.ceil(recovered.age))}
+
+
+def follow_returns(view: TimelineIndex, recoveries: Iterable[Recovery]) -> Iterator[Recovery]:
+    """Yield the recoveries of each guest in order of time, with what a manual return to the old node has undone."""
+    in_order = sorted(recoveries, key=lambda pair: pair[0].end.us if pair[0].end else 0)
+    for own in group_by_key((found.sid, (down, found)) for down, found in in_order).values():
+        down, found = own[0]
+        for next_down, next_found in own[1:]:
+            found, later = _with_return(view, found, next_found, next_down.start)
+            yield down, found
+            down, found = next_down, later
+        yield down, found
+
+
+def _with_return(
+    view: TimelineIndex, found: RecoveredGuest, later: RecoveredGuest, stopped: Instant | None
+) -> tuple[RecoveredGuest, RecoveredGuest]:
+    """Return two consecutive recoveries of a guest, which was `stopped` before the later one."""
+    is_return = later.is_by_hand and (later.before, later.after) == (found.after, found.before)
+    if not is_return:
+        return found, later
+    found = found._replace(back_at=later.left_by)
+    # A guest that leaves its own disks a second time is on the replica again.
+    proof = _proof_of_intact_disks(view, found) if found.away_s is None else ()
+    if not proof or stopped is None or found.moved_at is None:
+        return found, later
+    away_s = stopped.seconds_since(found.moved_at) + later.unseen_s
+    return found._replace(intact_by=proof), later._replace(away_s=away_s, disks={})
+
+
+def _proof_of_intact_disks(view: TimelineIndex, found: RecoveredGuest) -> tuple[Evidence, ...]:
+    """Return the errors which show that the copies had no common snapshot both before and after the time away.
+
+    The journal omits a successful run, but any such run would have left a common snapshot.
+    """
+    earlier = refusals_before(view, found)
+    if not earlier or found.lost is None or found.back_at is None:
+        return ()
+    job = found.job.id
+    runs_us = (run.us for run in setup_of(view).successful_runs(job) if run > found.lost)
+    next_run_us = min(runs_us, default=FOREVER_US)
+    if next_run_us < found.back_at.us:
+        return ()
+    later = _refusals(view, found.before, job, found.back_at.us, next_run_us)
+    # Only the log of the job has the start of a run. Each run replaces that log, so this was the last one there.
+    for started, _ in view.events_with(found.after, "jobid", job, "replication.run_start")[-1:]:
+        is_log_final = view.covered(found.after, started, found.back_at)
+        later += _refusals(view, found.after, job, started.us, found.back_at.us) if is_log_final else []
+    return tuple(line for _, error in (earlier[0], later[0]) for line in error.evidence[:1]) if later else ()
+
+
+def refusals_before(view: TimelineIndex, found: RecoveredGuest) -> list[tuple[Instant, Event]]:
+    """Return the runs between the last known sync and the loss of the old node that found no common snapshot."""
+    if found.lost is None:
+        return []
+    return _refusals(view, found.before, found.job.id, found.last.us if found.last else 0, found.lost.us)
+
+
+def _refusals(view: TimelineIndex, node: str, job: str, first_us: int, last_us: int) -> list[tuple[Instant, Event]]:
+    errors = view.events_with(node, "jobid", job, "replication.divergence")
+    return [(at, error) for at, error in errors if error.signature in _NO_COMMON_BASE and first_us <= at.us <= last_us]
 
 
 def name_of_guest(view: TimelineIndex, sid: str) -> str:
@@ -85,6 +163,7 @@ def find_recovery(view: TimelineIndex, down: Interval) -> RecoveredGuest | None:
         return None
     found = recovered_by(move, replica)._replace(
         left_by=down.end,
+        moved_at=down.start if down.fields.get("end_basis") == "seen_running" else down.end,
         basis=move.replica.basis,
         evidence=move.replica.evidence,
         is_by_hand=move.kind is MoveKind.BY_HAND,

@@ -1,6 +1,6 @@
 """The parts of every narrative that are not steps in time: why it became an outage, and what is unknown."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.fences import describe_earlier_fault
@@ -69,7 +69,21 @@ def tell_old_replica(logs: LogContext, incident: AssessedIncident, covered: Coll
     """Yield the failed replication because of which a guest was restarted with old data."""
     lead_up = (finding for finding in find_lead_up(incident.view) if finding.id not in covered)
     jobs = [finding for finding in lead_up if finding.class_ == "replication_failure"]
-    return _tell_lead_up(logs, incident.view, jobs, NarrativeRole.EFFECT, "The replica was out of date because ")
+    yield from _tell_lead_up(logs, incident.view, jobs, NarrativeRole.EFFECT, "The replica was out of date because ")
+    for failover in incident.view.findings:
+        for match in failover.facts[:1]:
+            if match.first.fields.get("diverged_at"):
+                text = _describe_diverged_replica(failover, match.first.fields)
+                yield Statement(NarrativeRole.EFFECT, text, lines_of([failover]), topic=NarrativeTopic.EXPLANATION)
+
+
+def _describe_diverged_replica(failover: Finding, fields: Mapping[str, str]) -> str:
+    guest = list_guests([fields["guest"]])
+    failure = f"had been failing for lack of a common snapshot since {fields['diverged_at']}"
+    if failover.rule != "ran-on-old-replica":
+        return f"The replica of {guest} was out of date because its replication {failure}."
+    stay = f"{guest} ran on a replica on {fields['node_after']} with {fields['data']}"
+    return f"{stay} until it returned to its original disks on {fields['node_before']}. Its replication {failure}."
 
 
 def tell_overwritten_data(incident: AssessedIncident) -> Iterator[Statement]:
@@ -80,6 +94,8 @@ def tell_overwritten_data(incident: AssessedIncident) -> Iterator[Statement]:
         guests = list_guests(recovery["guest"] for recovery in recoveries)
         nodes = list_nodes(recovery["node_before"] for recovery in recoveries)
         text = f"Replication has since overwritten the newer data of {guests} on {nodes}."
+        if all(recovery.get("job_basis") == "own_disks" for recovery in recoveries):
+            text = f"Replication has since overwritten what {guests} wrote while running on {nodes}."
         if migrated := {recovery["guest"] for recovery in recoveries if recovery.get("migrated_at")}:
             text += f" A migration of {list_guests(migrated)} back to the old node triggered that replication."
         yield Statement(NarrativeRole.EFFECT, text, lines_of(losses))

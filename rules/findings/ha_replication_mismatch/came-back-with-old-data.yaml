@@ -19,6 +19,7 @@ phrases:
     "no": "will lose its newest data if replication runs"
     "*": "is missing its newest data"
   back.fields.job_basis:
+    own_disks: "using its original disks on {back.fields.node_after}"
     shown: "using its replica on {back.fields.node_after}"
     assumed: "using its disks in a local ZFS pool on {back.fields.node_after}. Those are likely a replica, although the bundle shows no replication before the failure"
   back.fields.overwritten:

@@ -9,6 +9,7 @@ headline:
 phrases:
   back.fields.by: {ha: "HA", hand: "An administrator"}
   back.fields.job_basis:
+    own_disks: "using its original disks"
     shown: "using its replica"
     assumed: "using what was likely a replica"
   back.fields.volumes_listed:
@@ -36,6 +37,7 @@ avoid: []
 fix: []
 prevent:
   - text: "Shorten the replication interval to reduce the data loss in the next failover"
+    where: {job_basis: {not: own_disks}, diverged_at: ""}
 why: |
   After a recovery, the replication job reverses its direction automatically. Its first run overwrites the disks on the
   old node with the data of the new node.
