@@ -251,6 +251,15 @@
   because: a bridge without its port carries no traffic to other hosts
 
 - causes: network_failure
+  effects: [task_failure, storage_failure]
+  cause_rules: booted-without-network
+  effect_rules: [guest-start-failed, nas-, storage-offline, iscsi]
+  shared: same
+  logged_late: 1m
+  while_it_lasts: true
+  because: guests need their bridge to start, and network storages need the address of the node
+
+- causes: network_failure
   effects: [network_failure, quorum_loss, storage_failure]
   cause_rules: address-used
   effect_rules: [cluster-split, flapping-link, lost-on, node-cut-off, one-end, lost-quorum, nas-, storage-offline, iscsi]

@@ -53,7 +53,7 @@ class IncidentView:
         self.causes_of = group_by_key((link.effect, link.cause) for link in incident.links)
         self.during_repair = frozenset(incident.during_repair)
         self.own_problems = self._without_effects_of_reboots()
-        self._depths = depths = self._of_own_problems(depths)
+        self._depths = depths = self._without_resets_in_cuts(self._of_own_problems(depths))
         self.depth = min(depths.values(), default=None)
         deepest = (
             self._deepest(depths) if depths else self._without_shallow_outages(self._of_own_problems(brief_depths))
@@ -131,6 +131,13 @@ class IncidentView:
         own = {problem.id for problem in self.own_problems}
         return {key: depth for key, depth in depths.items() if key in own}
 
+    def _without_resets_in_cuts(self, depths: Mapping[str, Depth]) -> dict[str, Depth]:
+        """Return the depths without the unexplained resets of nodes that were already out, for lack of their network."""
+        cuts = self.look_up(key for key, depth in depths.items() if depth is Depth.UPLINK)
+        ends = (end for end in self.look_up(depths) if end.class_ == "unclean_boot" and not self.causes_of.get(end.id))
+        resets = {end.id for end in ends if any(_is_short_part_of(end, cut) for cut in cuts)}
+        return {key: depth for key, depth in depths.items() if key not in resets}
+
     def _without_effects_of_reboots(self) -> list[Finding]:
         """Return the problems without what the reboots of the repair were bound to cause, which is never the subject."""
         reboots = self.shutdowns_during_repair
@@ -189,6 +196,15 @@ class IncidentView:
         starts = (start for start in self.problems if is_failed_start(start) and start.guests == task.guests)
         earlier = (start for start in starts if start.start and start_us(start) < start_us(task))
         return min(earlier, key=start_us, default=None)
+
+
+def _is_short_part_of(reset: Finding, cut: Finding) -> bool:
+    """Return whether a node was down for less time than it had been cut off until then."""
+    if reset.start is None or reset.end is None or cut.start is None or not set(reset.nodes) <= set(cut.nodes):
+        return False
+    # The last error of a poll precedes the end of the log by up to one round.
+    has_lasted = cut.end is None or cut.end.us >= reset.start.us - MINUTE
+    return has_lasted and reset.start.us - cut.start.us > reset.end.us - reset.start.us
 
 
 def _has_recovered_by(failure: Finding, at_us: int) -> bool:

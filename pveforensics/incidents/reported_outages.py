@@ -101,8 +101,16 @@ class ReportedOutages:
             for outage in filter(_is_certain, group.outages):
                 is_main = depth_of(outage.capability) is depth or self._is_overlooked_origin(outage, group)
                 is_overlooked_guest = outage.effect in _OWN_TO_GUEST and outage not in self._mentioned
-                if not is_explained if is_main else is_overlooked_guest:
+                is_overlooked = is_overlooked_guest or self._is_cut_before_reset(outage, group.main)
+                if not is_explained if is_main else is_overlooked:
                     yield outage
+
+    def _is_cut_before_reset(self, outage: Outage, main: Outage) -> bool:
+        """Return whether no finding reports that a node had lost its network well before its unclean shutdown."""
+        if outage.capability != Capability(Aspect.REACHABLE, node=main.node) or outage in self._mentioned:
+            return False
+        is_reset = any(finding.class_ == "unclean_boot" for finding in self.reporters_of(main))
+        return is_reset and main.start_us - outage.start_us >= MINUTE
 
     def _is_overlooked_origin(self, outage: Outage, group: OutageGroup) -> bool:
         """Return whether a group began with a full storage that no finding reports."""
@@ -200,7 +208,7 @@ def _capabilities_on_node(failure: Finding, node: str) -> Iterator[Capability]:
     unnamed = {
         Aspect.PRESENT: failure.is_node_end,
         Aspect.QUORUM: failure.class_ == "quorum_loss",
-        Aspect.WEB: interrupts_web_interface(failure),
+        Aspect.WEB: interrupts_web_interface(failure) or _is_hung_web_daemon(failure),
         Aspect.REACHABLE: _cuts_off(failure),
     }
     yield from (Capability(aspect, node=node) for aspect, fits in unnamed.items() if fits)
@@ -212,6 +220,10 @@ def _capabilities_on_node(failure: Finding, node: str) -> Iterator[Capability]:
         yield Capability(Aspect.IO, "ceph", node)
     if failure.is_about("service"):
         yield from (Capability(aspect, failure.subject_name, node) for aspect in (Aspect.SERVICE, Aspect.WORK))
+
+
+def _is_hung_web_daemon(failure: Finding) -> bool:
+    return failure.rule == "daemon-hung" and failure.subject_name != "pvestatd"
 
 
 def _cuts_off(failure: Finding) -> bool:

@@ -27,6 +27,7 @@ from pveforensics.outages.symptoms import (
     cut_off_guests,
     disconnected_guests,
     dumped_states,
+    hung_daemons,
     missed_runs,
     network_restarts,
     node_tasks,
@@ -34,6 +35,7 @@ from pveforensics.outages.symptoms import (
     replication_runs,
 )
 from pveforensics.outages.symptoms.backup_states import find_guest_backups, find_outdated_backups
+from pveforensics.outages.symptoms.lone_losses import find_lone_losses
 from pveforensics.outlook import failback, listed_ha_guests, pending_faults
 from pveforensics.outlook.risks import cluster, guests, storage_growth
 from pveforensics.setup.collected.configuration import Configuration
@@ -47,6 +49,8 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     backup_states.track_full_storages,
     missed_runs.track,
     bridge_ports.track,
+    bridge_ports.track_missing_bridges,
+    hung_daemons.track,
     cut_off_guests.track,
     network_restarts.track,
     disconnected_guests.track,
@@ -75,6 +79,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
 
 _FIELD_FINDERS = (
     find_lost_servers,
+    find_lone_losses,
     cut_off_guests.find_guests_behind_nics,
     recorded_uplinks.find_extent,
     backup_freezes.find_unsafe_retries,

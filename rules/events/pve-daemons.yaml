@@ -724,7 +724,6 @@
 - id: access-peer-unreachable
   kind: web.peer_unreachable
   timeline: true
-  unused_because: It affects a single request.
   says: An API request failed because the target node or server could not be reached.
   program: [pveproxy]
   match: '\] "(?P<method>[A-Z]+) /api2/\w+/nodes/(?P<target>[\w.-]+)/\S* HTTP/[\d.]+" (?P<code>59[56]) '

@@ -21,7 +21,7 @@ NAMES = sorted(path.name.removesuffix(".truth.json") for path in FOLDER.glob("*.
 UNMET_CHECKS = {
     # Only the storages of the unreachable node logged errors, and one server explains them as well.
     "address-edit-reverted": {"outages"},
-    # The unreachable node and its storages have no rows.
+    # The storages of the unreachable node have no rows.
     "networking-disabled": {"outages"},
     # The report names the account of the task, and not the user who ran sudo.
     "restore-from-truncated-archive": {"trigger"},

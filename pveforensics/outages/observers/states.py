@@ -43,6 +43,7 @@ _LOSSES = {
     "qdevice.lost": _Loss(Aspect.QDEVICE, Effect.UNREACHABLE, where={"at_start": _NO}),
     "service.down": _Loss(Aspect.SERVICE, Effect.DOWN, "unit", {"ended": _UNCLEAN_ENDS}),
     "service.blocked": _Loss(Aspect.PMXCFS, Effect.FAILING),
+    "service.stalled": _Loss(Aspect.WORK, Effect.HUNG, "unit"),
     "service.stopped": _Loss(Aspect.SERVICE, Effect.DOWN, name="pve-cluster"),
     "storage.offline": _Loss(Aspect.STORAGE, Effect.UNREACHABLE, "ids"),
     "storage.slow": _Loss(Aspect.IO, Effect.HUNG, "ids", {"how": ("stalled",)}),
@@ -72,6 +73,10 @@ def observe_states(history: History) -> Iterator[Observation]:
                 yield worked(Capability(Aspect.RUNNING, name), state.start)
             case "storage", "offline":
                 yield from of_lost_contact(Capability(Aspect.STORAGE, name), state)
+            case "service", "stalled" if name != "pvestatd":
+                yield from of_state(Capability(Aspect.WEB, node=state.node), Effect.FAILING, state)
+            case "bridge", "without_port" | "not_created" if state.fields.get("address"):
+                yield from of_state(Capability(Aspect.REACHABLE, node=state.node), Effect.UNREACHABLE, state)
             case "filesystem", "damaged":
                 for capability in capabilities_of_file_system(state):
                     yield from of_state(capability, Effect.FAILING, state)

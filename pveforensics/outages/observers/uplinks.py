@@ -6,14 +6,15 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import SpanIndex, open_span, span_of_times
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.span_index import SpanIndex, index_intervals, open_span, span_of_times
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.nodes.states import NodeCondition, state_at
 from pveforensics.index.recorded import recorded_periods
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import LAPSED_AT, Evidence, Interval
-from pveforensics.model.outages import Aspect, Capability, Effect, Observation
+from pveforensics.model import LAPSED_AT, Event, Evidence, Interval
+from pveforensics.model.outages import LONGEST_RETRY_US, Aspect, Capability, Effect, Observation
 from pveforensics.outages.observers.clients import ClientPause, find_client_pauses
 from pveforensics.outages.observers.states import failed, worked
 from pveforensics.outages.symptoms.cut_off_guests import GuestsBehindPorts
@@ -29,6 +30,7 @@ _RETRY_US = 30 * SECOND
 """A peer that is polled fails for the last time up to this long before it answers again."""
 _JITTER_US = 10 * SECOND
 _CLIENTS = "clients"
+_FAILED_SSH = LazyPattern(r"HostKeyAlias=(?P<peer>[\w.-]+).* root@(?P<address>[\w.:]+) .*exit code 255")
 _POLLED_TYPES = ("nfs", "cifs", "pbs", "iscsi")
 """pvestatd contacts the servers of these storages in each round, so it would log their loss."""
 
@@ -55,7 +57,8 @@ def observe_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
             lines = restart.event.evidence[:1]
             yield replace(failed(reachable, Effect.UNREACHABLE, restart.stopped, restart.started), evidence=lines)
             yield worked(reachable, restart.started, lines)
-        losses = _find_lost_peers(view, node, by_node[node], find_client_pauses(view, node, intervals))
+        losses = list(_find_lost_peers(view, node, by_node[node], find_client_pauses(view, node, intervals)))
+        losses += list(_find_lost_targets(view, node, losses, by_node))
         for uplink, behind in group_by_key((_uplink_to(view, node, loss.address), loss) for loss in losses).items():
             for together in _lost_together(view, node, uplink, behind) if uplink else ():
                 yield from _of_dead_uplink(reachable, uplink, together, guests)
@@ -90,6 +93,45 @@ def _find_lost_peers(
         elif source in offline:
             since, lines = offline.pop(source)
             yield _LostPeer("time", source, since, at, is_end_logged=True, evidence=lines)
+
+
+def _find_lost_targets(
+    view: TimelineIndex, node: str, losses: Sequence[_LostPeer], states: Mapping[str, Sequence[Interval]]
+) -> Iterator[_LostPeer]:
+    """Yield the replication targets that a node could newly not reach while it had lost a storage that they kept.
+
+    Corosync shows nothing if it has a network of its own. A job only runs on schedule, so the storage dates the loss.
+    """
+    for lost in (loss for loss in losses if loss.storages):
+        # A job that was already failing would have been retried within this time.
+        earlier = _ssh_failures(view, node, lost.start.us - LONGEST_RETRY_US - _TOGETHER_US, lost.start.us - _RETRY_US)
+        until_us = min(lost.end.us if lost.end else FOREVER_US, lost.start.us + LONGEST_RETRY_US)
+        for (peer, address), (at, error) in _ssh_failures(view, node, lost.start.us, until_us).items():
+            is_new = (peer, address) not in earlier
+            if is_new and _has_kept_storage(view, peer, lost, at, states.get(peer, ())):
+                yield _LostPeer("replication", address, lost.start, lost.end, False, error.evidence[:1])
+
+
+def _ssh_failures(
+    view: TimelineIndex, node: str, first_us: int, last_us: int
+) -> dict[tuple[str, str], tuple[Instant, Event]]:
+    """Return the first replication in a period whose SSH command failed, by the name and address of its target."""
+    errors = reversed(view.events_between(node, first_us, last_us, "replication.job_failed"))
+    return {
+        (target["peer"], target["address"]): (at, error)
+        for at, error in errors
+        if (target := _FAILED_SSH.search(error.fields["error"]))
+    }
+
+
+def _has_kept_storage(view: TimelineIndex, peer: str, lost: _LostPeer, at: Instant, states: Sequence[Interval]) -> bool:
+    """Return whether a peer kept running and using a storage, from its loss on another node until a time."""
+    has_storage = any(storage.id in lost.storages for storage in setup_of(view).storages_on(peer, at))
+    has_rebooted = is_stopping(view, peer, at) or view.boot_at(peer, lost.start) is not view.boot_at(peer, at)
+    if not has_storage or has_rebooted or not view.covered(peer, lost.start, at.plus(_TOGETHER_US / SECOND)):
+        return False
+    faults = (state for state in states if state.is_about("storage") and state.subject_name in lost.storages)
+    return not index_intervals(faults).touching(lost.start.us - _TOGETHER_US, at.us + _TOGETHER_US)
 
 
 def _addresses_of(view: TimelineIndex, state: Interval) -> Sequence[str]:

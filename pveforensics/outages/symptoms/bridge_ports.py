@@ -7,24 +7,30 @@ from msgspec.structs import replace
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.changes.boots import find_boot_changes
 from pveforensics.history.episodes import NodeEpisodes
+from pveforensics.history.storage.signs_of_use import starts_from_storage
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot, join_names
+from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.model.actions import NETWORKING
 from pveforensics.model.dependencies import DefectKind, ResourceKind, UnmetRequirement
 from pveforensics.outages.symptoms.cut_off_guests import GuestsBehindPorts
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import LiveInterface, NodeNetwork, network_of, parse_ip
+from pveforensics.setup.dated import setup_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.network_users import is_spare_bridge
 from pveforensics.setup.dependencies.node_defects import locate_option
 from pveforensics.setup.parts import GUEST_PORT
 from pveforensics.setup.versions.file_times import modification_times
-from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _STATE = "without_port"
+_RELOADS = ("ifreload", "ifup", "systemctl restart networking")
 _HOW_BY_DEFECT = {DefectKind.MISSING: "absent", DefectKind.INACTIVE: "absent", DefectKind.DETACHED: "detached"}
 _SETUP_US = 15 * SECOND  # The other ports of a bridge begin to forward this close to the error about a missing one.
+_EARLY_BOOT_S = 10  # The log of a boot begins within this time.
+_BOOT_US = 5 * MINUTE  # A boot has set up the network within this time.
+_NOTICED_US = MINUTE  # pvestatd has logged the loss of a storage within this time.
 
 _SignOfUplink = tuple[Instant, Sequence[Evidence]]
 
@@ -37,11 +43,111 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         losses = _logged_losses(view, node)
         if listing is not None:
             losses = _compare_with_listing(view, losses, listing)
-        for loss in losses:
+        for loss in _date_by_reloads(view, losses, intervals):
             bridge = loss.fields["bridge"]
             unused = "yes" if is_spare_bridge(view, node, bridge) else ""
             users = {"unused": unused, "address": _address_on(view, node, bridge), **guests.fields_of(loss, bridge)}
             yield _with_new_name(view, replace(loss, fields={**loss.fields, **users}), intervals)
+
+
+def track_missing_bridges(view: TimelineIndex, _: Configuration, __: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `not_created` for the bridge with the address of a node that booted without networking.service.
+
+    It ends with the late start of that service. While the bridge is still missing, the collected state shows that.
+    """
+    errors = (pair for pair in view.events_of_all("guest.bridge_missing") if pair[1].program == "pve-guests")
+    ends = set()
+    for at, error in errors:
+        node, bridge = error.node, error.fields["bridge"]
+        address = _address_on(view, node, bridge)
+        started = _late_start_of_network(view, node, at) if address else None
+        if started is None or (node, started[0]) in ends:
+            continue
+        end, lines = started
+        ends.add((node, end))
+        fields = {"bridge": bridge, "address": address, "closed_by": ClosedBy.BACK}
+        evidence = (*error.evidence[:1], *lines[:1])
+        yield Interval(f"bridge:{bridge}@{node}", "not_created", at.meant_as(Meaning.DETECTED), end, fields, evidence)
+
+
+def _late_start_of_network(view: TimelineIndex, node: str, at: Instant) -> _SignOfUplink | None:
+    """Return the next start of networking.service, if a complete log shows that it had not run since the boot."""
+    boot = view.boot_at(node, at)
+    if boot is None or boot.start is None or not view.covered(node, boot.start.plus(_EARLY_BOOT_S), at):
+        return None
+    changes = view.events_between(
+        node, boot.start.us, FOREVER_US, "service.started", "service.stopped", "service.failed"
+    )
+    for changed, event in changes:
+        if event.fields.get("unit", "").removesuffix(".service") == NETWORKING:
+            return (changed, event.evidence) if event.kind == "service.started" and changed > at else None
+    return None
+
+
+def _date_by_reloads(
+    view: TimelineIndex, losses: Sequence[Interval], intervals: Sequence[Interval]
+) -> Iterator[Interval]:
+    """Yield the losses, each from the command that applied its wrong port. In a shell, `ifreload` logs no error."""
+    for loss in losses:
+        reloads = _reloads_before(view, loss, intervals) if loss.fields["how"] == "absent" else ()
+        at, lines = min(reloads, key=lambda reload: reload[0], default=(None, ()))
+        evidence = distinct_lines(*loss.evidence[:1], *lines, *loss.evidence[1:])
+        yield replace(loss, start=at, evidence=evidence) if at else loss
+
+
+def _reloads_before(view: TimelineIndex, loss: Interval, intervals: Sequence[Interval]) -> Iterator[_SignOfUplink]:
+    """Yield the reloads with which a storage behind a bridge failed, if it was still out when the port was found missing.
+
+    A reload alone proves nothing, because the port may still have existed then.
+    """
+    node = loss.node
+    if loss.start is None:
+        return
+    # The error is usually that of the next boot, and no storage is polled while the node is down.
+    boot_ends = (
+        boot.end
+        for boot in view.boots_of(node)
+        if boot.next_start and 0 <= loss.start.us - boot.next_start.us <= _BOOT_US
+    )
+    polled_until = next(filter(None, boot_ends), loss.start)
+    for offline in intervals:
+        if (offline.qualified_state, offline.node) != ("storage.offline", node) or offline.start is None:
+            continue
+        last_us = offline.end.us if offline.end else int(offline.fields.get(LAPSED_AT, FOREVER_US))
+        if offline.start > loss.start or last_us < polled_until.us - _NOTICED_US:
+            continue
+        if offline.subject_name in _storages_behind(view, node, loss.fields["bridge"], offline.start):
+            commands = view.events_between(
+                node, offline.start.us - _NOTICED_US, offline.start.us, "change.network_command"
+            )
+            yield from (
+                (at, command.evidence[:1]) for at, command in commands if command.fields["command"].startswith(_RELOADS)
+            )
+
+
+def _storages_behind(view: TimelineIndex, node: str, bridge: str, at: Instant) -> Iterator[str]:
+    for storage in setup_of(view).storages_on(node, at):
+        stanzas = (network_of(view, node).interface_to(ip) for server in storage.servers if (ip := parse_ip(server)))
+        if any(stanza and stanza.name == bridge for stanza in stanzas):
+            yield storage.id
+
+
+def _uses_after_edit(view: TimelineIndex, node: str, bridge: str, error_us: int) -> Iterator[_SignOfUplink]:
+    """Yield the starts of guests from the storages that had failed behind a bridge until its configuration was edited."""
+    edited = _edit_after(view, node, bridge, error_us)
+    if edited is None:
+        return
+    for storage in _storages_behind(view, node, bridge, edited):
+        errors = view.events_with(node, "storage", storage, "storage.offline")
+        if any(at < edited and (error.last or at).us > error_us for at, error in errors):
+            yield from starts_from_storage(view, node, storage, edited)
+
+
+def _edit_after(view: TimelineIndex, node: str, bridge: str, error_us: int) -> Instant | None:
+    stanza = network_of(view, node).stanzas.get(bridge)
+    line = stanza.line_of() if stanza else None
+    edited = modification_times(view).get(line.path) if line else None
+    return edited if edited and edited.us >= error_us else None
 
 
 def _with_new_name(view: TimelineIndex, loss: Interval, intervals: Sequence[Interval]) -> Interval:
@@ -129,7 +235,11 @@ def _end_loss(view: TimelineIndex, loss: Interval, listing: Snapshot, uplink: Li
     node, bridge = listing.node, loss.fields["bridge"]
     errors = view.events_with(node, "iface", bridge, "net.ifreload_error")
     last_error_us = max((at.us for at, error in errors if error.fields.get("port")), default=FOREVER_US)
-    signs = (*_later_setups(view, node, last_error_us), *_logins_after_edit(view, node, bridge, last_error_us))
+    signs = (
+        *_later_setups(view, node, last_error_us),
+        *_logins_after_edit(view, node, bridge, last_error_us),
+        *_uses_after_edit(view, node, bridge, last_error_us),
+    )
     lines = distinct_lines(*loss.evidence, uplink.evidence if uplink else None)
     ended = replace(loss, end=listing.saved, fields={**loss.fields, "closed_by": ClosedBy.DUMP}, evidence=lines)
     if not signs:
@@ -155,9 +265,8 @@ def _logins_after_edit(view: TimelineIndex, node: str, bridge: str, error_us: in
     """Yield the logins through a bridge after its configuration was edited. `ifreload` in a shell logs nothing."""
     network = network_of(view, node)
     stanza = network.stanzas.get(bridge)
-    line = stanza.line_of() if stanza else None
-    edited = modification_times(view).get(line.path) if line else None
-    if edited is None or edited.us < error_us:
+    edited = _edit_after(view, node, bridge, error_us)
+    if edited is None:
         return
     logins = [login for login in logins_at(view, node, error_us, FOREVER_US) if login.start.us > error_us]
     # A client that logged in during the failure is on this side of the uplink, as a guest is.

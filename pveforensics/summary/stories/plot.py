@@ -79,6 +79,8 @@ def _is_worth_telling(incident: AssessedIncident, failure: Finding, effects: Col
         return failure.criticality.rank >= Criticality.MEDIUM.rank
     if failure.class_ == "network_failure" and failure.headline.about == "guests":
         return not set(failure.guests).issubset(incident.view.head.guests)  # Nothing else names these guests.
+    if failure.class_ == "unclean_boot" and incident.view.head.class_ == "network_failure":
+        return True  # The reset of a node that was cut off is no effect of that, but it stopped its guests.
     # A node that returns without its services is still out of service, whatever had taken it down.
     has_delayed_return = incident.view.head.is_node_end and failure.class_ == "service_failure"
     return (failure.id in effects or has_delayed_return) and failure.criticality.rank >= Criticality.HIGH.rank

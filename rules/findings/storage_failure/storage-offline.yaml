@@ -5,20 +5,21 @@ summary: "{node} could not use storage[[ {store.fields.named_by}]] {store.fields
 course: outage
 headline:
   subject: "Storage[[ {store.fields.named_by}]] {store.fields.storage}"
-  says: "{store.fields.lacks}"
-  since: "has been offline"
-  now: "is offline"
-  recovered: "came online again"
-  nodes_after: on
+  says: "was {store.fields.lacks}"
+  since: "has been {store.fields.lacks}"
+  now: "is {store.fields.lacks}"
+  recovered: "was available again"
+  nodes_after: "{store.fields.lost_by}"
   because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]][[the storage server, {store.fields.stopped_server}, was shut down]]"
   consequence: "[[{store.fields.hung_backup}]]"
-  reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} was offline"
+  reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} was {store.fields.lacks}"
 phrases:
   store.fields.hung_backup:
     "": "[[The outage includes storage {store.fields.other_storages} on the same server, {store.fields.lost_server}.]]"
     ongoing: "The backup of {store.fields.backing_up} hangs on it and keeps the guest locked."
     interrupted: "The backup of {store.fields.backing_up} hung."
-  store.fields.lacks: {"": "was offline", vg: "was unavailable"}
+  store.fields.lacks: {"": "offline", vg: "unavailable", contact: "unreachable"}
+  store.fields.lost_by: {"": "on", "*": "from"}
   store.fields.named_by: {vg: "on volume group"}
   store.fields.storage: {a Windows share: "on an SMB server"}
 impact: {effect: unknown, text: "Disk on the offline storage"}

@@ -1,0 +1,175 @@
+"""Dates the hang of a daemon that had to be killed. The kill proves the hang, and the work that it missed shows since when."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.history.episodes import is_stopping
+from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.metrics.samples import MetricSubject
+from pveforensics.model import ClosedBy, Event, Evidence, Interval, cite_sample
+from pveforensics.outages.observers.clients import find_client_pauses
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.service_table import unit_of
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, Instant, Meaning
+
+_DAEMONS = ("pvedaemon", "pveproxy", "pvestatd")
+_TIMED_OUT = "596"
+"""pveproxy responds with this status if the daemon to which it passed a request does not."""
+_FEWEST_TIMEOUTS = 2
+_TICKET_RENEWAL_US = 16 * MINUTE
+"""An open web interface needs pvedaemon at least this often, to renew its ticket."""
+_LONGEST_IDLE_US = 12 * HOUR
+_POLLED_MINUTES = 5
+"""Requests in this many consecutive minutes come from a client that polls."""
+_SHORTEST_SILENCE_S = 120
+_LAST_SECOND = 59
+"""The summary has only the minute of a response, so its last second is the bound."""
+
+
+class _MissedWork(NamedTuple):
+    """A time at which a daemon was not doing its work, or after which it did no more."""
+
+    at: Instant
+    evidence: tuple[Evidence, ...]
+
+
+class _StatusCounts(NamedTuple):
+    """The number of responses with each HTTP status. The first came no later than `at`, and the last by `last`."""
+
+    at: Instant
+    last: Instant
+    counts: Mapping[str, int]
+    evidence: tuple[Evidence, ...]
+
+
+def track(view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield the state `stalled` of `service:<unit>@<node>`. A kill without missed work is only a slow stop."""
+    reported = set()
+    for killed, kill in view.events_of_all("service.daemon_error", "service.timeout"):
+        unit = _killed_daemon(kill)
+        if unit not in _DAEMONS:
+            continue
+        node = kill.node
+        starts = _starts_of(view, node, unit)
+        boot = view.boot_at(node, killed)
+        booted_us = boot.start.us if boot and boot.start else 0
+        since_us = max([booted_us, *(at.us for at, _ in starts if at < killed)])
+        missed = _find_missed_work(view, kill, since_us, killed, intervals)
+        if missed is None or (node, unit, since_us) in reported:
+            continue
+        reported.add((node, unit, since_us))
+        end, last = next(((at, start) for at, start in starts if at >= killed), (killed, kill))
+        closed_by = ClosedBy.LAST_MESSAGE if last is kill else ClosedBy.BACK
+        lines = distinct_lines(*missed.evidence, *kill.evidence[:1], *last.evidence[:1])
+        # The time for which the node was off is no part of the hang.
+        end = killed if is_stopping(view, node, killed) else end
+        fields = {"name": unit, "unit": unit, "closed_by": closed_by}
+        yield Interval(f"service:{unit}@{node}", "stalled", missed.at, end, fields, lines)
+
+
+def _killed_daemon(event: Event) -> str:
+    """Return the unit that its own stop command or systemd killed, or an empty string."""
+    fields = event.fields
+    if event.kind == "service.timeout":
+        is_kill = fields.get("state", "").endswith("sigterm")
+        return fields.get("unit", "").removesuffix(".service") if is_kill else ""
+    return event.program if fields.get("signal") or fields.get("reason2") else ""
+
+
+def _starts_of(view: TimelineIndex, node: str, unit: str) -> list[tuple[Instant, Event]]:
+    starts = view.events_between(node, 0, FOREVER_US, "service.started")
+    return [
+        (at, start)
+        for at, start in starts
+        if unit_of(start.fields.get("unit", ""), start.fields.get("desc", "")) == unit
+    ]
+
+
+def _find_missed_work(
+    view: TimelineIndex, kill: Event, since_us: int, killed: Instant, intervals: Sequence[Interval]
+) -> _MissedWork | None:
+    """Return the first sign of a hang, unless the observers of the clients or of the samples report it already."""
+    node = kill.node
+    is_shutdown = is_stopping(view, node, killed)
+    match _killed_daemon(kill):
+        case "pvedaemon":
+            missed = _first_timeout(view, node, since_us, killed)
+        case "pvestatd" if is_shutdown:
+            missed = _last_sample(view, node, since_us, killed)
+        case "pveproxy" if not is_shutdown:
+            pauses = find_client_pauses(view, node, intervals)
+            is_reported = any(pause.first_missed <= killed <= pause.resumed for pause in pauses)
+            missed = None if is_reported else _last_poll(view, node, since_us, killed)
+        case _:
+            return None
+    return None if missed is None or is_stopping(view, node, missed.at) else missed
+
+
+def _first_timeout(view: TimelineIndex, node: str, since_us: int, killed: Instant) -> _MissedWork | None:
+    """Return the first of the timeouts since pvedaemon last worked. pveproxy serves most other requests without it."""
+    work = view.events_between(node, since_us, killed.us, "auth.success", "task.start")
+    worked_us = max(((event.last or at).us for at, event in work if event.program == "pvedaemon"), default=since_us)
+    first = None
+    timeouts = 0
+    longest_gap_us = _LONGEST_IDLE_US
+    for responses in reversed(_statuses_between(view, node, worked_us, killed.us + MINUTE)):
+        if _TIMED_OUT not in responses.counts:
+            longest_gap_us = _TICKET_RENEWAL_US if responses.at < killed else longest_gap_us
+            continue
+        if (first.at if first else killed).us - responses.last.us > longest_gap_us:
+            break
+        first = responses
+        timeouts += responses.counts[_TIMED_OUT]
+        longest_gap_us = _LONGEST_IDLE_US
+    if first is None or timeouts < _FEWEST_TIMEOUTS or first.at >= killed:
+        return None
+    return _MissedWork(first.at.meant_as(Meaning.DETECTED), first.evidence)
+
+
+def _last_poll(view: TimelineIndex, node: str, since_us: int, killed: Instant) -> _MissedWork | None:
+    """Return the last minute in which pveproxy served a polling client, if requests resumed right after the kill."""
+    polled = _statuses_between(view, node, since_us, killed.us)[-_POLLED_MINUTES:]
+    is_steady = len(polled) == _POLLED_MINUTES and polled[-1].at.us - polled[0].at.us == (_POLLED_MINUTES - 1) * MINUTE
+    if not is_steady or killed.seconds_since(polled[-1].last) < _SHORTEST_SILENCE_S:
+        return None
+    if not _statuses_between(view, node, killed.us, killed.us + 2 * MINUTE):
+        return None
+    return _MissedWork(polled[-1].at.plus(-_LAST_SECOND).meant_as(Meaning.LAST_LINE_BEFORE_LOSS), polled[-1].evidence)
+
+
+def _last_sample(view: TimelineIndex, node: str, since_us: int, killed: Instant) -> _MissedWork | None:
+    """Return the last sample of pvestatd, if it had stopped taking them well before the shutdown began."""
+    runs = view.timeline.metric_store.runs(MetricSubject("node", node), _SHORTEST_SILENCE_S)
+    for run in [run for run in runs if run.first.at < killed][-1:]:
+        overdue = run.last.at.plus(_SHORTEST_SILENCE_S)
+        if since_us < run.last.at.us and overdue < killed and not is_stopping(view, node, overdue):
+            return _MissedWork(run.last.at.meant_as(Meaning.LAST_LINE_BEFORE_LOSS), (cite_sample(run.last),))
+    return None
+
+
+def _statuses_between(view: TimelineIndex, node: str, after_us: int, last_us: int) -> list[_StatusCounts]:
+    return [responses for responses in _statuses_of(view, node) if after_us < responses.at.us <= last_us]
+
+
+@remembered
+def _statuses_of(view: TimelineIndex, node: str) -> list[_StatusCounts]:
+    """Return the minutes in the summary of `collect`, or else the failed requests for the node in its access log."""
+    summaries = view.snapshots_of(node, "web_statuses")
+    if not summaries:
+        errors = view.events_with(node, "target", node, "web.peer_unreachable")
+        return [
+            _StatusCounts(at, error.last or at, {error.fields["code"]: error.count}, error.evidence[:1])
+            for at, error in errors
+        ]
+    minutes = []
+    for row in summaries[-1].rows:
+        start = row_time(view, node, row["time"])
+        pairs = (pair.partition(":") for pair in row["counts"].split())
+        counts = {status: whole_number(count) for status, _, count in pairs}
+        if start and counts:
+            end = start.plus(_LAST_SECOND)
+            minutes.append(_StatusCounts(end, end, counts, lines_of_rows(summaries[-1], row)))
+    return minutes

@@ -1,0 +1,31 @@
+"""Finds the network storages that only one node lost. Its log cannot tell a dead server from its own dead network."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import index_intervals
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Interval
+from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dated import setup_of
+from pveforensics.timebase import MINUTE
+
+_SIGNS_OF_SERVER = ("how", "lacks", "host", "stopped_server", "refused", "mount_error")
+"""With one of these fields, the server has responded or is known to have been down."""
+
+
+def find_lone_losses(
+    view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield `lost_by` and `lacks` for each such outage, with the index of its interval."""
+    losses = {index: state for index, state in enumerate(intervals) if state.qualified_state == "storage.offline"}
+    by_storage = group_by_key((loss.subject_name, loss) for loss in losses.values())
+    by_time = {name: index_intervals(own) for name, own in by_storage.items()}
+    for index, loss in losses.items():
+        if loss.start is None or any(map(loss.fields.get, _SIGNS_OF_SERVER)):
+            continue
+        storages = setup_of(view).storages_on(loss.node, loss.start)
+        has_server = any(storage.servers for storage in storages if storage.id == loss.subject_name)
+        at_same_time = by_time[loss.subject_name].around(loss.start, MINUTE)
+        if has_server and all(other.node == loss.node for other in at_same_time):
+            yield index, {"lost_by": loss.node, "lacks": "contact"}

@@ -1,0 +1,80 @@
+id: booted-without-network
+class: network_failure
+check: "Start of the network at boot"
+title: "{node} booted without its network"
+summary: "networking.service did not run when {node} booted, so bridge {loss.fields.bridge} with the address {loss.fields.address} did not exist.[[ The service was started at {loss.end}.]]"
+course: outage
+headline:
+  says: "had no network connection"
+  since: "has had no network connection"
+  since_many: "have had no network connection"
+  now: "has no network connection"
+  now_many: "have no network connection"
+  recovered: "had a network connection again"
+  because: "its boot did not create bridge {loss.fields.bridge}"
+  lead: "networking.service did not run at boot."
+  reason: "the boot[[ of {elsewhere}]] did not create bridge {loss.fields.bridge}"
+criticality: high
+severity_reason: "the node could not be reached, and its guests could not start"
+confidence: 0.95
+per: node
+impact: {effect: unreachable, text: "Without its bridge"}
+find:
+  - {as: loss, state: bridge.not_created, on: same}
+diagnose:
+  - text: "Check that networking.service starts at boot"
+    on: "{node}"
+    command: "systemctl is-enabled networking"
+    expect: "`enabled`. Otherwise, run `systemctl enable networking`."
+avoid: []
+fix: []
+why: |
+  networking.service creates the bridges and assigns the addresses of the node. It does not run at boot if it is
+  disabled or masked, or if a unit that it requires has failed.
+not_to_confuse:
+  - "A guest that is configured with a bridge that the node does not define."
+references:
+  - https://pve.proxmox.com/pve-docs/chapter-sysadmin.html#sysadmin_network_configuration
+examples:
+  - name: the network is started manually after the boot
+    lines:
+      alpha: |
+        Mar 14 00:59:50 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC
+        Mar 14 01:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 01:00:01 alpha systemd[1]: Started x.service.
+        Mar 14 01:00:02 alpha pvestatd[1501]: status update time (6.1 seconds)
+        Mar 14 01:00:20 alpha pve-guests[1326]: bridge 'vmbr0' does not exist
+        Mar 14 01:10:00 alpha systemd[1]: Finished networking.service - Network initialization.
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+    files:
+      alpha/etc/network/interfaces: |
+        auto vmbr0
+        iface vmbr0 inet static
+          address 192.0.2.11/24
+          gateway 192.0.2.1
+          bridge-ports eno1
+    expect: {fires: {nodes: [alpha]}}
+  - name: the network had been started at boot
+    lines:
+      alpha: |
+        Mar 14 00:59:50 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC
+        Mar 14 01:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 01:00:01 alpha systemd[1]: Started x.service.
+        Mar 14 01:00:02 alpha pvestatd[1501]: status update time (6.1 seconds)
+        Mar 14 01:00:05 alpha systemd[1]: Finished networking.service - Network initialization.
+        Mar 14 01:00:20 alpha pve-guests[1326]: bridge 'vmbr0' does not exist
+        Mar 14 01:10:00 alpha systemd[1]: Finished networking.service - Network initialization.
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+    files:
+      alpha/etc/network/interfaces: |
+        auto vmbr0
+        iface vmbr0 inet static
+          address 192.0.2.11/24
+          gateway 192.0.2.1
+          bridge-ports eno1
+    expect: {fires: false}
+  - name: the log of one other daemon
+    lines:
+      alpha: |
+        Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
+    expect: {could_not_check: true}
