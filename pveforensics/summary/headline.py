@@ -93,8 +93,10 @@ def write_headline(
 
 def _do_guests_give_duration(incident: AssessedIncident) -> bool:
     """Return whether the sentence on the guests has the duration of the outage."""
-    guests = incident.totals.guests
-    return bool(incident.period and guests and incident.period.text == describe_length(guests))
+    guests, period = incident.totals.guests, incident.period
+    if not guests or period is None or period.start.meaning.is_latest:
+        return False  # The first sentence then has the edges of the outage instead of its duration.
+    return period.text == describe_length(guests)
 
 
 def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart | None:

@@ -23,6 +23,7 @@ _STATES = {"down": "down", "hung": "not responding", "unreachable": "unreachable
 _WITHOUT_STORAGE = "without working storage"
 _HARM_OF_CLASS = {"replication_divergence": FailureHarm.OVERWRITES_DATA, "clock_jump": FailureHarm.NONE}
 _SERVICES = read_table(__file__, "impact_level.toml")
+_LOSSES_OF_CONTACT = ("network_failure", "node_lost", "quorum_loss")
 _OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
 
 
@@ -254,14 +255,18 @@ def rules_out_downtime(index: CaseIndex, findings: Sequence[Finding], status: St
     and no guest may have a row in it, whichever incident owns that.
     """
     failures = list(filter(is_failure, findings))
-    harmful = [failure for failure in failures if not _does_harm(failure, FailureHarm.NONE)]
     edges = [edge for failure in failures for edge in (failure.start, failure.recovered_by or failure.end)]
-    if status is not Status.RECOVERED or not edges or not all(edges) or any(map(is_failed_start, failures)):
-        return False
-    if harmful and not _have_limited_effect(index, harmful, status):
+    if status is not Status.RECOVERED or not edges or not all(edges) or _can_stop_guests_unseen(index, failures):
         return False
     first, *_, last = sorted(filter(None, edges))
     return _has_complete_logs(index, first, last) and not table.may_have_downtime(first.us, last.us)
+
+
+def _can_stop_guests_unseen(index: CaseIndex, failures: Sequence[Finding]) -> bool:
+    harmful = [failure for failure in failures if not _does_harm(failure, FailureHarm.NONE)]
+    if any(failure.class_ in _LOSSES_OF_CONTACT or is_failed_start(failure) for failure in harmful):
+        return True
+    return bool(harmful) and not _have_limited_effect(index, harmful, Status.RECOVERED)
 
 
 def _has_complete_logs(index: CaseIndex, first: Instant, last: Instant) -> bool:

@@ -118,8 +118,9 @@ def _join_overlaps(rows: Iterable[ImpactRow]) -> list[ImpactRow]:
 def _join(first: ImpactRow, second: ImpactRow) -> ImpactRow:
     """Return one period for two reports of it. What the guest itself showed says more than the state of its disk."""
     telling = min(first, second, key=lambda row: ["", *_DISK_TEXTS].index(row.disk_access))
-    last = max(first, second, key=lambda row: row.end_us)
-    return with_edges(telling, first, last)
+    earlier, last = sorted((first, second), key=lambda row: row.end_us)
+    is_next_poll = last.end_bound == "latest" and last.end_us - earlier.end_us <= MINUTE
+    return with_edges(telling, first, earlier if is_next_poll and earlier.end_bound == "exact" else last)
 
 
 def with_edges(row: ImpactRow, first: ImpactRow, last: ImpactRow) -> ImpactRow:

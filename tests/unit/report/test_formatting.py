@@ -149,7 +149,7 @@ def test_a_long_ticket_gives_up_guests_before_its_evidence(fenced):
     row = schema.ImpactRow(guest="vm:1", name="n" * 400, incident=fenced.summary.incident, text="Down")
     ticket = markdown_summary(replace(fenced, impact=[row] * 50))
     assert len(ticket) <= 4000
-    assert "No downtime logged (50)" in ticket
+    assert "Effect not determined (50)" in ticket
     assert "### Evidence" in ticket
 
 
