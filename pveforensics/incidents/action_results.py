@@ -62,23 +62,41 @@ def grade_actions(
     tries = [step.action for step in steps if tries_again(step.action, disruption)]
     failed_us = max((attempt.at.us for attempt in tries if attempt.has_succeeded is False), default=0)
     last_error_us = max(failed_us, disruption.last_failure_us)
-    held = [attempt for attempt in tries if attempt.at.us > failed_us and _has_held(attempt, disruption, first_sign)]
-    # A state lasts through all attempts but the last one. Mere errors have stopped with the first.
-    ending = held[-1:] if disruption.is_lasting else held[:1]
+    ending = _find_ending(disruption, tries, failed_us, first_sign)
     restarts = [step.action for step in steps if step.action.verb in RESTARTS and step.bearing >= Bearing.NEEDED]
     for step in steps:
         action = step.action
         if action.has_succeeded is False:
             yield step
-        elif action in ending or action.verb is Verb.FORCE:
+        elif action == ending or action.verb is Verb.FORCE:
             yield replace(step, result=ActionResult.ENDED)
         elif _was_futile_restart(step, last_error_us):
             yield replace(step, result=ActionResult.NO_EFFECT)
         elif action.at.us >= failed_us and _is_final_change(step, restarts):
-            result = ActionResult.PREPARED if test.addresses_error(action) else ActionResult.UNKNOWN
-            yield replace(step, result=result, is_final_change=True)
+            yield _grade_final_change(step, test)
         else:
             yield step
+
+
+def _find_ending(disruption: Disruption, tries: Sequence[Action], failed_us: int, first_sign: Instant) -> Action | None:
+    """Return the attempt after the last failed one with which the subject came back."""
+    successes = [
+        attempt for attempt in tries if attempt.at.us > failed_us and _has_held(attempt, disruption, first_sign)
+    ]
+    if not successes:
+        return None
+    # A state lasts through all attempts but the last one. Mere errors have stopped with the first.
+    return successes[-1] if disruption.is_lasting else successes[0]
+
+
+def _grade_final_change(step: JudgedAction, test: BearingTest) -> JudgedAction:
+    """Return a change after which the next use succeeded. A recorded edit can itself be the return of a guest's link."""
+    action, disruption = step.action, step.disruption
+    result = ActionResult.PREPARED if test.addresses_error(action) else ActionResult.UNKNOWN
+    is_own_edit = action.change is not None and action.resource == disruption.resource
+    if is_own_edit and disruption.is_cut_off and action.at.us == disruption.end_us:
+        result = ActionResult.ENDED
+    return replace(step, result=result, is_final_change=True)
 
 
 def tries_again(action: Action, disruption: Disruption) -> bool:

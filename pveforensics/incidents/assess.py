@@ -63,8 +63,18 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
 from pveforensics.incidents.status import status_of_incident
-from pveforensics.incidents.totals import sum_rows
-from pveforensics.model import Case, Criticality, Ending, Finding, FindingRole, ImpactRow, IncidentCategory, Status
+from pveforensics.incidents.totals import Totals, sum_rows
+from pveforensics.model import (
+    Case,
+    Criticality,
+    Ending,
+    Finding,
+    FindingRole,
+    ImpactRow,
+    IncidentCategory,
+    OutageRow,
+    Status,
+)
 from pveforensics.model.changes import ChangeRole
 from pveforensics.timebase import Instant
 
@@ -160,7 +170,6 @@ def assess_incident(
     failed_at = period.start if period and period.is_of_one_outage else first_sign
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
     rows = table.rows_of(view.incident.id)
-    totals = sum_rows(rows, end_of_main_failure(view, outages, period))
     response = find_response(index, view, outages, rows, status)
     candidates = index.changes.candidates_for(
         _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)
@@ -177,7 +186,7 @@ def assess_incident(
         is_without_downtime=not outage_rows(impact) and rules_out_downtime(index, view.findings, status, table),
         impact=impact,
         rows=rows,
-        totals=totals if status is Status.RECOVERED else totals._replace(end=None),
+        totals=_sum_incident(rows, status, end_of_main_failure(view, outages, period), response),
         rating=rate_impact(index, view.findings, impact, status),
         at=failed_at or view.start or view.end,
         end=_last_sign(view, impact),
@@ -210,6 +219,17 @@ def assess_incident(
         relapses=find_relapses(index, view),
         long_standing=view.incident.long_standing,
     )
+
+
+def _sum_incident(
+    rows: Sequence[OutageRow], status: Status, main_end: Instant | None, response: IncidentResponse | None
+) -> Totals:
+    """Return the totals of an incident, which have an end only if it has recovered."""
+    if status is not Status.RECOVERED:
+        return sum_rows(rows)._replace(end=None)
+    if main_end and response:
+        main_end = max([main_end, *response.starts_without_row(main_end)])
+    return sum_rows(rows, main_end)
 
 
 def _after_trigger(

@@ -102,7 +102,7 @@ def _last_end_of_guest(index: CaseIndex, guest: str, open_incidents: set[str]) -
     current = [failure for failure in naming if failure.id in (outage.caused_by, *outage.ended_by, *outage.obstacles)]
     if current or outage.caused_by is None or outage.incident in open_incidents:
         return current[-1:]
-    return [cause for cause in index.look_up([outage.caused_by]) if is_failure(cause) and cause.course is Course.EVENT]
+    return [cause for cause in filter(is_failure, index.look_up([outage.caused_by])) if cause.course is Course.EVENT]
 
 
 def _lasting_stops_of(index: CaseIndex, guest: str) -> list[Finding]:

@@ -73,8 +73,7 @@ def find_comebacks(
     """Return the comebacks in order of time. A share that only hung behind the network of its node has none."""
     ended = {step.disruption for step in steps if step.result is ActionResult.ENDED and _is_own_return(step)}
     found = list(filter(None, (_find_comeback(index, one) for one in disruptions if one not in ended)))
-    links = [back.disruption for back in found if not (back.kind.is_of_storage or back.kind.is_boot)]
-    links += (disruption for disruption in disruptions if disruption.aspect is Aspect.REACHABLE)
+    links = _lost_links(disruptions, found)
     reboots = [step for step in steps if step.action.verb in (Verb.BOOT, Verb.REBOOT) and not step.action.guest]
     own = (back for back in found if not _was_behind(links, back) and not _only_ends_reboot(back, reboots))
     return sorted(own, key=lambda back: back.at.us)
@@ -93,6 +92,11 @@ def _only_ends_reboot(back: Comeback, reboots: Sequence[JudgedAction]) -> bool:
         return False
     own = (step for step in reboots if step.action.node == back.name and step.action.at <= back.at)
     return any(step.disruption.start_us + _NOTICED_US < back.disruption.start_us for step in own)
+
+
+def _lost_links(disruptions: Sequence[Disruption], comebacks: Sequence[Comeback]) -> list[Disruption]:
+    returned = (back.disruption for back in comebacks if not (back.kind.is_of_storage or back.kind.is_boot))
+    return [*returned, *(disruption for disruption in disruptions if disruption.aspect is Aspect.REACHABLE)]
 
 
 def _is_own_return(step: JudgedAction) -> bool:

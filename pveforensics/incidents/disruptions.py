@@ -1,5 +1,6 @@
 """The outages and guest downtimes of an incident in the one form against which actions are judged."""
 
+from bisect import bisect
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 
@@ -8,7 +9,9 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
-from pveforensics.model import Finding, OutageRow
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.model import Ending, Finding, OutageRow
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Outage, SeenIn
 from pveforensics.setup.service_table import AUTOSTART
@@ -70,23 +73,14 @@ class Disruption(Struct, frozen=True, eq=False):
 
 
 def find_disruptions(
-    failures: Sequence[Finding], first_sign: Instant, outages: Sequence[Outage], rows: Sequence[OutageRow]
+    view: IncidentView, first_sign: Instant, outages: Sequence[Outage], rows: Sequence[OutageRow]
 ) -> list[Disruption]:
     """Return what was out in an incident. The rows of a guest stand for its lock and its failed tasks."""
+    failures = list(filter(is_failure, view.problems))
     reporters = {seen.capability: failure for failure in failures for seen in failure.observations}
-    repairable = _without_lost_data(outages, failures)
+    repairable = _split_at_recoveries(_without_lost_data(outages, failures), view.group)
     reported = (found for outage in repairable for found in _of_outage(outage, reporters.get(outage.capability)))
-    by_resource = group_by_key((found.resource, found) for found in reported)
-    of_guests = (row for row in rows if row.kind == "guest" and row.effect in _ASPECTS_OF_EFFECTS and not row.planned)
-    downtimes: list[Disruption] = []
-    for own in group_by_key((row.subject, _of_row(row, first_sign)) for row in of_guests).values():
-        first, *later = _join_successive(own)
-        start_us = min(part.start_us for part in (first, *by_resource.pop(first.resource, ())))
-        downtimes += (
-            replace(first, start_us=start_us, last_failure_us=start_us if first.is_lasting else first.last_failure_us),
-            *later,
-        )
-    every = [*_join_alike(chain.from_iterable(by_resource.values())), *downtimes]
+    every = _with_downtimes(reported, rows, first_sign)
     if all(disruption.is_of_job for disruption in every):
         return every or list(_of_unknown_function(failures[0], first_sign))
     of_nodes = (one for one in every if one.resource.kind is ResourceKind.NODE and one.is_watched)
@@ -94,6 +88,31 @@ def find_disruptions(
     return [
         replace(one, is_side_effect=_follows_others(one, failures[0]) or _follows_node(one, losses)) for one in every
     ]
+
+
+def _split_at_recoveries(outages: Iterable[Outage], main_failures: Sequence[Finding]) -> Iterator[Outage]:
+    """Yield the outages of storages in parts. An error during a relapse does not show that an earlier step failed."""
+    recoveries_us = sorted(main.end.us for main in main_failures if main.end and main.ending is Ending.RECOVERY)
+    for outage in outages:
+        if outage.capability.aspect is not Aspect.STORAGE or not outage.has_fallen_silent:
+            yield outage
+            continue
+        *earlier, last = group_by_key((bisect(recoveries_us, seen.at.us), seen) for seen in outage.failures).values()
+        yield from (replace(outage, failures=tuple(part), worked_again=None) for part in earlier)
+        yield replace(outage, failures=tuple(last))
+
+
+def _with_downtimes(reported: Iterable[Disruption], rows: Sequence[OutageRow], first_sign: Instant) -> list[Disruption]:
+    """Return the disruptions with the rows of each guest in place of what else was reported of it."""
+    by_resource = group_by_key((found.resource, found) for found in reported)
+    of_guests = (row for row in rows if row.kind == "guest" and row.effect in _ASPECTS_OF_EFFECTS and not row.planned)
+    downtimes: list[Disruption] = []
+    for own in group_by_key((row.subject, _of_row(row, first_sign)) for row in of_guests).values():
+        first, *later = _join_successive(own)
+        start_us = min(part.start_us for part in (first, *by_resource.pop(first.resource, ())))
+        last_failure_us = start_us if first.is_lasting else first.last_failure_us
+        downtimes += (replace(first, start_us=start_us, last_failure_us=last_failure_us), *later)
+    return [*_join_alike(chain.from_iterable(by_resource.values())), *downtimes]
 
 
 def _without_lost_data(outages: Sequence[Outage], failures: Sequence[Finding]) -> list[Outage]:
@@ -170,7 +189,8 @@ def _without_overlaps(disruptions: Sequence[Disruption]) -> Iterator[Disruption]
     """Yield the disruptions of one resource with those that overlap as one, such as a lost link and a lost quorum."""
     current, *later = disruptions
     for following in later:
-        if following.start_us > current.end_us:
+        has_fallen_silent = current.aspect is Aspect.STORAGE and current.end is None and not current.is_lasting
+        if following.start_us > (current.last_failure_us if has_fallen_silent else current.end_us):
             yield current
             current = following
             continue

@@ -1,6 +1,7 @@
 """The actions that left no line of their own, but without which a later success would have been impossible."""
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 from msgspec.structs import replace
 
@@ -28,7 +29,12 @@ def with_implied_actions(
         return steps
     tasks = (step for step in steps if step.is_final_change and step.action.guest and step.action.has_succeeded)
     implied = _find_unlock(index, failures, next(tasks, ending)) or _find_move(index, ending)
-    if implied is None or any(step.action.verb is implied.action.verb for step in steps):
+    return _insert(implied, steps) if implied else steps
+
+
+def _insert(implied: JudgedAction, steps: list[JudgedAction]) -> list[JudgedAction]:
+    """Return the steps with an implied one, unless it is logged as well."""
+    if any(step.action.verb is implied.action.verb for step in steps):
         return steps
     # If the configuration was saved last by this action, the time of that file dates it.
     for position, step in enumerate(steps):
@@ -90,7 +96,7 @@ def _removal_of_replica(index: CaseIndex, failures: Sequence[Finding], job: Disr
     # The renamed disks remain after the next run has overwritten the log of the full sync.
     traces: list[tuple[Instant, Verb, Event | Interval]]
     traces = [(job.end, Verb.RENAME, disk) for failure in own for disk in find_set_aside_disks(index, failure)]
-    for sync in (sync for node in index.nodes for sync in index.events(node, "replication.sync_full")):
+    for sync in chain.from_iterable(index.events(node, "replication.sync_full") for node in index.nodes):
         if sync.at and sync.at.us > job.start_us and sync.fields["jobid"] == job.resource.name:
             traces.append((min(sync.at, job.end), Verb.REMOVE, sync))
     for at, verb, trace in traces[:1]:

@@ -62,7 +62,7 @@ class ActionSelection:
         affected = {outage.guest: outage for outage in reversed(outages) if outage.guest}
         for outage in affected.values():
             own = self._operations_on(outage, first_us, last_us)
-            yield from (list_action(action, outage, Bearing.DIRECT) for action in own if self._is_step(action))
+            yield from (list_action(action, outage, Bearing.DIRECT) for action in filter(self._is_step, own))
         stops = (stop for stop in self._stops_of_guests(first_us, last_us) if stop.guest not in affected)
         restarts = filter(self._is_restart_nearby, self._index.actions.on_resource(None, first_us, last_us))
         for action in chain(stops, restarts):

@@ -46,8 +46,7 @@ class RequestedStops:
             repaired = _failure_at_stop(self._index, stop, naming)
             if repaired and (stop.planned or stop.stays_down == "start_failed"):
                 return replace(unplanned, is_repair=True), repaired
-            searches = (_failed_restart, _failed_move, _failed_backup, _failed_replacement)
-            if failure := next(filter(None, (search(stop, naming) for search in searches)), None):
+            if failure := _failed_operation(stop, naming):
                 return unplanned, failure
             blocker = _late_failed_start(stop, naming) or self._quorum_lost_at_stop(stop)
         else:
@@ -243,6 +242,12 @@ def _has_waited_for(loss: Finding, stop: GuestOutage) -> bool:
     if stop.down_to is None or loss.end is None:
         return stop.down_to == loss.end
     return -_EARLY_S <= stop.down_to.seconds_since(loss.end) <= _RECOVERY_S - _EARLY_S
+
+
+def _failed_operation(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the failure of the operation for which a guest was stopped."""
+    searches = (_failed_restart, _failed_move, _failed_backup, _failed_replacement)
+    return next(filter(None, (search(stop, naming) for search in searches)), None)
 
 
 def _failed_restart(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

@@ -1,15 +1,12 @@
 """The response to an incident: its notification, its actions with their results, and its milestones."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.incidents.action_index import ActionIndex
-from pveforensics.incidents.action_results import (
-    JudgedAction,
-    grade_actions,
-)
+from pveforensics.incidents.action_results import JudgedAction, grade_actions, tries_again
 from pveforensics.incidents.alerts import find_notification
 from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
@@ -58,9 +55,17 @@ class IncidentResponse(Struct, frozen=True):
         results = {judged.result for judged in self.actions}
         if ActionResult.PREPARED in results or any(back.kind is not ComebackKind.SERVICES for back in self.comebacks):
             return True
-        refusals = (judged for judged in self.actions if judged.action.has_succeeded is False)
-        was_refused = self.was_start_refused or any(judged.action.verb is Verb.START for judged in refusals)
+        futile = (judged for judged in self.actions if judged.result is ActionResult.NO_EFFECT)
+        was_refused = self.was_start_refused or any(tries_again(step.action, step.disruption) for step in futile)
         return ActionResult.ENDED in results and not was_refused
+
+    def starts_without_row(self, after: Instant) -> Iterator[Instant]:
+        """Yield when each guest was started again whose downtime the table lacks, such as one that was off unnoticed."""
+        for judged in self.actions:
+            disruption = judged.disruption
+            is_return = judged.result is ActionResult.ENDED and judged.action.at > after
+            if is_return and disruption.guest and disruption.end and not disruption.is_downtime:
+                yield disruption.end
 
 
 def find_response(
@@ -72,7 +77,7 @@ def find_response(
     has_read_logs = any(node.logs for node in index.case.nodes) or bool(index.case.history.actions)
     if first_sign is None or status is Status.NO_FAILURE or not has_read_logs:
         return None
-    disruptions = find_disruptions(failures, first_sign, outages, rows)
+    disruptions = find_disruptions(view, first_sign, outages, rows)
     test = BearingTest(failures, index.case.history)
     selection = ActionSelection(index, view, test, first_sign, is_ongoing=status is Status.ONGOING)
     graded = list(selection.around(disruptions))
@@ -153,7 +158,10 @@ def _is_worth_listing(judged: JudgedAction) -> bool:
 def _one_result_each(every: Iterable[JudgedAction]) -> list[JudgedAction]:
     """Return each action once, in order of time."""
     best = {judged.action: judged for judged in sorted(every, key=_precedence)}
-    steps = sorted(best.values(), key=lambda judged: (judged.action.at.us, not judged.is_final_change))
+    steps = sorted(
+        best.values(),
+        key=lambda judged: (judged.action.at.us, not judged.is_final_change, not judged.action.is_inferred),
+    )
     # sudo logs no exit code. A file can be moved only once, so an earlier run of the same command was refused.
     moves = {step.action.command: step for step in steps if step.action.verb is Verb.MOVE and step.action.command}
     return [step for step in steps if moves.get(step.action.command, step).action.at == step.action.at]

@@ -96,12 +96,17 @@ def _find_end(rows: Sequence[OutageRow], main_end: Instant | None) -> Instant | 
     awaited = [row for row in rows if row.kind == "guest" or (row.during_repair and row.kind == "node")]
     awaited += filter(_is_loss_of_management, rows) if main_end else ()
     if main_end and all(row.end is None or row.end.us <= main_end.us for row in awaited):
-        same = (end for end in map(_return_of, rows) if end and abs(end.us - main_end.us) < SECOND)
-        return min(same, key=lambda end: (end.meaning.is_latest, -end.us), default=main_end)
+        return _as_dated_by_rows(main_end, rows)
     # The return from a reboot does not show that the failure itself was over.
     shows_end = main_end is not None or not all(row.during_repair for row in awaited)
     returns = [_return_of(total.last) for total in sum_by_subject(awaited if shows_end else rows)]
     return max(filter(None, returns), default=None) if all(returns) else None
+
+
+def _as_dated_by_rows(moment: Instant, rows: Sequence[OutageRow]) -> Instant:
+    """Return a moment with the best bound that a row has for it."""
+    same = (end for end in map(_return_of, rows) if end and abs(end.us - moment.us) < SECOND)
+    return min(same, key=lambda end: (end.meaning.is_latest, -end.us), default=moment)
 
 
 def _is_loss_of_management(row: OutageRow) -> bool:

@@ -281,14 +281,10 @@ def _summarize(
     if lead is None:
         work = opening.planned_work
         return replace(summary, incident=work.id, narrative=by_id[work.id].narrative) if work else summary
-    has_failed = lead.status is not Status.NO_FAILURE
-    return replace(
-        summary,
-        incident=lead.id,
-        root_cause=lead.cause.finding.id if has_failed else None,
-        impact=by_id[lead.id].impact if has_failed else "",
-        narrative=add_gaps(index, lead, by_id[lead.id].narrative),
-    )
+    summary = replace(summary, incident=lead.id, narrative=add_gaps(index, lead, by_id[lead.id].narrative))
+    if lead.status is Status.NO_FAILURE:
+        return summary
+    return replace(summary, root_cause=lead.cause.finding.id, impact=by_id[lead.id].impact)
 
 
 def _rate_without_incident(index: CaseIndex, findings: Sequence[Finding], status: Status) -> ImpactRating:

@@ -189,6 +189,8 @@ def write_opening(logs: LogContext, incident: AssessedIncident, headline: Headli
     guests = sum_rows(list(map(as_estimate, incident.rows))).guests
     if not guests or not incident.is_outage:
         return ""
+    if headline.on_guests and _are_only_writes_failing(incident):
+        return ""
     opening = [phrase for phrase in headline.sentence if phrase not in headline.on_guests]
     stated = frozenset() if headline.on_guests else headline.stated.guests | _guests_with_stated_duration(incident)
     lasting = [guest for guest in guests if guest.last.ongoing]
@@ -208,6 +210,11 @@ def _guests_with_stated_duration(incident: AssessedIncident) -> set[str]:
         if is_their_outage and has_length
         else set()
     )
+
+
+def _are_only_writes_failing(incident: AssessedIncident) -> bool:
+    """Return whether all guests run on a disk that still serves reads. "Unavailable" would claim more than that."""
+    return all(row.ongoing and row.disk_access in ("unwritable", "failing") for row in incident.impact)
 
 
 def _earlier_start(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:

@@ -39,6 +39,7 @@ from pveforensics.summary.quotes import quote_log
 from pveforensics.summary.total_words import describe_guests, describe_length
 from pveforensics.timebase import SECOND, Instant
 
+_NOTICEABLE_SHARE = 0.25
 _OLD_DATA_S = 3600
 """From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
 
@@ -134,7 +135,11 @@ def _impact_options(incident: AssessedIncident) -> Iterator[HeadlinePart]:
         for most_names in (3, 1):
             yield from (write(sentence, stated) for sentence in describe_impact(described, most_names)[:1])
     yield from (remark_on_guests(sentence, stated) for sentence in _affected_in_brief(rows))
-    # The impact table gives the age, so a small one need not displace the cause.
+    yield from _restarts_from_recent_replicas(rows)
+
+
+def _restarts_from_recent_replicas(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
+    """Yield a sentence without the age of the data. The table has it, so a small one need not displace the cause."""
     is_slightly_old = all(row.end and 0 < (row.data_age_s or 0) < _OLD_DATA_S for row in rows)
     if rows and is_slightly_old:
         source = "an older replica" if len(rows) == 1 else "older replicas"
@@ -156,8 +161,13 @@ def _finished_outages(incident: AssessedIncident) -> list[HeadlinePart]:
     are_back = known == outage_rows(known) and all(row.end and not is_grave(row) for row in known)
     if not guests or not are_back or not describe_length(guests):
         return []
-    ending = " longer than planned." if all(row.omits_planned_stop for row in known) else "."
+    ending = " longer than planned." if all(map(_began_with_planned_stop, known)) else "."
     return [remark_on_guests(describe_guests(guests, most_names) + ending) for most_names in (3, 1)]
+
+
+def _began_with_planned_stop(row: ImpactRow) -> bool:
+    """Return whether a reader would miss the planned part of a downtime, which the totals leave out."""
+    return row.omits_planned_stop or (row.planned_s or 0) > _NOTICEABLE_SHARE * row.affected_s
 
 
 def downtime_in_brief(incident: AssessedIncident) -> Iterator[HeadlinePart]:

@@ -106,13 +106,7 @@ def write_brief_status(
     """Return the status for a reader who has just read the `stated` facts, with totals where these are known."""
     bad, at_end = _describe_problems(index, leading, stated)
     undecided = [row for row in impact if row.undecided and row.observed == "stopped"]
-    unrecovered = [failure for failure in leading if _has_only_fallen_silent(index, failure)]
-    if unrecovered and status is not Status.RECOVERED:
-        # A guest on that storage is listed as running even if it hangs.
-        good = [*_describe_last_sign(unrecovered), *_node_sentences(at_end, _GOOD_NODES, index.count_nodes())]
-    else:
-        good = _describe_totals(index, at_end, leading, stated, has_undecided=bool(undecided))
-        good = good or _describe_working_briefly(index, _without_stated(at_end, stated), status)
+    good = _describe_good_news(index, at_end, status, leading, stated, has_undecided=bool(undecided))
     unknown = _describe_unknown(index, _with_guests_in_doubt(at_end, impact))
     if status is Status.ONGOING:
         unknown += describe_unproven_effects(undecided)
@@ -124,6 +118,23 @@ def write_brief_status(
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
     leftovers = _describe_leftovers(index, status, stated)
     return " ".join((*bad, *doubt, *good, *leftovers, *unknown)) or otherwise
+
+
+def _describe_good_news(
+    index: CaseIndex,
+    at_end: AtEnd,
+    status: Status,
+    leading: Sequence[Finding],
+    stated: StatedFacts,
+    *,
+    has_undecided: bool,
+) -> Sequence[str]:
+    """Return what worked at the end. A guest on a storage that only fell silent is listed as running even if it hangs."""
+    unrecovered = [failure for failure in leading if _has_only_fallen_silent(index, failure)]
+    if unrecovered and status is not Status.RECOVERED:
+        return [*_describe_last_sign(unrecovered), *_node_sentences(at_end, _GOOD_NODES, index.count_nodes())]
+    totals = _describe_totals(index, at_end, leading, stated, has_undecided=has_undecided)
+    return totals or _describe_working_briefly(index, _without_stated(at_end, stated), status)
 
 
 def _has_only_fallen_silent(index: CaseIndex, failure: Finding) -> bool:

@@ -18,10 +18,12 @@ def describe_guests(guests: Sequence[SubjectTotal], most_names: int) -> str:
     state = next((state for state in _STATES if all(row.effect == state for row in rows)), "unavailable")
     if state == "down" and any(row.basis == "inferred" for row in rows):
         state = "presumably down"
-    singular, plural = ("has been", "have been") if guests[0].last.ongoing else ("was", "were")
+    length = describe_length(guests)
+    singular, plural = "was", "were"
+    if guests[0].last.ongoing:
+        singular, plural = ("has been", "have been") if length else ("is still", "are still")
     names = list_guests((guest.first.subject for guest in guests), most_names)
     clause = f"{names} {singular if len(guests) == 1 else plural} {state}"
-    length = describe_length(guests)
     return f"{clause} for {length}" if length else clause
 
 
@@ -56,4 +58,5 @@ def describe_range(shortest_s: float, longest_s: float, *, is_exact: bool) -> st
         return f"{duration_words(shortest_s)} to {most:,} min"
     if most < 60:
         return f"{fewest} to {most} min"
-    return f"{duration_words(60 * fewest)} to {duration_words(60 * most)}"
+    shortest = f"{fewest} min" if fewest < 60 else duration_words(shortest_s)
+    return f"{shortest} to {duration_words(longest_s)}"

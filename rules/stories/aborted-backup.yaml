@@ -12,7 +12,7 @@ sentences:
     link: ended early
     when: has_trigger
     topic: detail
-  - text: "The logs do not show what killed it."
+  - text: "What killed it was not determined."
     when: run.fields.how=killed
     unless: has_trigger
   - text: "The job skipped {run.fields.skipped}."

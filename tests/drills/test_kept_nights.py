@@ -3,11 +3,12 @@
 from pathlib import Path
 
 import pytest
-from case_facts import fields_of, leading_incident, leading_rows, likeliest_cause, missing_from, rules_of, time_of_day
+from case_facts import fields_of, leading_incident, leading_rows, likeliest_cause, rules_of, time_of_day
 from invariants import find_contradictions
 from shared_cases import shared_case
 
 from pveforensics.model import NarrativeRole
+from pveforensics.summary.impact import NO_DOWNTIME
 
 FOLDER = Path(__file__).parents[1] / "fixtures" / "nights"
 
@@ -134,13 +135,15 @@ def test_nothing_that_was_done_between_a_recovery_and_a_relapse_is_a_step_of_the
     assert [at for at in times if "10:49:00" < at < "10:52:00"] == []
 
 
-def test_the_impact_of_a_failed_job_names_the_reboot_that_it_does_not_count():
-    assert missing_from(leading_incident(case_of("root-login-disabled")).impact, "sable") == []
+def test_a_reboot_during_a_failed_job_is_listed_and_its_downtime_is_not_denied():
+    incident = leading_incident(case_of("root-login-disabled"))
+    assert ("10:37:02", "sable") in [(time_of_day(step.at), step.node) for step in incident.response]
+    assert NO_DOWNTIME not in incident.impact
 
 
-def test_a_repair_has_helped_although_the_guests_were_later_cut_off_again():
+def test_a_reboot_was_not_futile_if_the_errors_came_back_only_after_a_recovery():
     steps = leading_incident(case_of("bridge-port-wrong")).response
-    assert [step.result for step in steps if time_of_day(step.at) in ("10:43:38", "10:53:47")] == ["ended", "ended"]
+    assert [step.result for step in steps if time_of_day(step.at) in ("10:43:38", "10:53:47")] == ["unknown"] * 2
 
 
 def test_a_boot_is_dated_by_a_clock_step_that_falls_between_two_journal_files():
@@ -172,13 +175,11 @@ def test_the_recorder_shows_an_isolated_bridge_without_the_network_configuration
 def test_the_recorded_edits_that_reconnect_a_guest_are_its_repair_and_the_one_between_them_is_not():
     steps = leading_incident(case_of("guest-on-isolated-bridge")).response
     assert [(time_of_day(step.at), step.result) for step in steps] == [
-        (at, "ended") for at in ("10:35:14", "10:37:15", "10:41:31")
+        ("10:35:06", "unknown"),  # Root shut down another guest to rule it out.
+        ("10:35:14", "ended"),
+        ("10:37:15", "unknown"),
+        ("10:41:31", "ended"),
     ]
-
-
-def test_a_guest_that_root_shut_down_to_rule_it_out_is_part_of_the_repair():
-    rows = rows_of("guest-on-isolated-bridge", "ct:1210")
-    assert [(row.during_repair, time_of_day(row.end)) for row in rows] == [(True, "10:37:26")]
 
 
 def test_a_storage_that_fails_throughout_a_short_boot_was_not_merely_late():

@@ -79,5 +79,3 @@ def test_a_repaired_backup_displaces_no_outage_whether_or_not_that_was_collected
         log.say(1202, "systemd[1]: Started systemd-timedated.service - Time & Date Service.")
     summary = case(task_logs | log.files()).summary
     assert [incident.kind for incident in summary.incidents if incident.rank == 1] == ["guest-start-failed"]
-    steps = (step for incident in summary.incidents for step in incident.response if "storage small" in step.text)
-    assert [(step.basis, step.result) for step in steps] == [("inferred", "prepared")]

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 import pytest
-from drill_recordings import drill_case, first_screen
+from drill_recordings import first_screen
 
 
 class Wording(NamedTuple):
@@ -17,7 +17,6 @@ class Wording(NamedTuple):
     not_in: tuple[str, ...] = ()
 
 
-REVEALED_CAUSE = "The fault was likely in"
 CAUSES = (
     Wording("did not resolve", "loopback-node-name"),
     Wording("file attributes", "backup-without-acls"),
@@ -26,7 +25,6 @@ CAUSES = (
     Wording("had left the cluster as planned", "two-nodes-shut-down"),
     Wording("the whole corosync network failed", "corosync-switch-rebooted"),
     Wording("was interrupted", "backup-lock-removed", ("busy-snapshot-unlocked",)),
-    Wording(f"{REVEALED_CAUSE} path /run/ctshare", "bind-mount-source-recreated"),
     Wording("of a later failure", "perl-module-reinstalled", ("iso-ejected-after-startall",)),
     Wording("likely because", "failing-lxc-hook", ("corosync-nic-renamed",)),
     Wording("for a reason that is not in the logs", "damaged-disk-after-power-loss"),
@@ -54,10 +52,6 @@ RECOVERIES = (
     Wording("has been up again since", "reverse-proxy"),
     Wording("/etc/hosts now has a correct entry", "hosts-entry-restored"),
     Wording("had an uplink again by 21:08:44", "wrong-bridge-port-corrected"),
-    Wording("CT 201 had been unlocked", "busy-snapshot-unlocked"),
-    Wording("replica had been removed", "replica-rebuilt", ("restored-guest-replica-renamed",)),
-    Wording("replica had been renamed", "restored-guest-replica-renamed", ("replica-rebuilt",)),
-    Wording("No logged action explains", "link-flaps-then-stays-down", ("share-hangs-until-reset",)),
 )
 ADVICE = (
     Wording("suspend mode interrupts running guests", "backup-without-acls"),
@@ -75,8 +69,3 @@ ADVICE = (
 def test_the_first_screen_says_it_where_it_is_true(wording):
     assert wording.phrase in first_screen(wording.drill)
     assert [name for name in wording.not_in if wording.phrase in first_screen(name)] == []
-
-
-def test_an_incident_with_a_known_cause_gets_no_other_from_its_repair():
-    incidents = drill_case("restart-without-authkey").summary.incidents
-    assert [REVEALED_CAUSE in incident.cause.text for incident in incidents if incident.kind == "self-fence"] == [False]

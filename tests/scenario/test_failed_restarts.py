@@ -84,7 +84,7 @@ def seconds_of(row):
 
 def test_the_downtime_counts_from_the_stop_and_names_its_planned_part(case_of):
     case = case_of(failed_restart(boot=660))
-    assert "2 min 20 s" in case.summary.headline
+    assert "80 s longer than planned" in case.summary.headline
     assert leading_impact(case)["ct:200"].planned_s == 60
     assert [seconds_of(row) for row in case.impact] == [(620, 760)]
     assert "after 2 min 20 s of downtime, of which the planned stop took 60 s." in screen_of(case)

@@ -68,17 +68,17 @@ def test_a_hang_lasts_until_the_restart_that_ended_it():
     assert [(row.guest, row.duration_s, row.bound) for row in report.impact] == [("vm:100", 661, "at_least")]
     assert "11 min 1 s" in incident.headline
     assert missing_from(story(incident), "02:15:01", "02:16:01") == []
-    assert credited(incident) == [(900, "prepared"), (960, "ended")]
+    assert credited(incident) == [(960, "ended")]
     assert "ada@pve" in incident.resolution
     assert [row.duration_s for row in report.downtimes] == [601, 60]
 
 
-def test_a_reset_just_after_the_last_timeout_ended_the_hang():
+def test_a_reset_just_after_the_last_timeout_is_listed_without_a_verdict():
     log = running_node()
     for second in range(300, 900, 10):
         log.say(second, TIMEOUT)
     log.task(898, "qmreset", 100)
-    assert credited(only_incident(log.analyze())) == [(898, "ended")]
+    assert [step.result for step in only_incident(log.analyze()).response] == ["unknown"]
 
 
 def test_what_one_lock_refused_is_one_incident_that_a_good_backup_ends():

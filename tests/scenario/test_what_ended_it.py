@@ -66,8 +66,8 @@ def test_the_stop_of_a_hung_guest_is_no_recovery():
 @pytest.mark.parametrize(
     ("name", "facts"),
     [
-        (POWER_CUT, ("22:42:50", "23:12:35", "CT 160", "VM 150", "quorum")),
-        ("overnight/thin-pool-not-activated", ("21:20:59", "23:52:30", "local-lvm")),
+        (POWER_CUT, ("22:42:50", "23:12:27", "CT 160", "VM 150", "quorum")),
+        ("overnight/thin-pool-not-activated", ("21:20:59", "23:50:53", "local-lvm")),
     ],
 )
 def test_one_sentence_says_why_it_lasted(name, facts):

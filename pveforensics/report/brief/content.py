@@ -10,7 +10,7 @@ from pveforensics.model.wording import guest_label
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
 from pveforensics.report.brief.log_lines import find_proofs, select_lines
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
-from pveforensics.report.brief.rows import select_rows
+from pveforensics.report.brief.rows import BriefRow, select_rows
 from pveforensics.report.brief.story import RepeatFilter, select_causes, select_events, select_questions
 from pveforensics.report.clock import timestamp
 from pveforensics.report.completeness import may_lack_logs
@@ -63,16 +63,20 @@ class Brief:
         self._impact = self._select_impact()
         self.near = time_us(incident.start or incident.end)
         self.status = incident.status if self._is_failure and not self._guest else report.summary.status
-        outages = [] if self._is_old_news else report.rows_of(self._id)
-        is_planned_work = not self._is_failure and not report.may_be_mistake(self._id)
-        rows, self.omitted_rows = select_rows(outages, report.end_of_logs, is_planned_work=is_planned_work)
-        self.rows = [row._replace(what=private.label(row.what)) for row in rows]
+        self.rows, self.omitted_rows = self._write_table()
         clock = report.clock if self._is_lead or self.near is None else report.clock.for_day(self.near)
         self.clock = clock.with_rounding(is_rounded=not self._do_seconds_matter())
         self._recovery = report.recovery_of(incident) if self.status == Status.RECOVERED else None
         self._response = response_section(incident)
         self._narrative = self._select_narrative()
         self._tell()
+
+    def _write_table(self) -> tuple[list[BriefRow], int]:
+        """Return the rows, and how many did not fit."""
+        outages = [] if self._is_old_news else self._report.rows_of(self._id)
+        is_planned_work = not self._is_failure and not self._report.may_be_mistake(self._id)
+        rows, omitted = select_rows(outages, self._report.end_of_logs, is_planned_work=is_planned_work)
+        return [row._replace(what=self._private.label(row.what)) for row in rows], omitted
 
     def _do_seconds_matter(self) -> bool:
         """Return whether all of the incident was so short that minutes would not tell its times apart."""

@@ -133,12 +133,18 @@ def _write_row(group: _Group, intent: str, end_of_logs: int | None) -> BriefRow:
         effect=_describe_effect(group[0], intent),
         start=time_cell(first.start.iso() if first.start else None, first.start_bound),
         until=ONGOING if last.ongoing else time_cell(last.end.iso() if last.end else None, last.end_bound),
-        duration=describe_length(group) or UNKNOWN,
+        duration=_describe_duration(group),
         spans=list(_find_spans(group, end_of_logs))[-_MOST_BARS:],
         style="planned" if first.planned else style_of_failure,
         is_ongoing=last.ongoing,
         is_of_guests=is_of_guests,
     )
+
+
+def _describe_duration(group: _Group) -> str:
+    length = describe_length(group)
+    is_growing = all(total.last.ongoing and total.bound != "at_least" and len(total.periods) == 1 for total in group)
+    return f"{length} so far" if length and is_growing else length or UNKNOWN
 
 
 def _describe_effect(total: SubjectTotal, intent: str) -> str:

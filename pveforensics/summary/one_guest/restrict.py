@@ -33,6 +33,7 @@ from pveforensics.model import (
     ImpactRow,
     KeyFact,
     NodeState,
+    OutageRow,
     Status,
     join_names,
 )
@@ -135,7 +136,7 @@ def _select_incidents(
         if not rows and not problems:
             continue
         status = status_of_incident(scope, incident.view, rows)
-        own = [row for row in incident.rows if row.kind != "guest" or row.subject == guest]
+        own = _without_other_guests(incident.rows, guest)
         yield replace(
             incident,
             rows=own,
@@ -147,6 +148,10 @@ def _select_incidents(
             ongoing=[failure for failure in incident.ongoing if failure.id in of_guest],
             milestones=[milestone for milestone in incident.milestones if milestone.guest in ("", guest)],
         )
+
+
+def _without_other_guests(rows: Sequence[OutageRow], guest: str) -> list[OutageRow]:
+    return [row for row in rows if row.kind != "guest" or row.subject == guest]
 
 
 def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory) -> Case:
