@@ -10,6 +10,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.failures import is_failed_start, runs_twice
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.model import Finding
 from pveforensics.model.actions import START_AT_BOOT, Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import LONGEST_RETRY_US, Aspect
@@ -63,11 +64,11 @@ class ActionSelection:
         for outage in affected.values():
             own = self._operations_on(outage, first_us, last_us)
             yield from (list_action(action, outage, Bearing.DIRECT) for action in filter(self._is_step, own))
-        stops = (stop for stop in self._stops_of_guests(first_us, last_us) if stop.guest not in affected)
+        stops = self._stops_of_guests(first_us, last_us)
         restarts = filter(self._is_restart_nearby, self._index.actions.on_resource(None, first_us, last_us))
         for action in chain(stops, restarts):
             if self._is_step(action) and not self._repairs_other_incident(action):
-                yield list_action(action, outages[0], Bearing.POSSIBLE)
+                yield list_action(action, affected.get(action.guest, outages[0]), Bearing.POSSIBLE)
 
     def _operations_on(self, outage: Disruption, first_us: int, last_us: int) -> Iterator[Action]:
         """Yield what people did to an affected guest, beginning with the request that took it down."""
@@ -90,7 +91,7 @@ class ActionSelection:
     def _is_restart_nearby(self, action: Action) -> bool:
         """Return whether a node or daemon was restarted where the failure showed. Each web interface shows all nodes."""
         if action.verb is Verb.REBOOT:
-            return any(action.node in reboot.nodes for reboot in self._view.shutdowns_during_repair)
+            return any(_is_same_reboot(action, reboot) for reboot in self._view.shutdowns_during_repair)
         if not is_restart_of_daemon(action) or action.is_automatic:
             return False
         return action.node in self._test.nodes or (bool(action.author) and self._view.is_headed_by_depth)
@@ -177,6 +178,10 @@ class ActionSelection:
             return FOREVER_US
         boot = self._index.returns_of(disruption.resource.node).after(disruption.last_failure_us)
         return boot.us if boot else FOREVER_US
+
+
+def _is_same_reboot(action: Action, reboot: Finding) -> bool:
+    return action.node in reboot.nodes and reboot.start is not None and abs(action.at.us - reboot.start.us) <= MINUTE
 
 
 def is_first_failure(action: Action, first_sign: Instant) -> bool:

@@ -62,10 +62,11 @@ class IncidentResponse(Struct, frozen=True):
     def starts_without_row(self, after: Instant) -> Iterator[Instant]:
         """Yield when each guest was started again whose downtime the table lacks, such as one that was off unnoticed."""
         for judged in self.actions:
-            disruption = judged.disruption
-            is_return = judged.result is ActionResult.ENDED and judged.action.at > after
-            if is_return and disruption.guest and disruption.end and not disruption.is_downtime:
-                yield disruption.end
+            action, disruption = judged.action, judged.disruption
+            is_start = action.verb is Verb.START and action.has_succeeded and action.at > after
+            is_of_its_guest = bool(action.guest) and action.guest == disruption.guest
+            if is_start and is_of_its_guest and disruption.end and not disruption.is_downtime:
+                yield max(action.at, disruption.end)
 
 
 def find_response(

@@ -187,9 +187,7 @@ def finish_headline(logs: LogContext, incident: AssessedIncident, headline: Sent
 def write_opening(logs: LogContext, incident: AssessedIncident, headline: HeadlinePart) -> str:
     """Return the headline for the brief, which has room to say who was out and for how long, if anybody was."""
     guests = sum_rows(list(map(as_estimate, incident.rows))).guests
-    if not guests or not incident.is_outage:
-        return ""
-    if headline.on_guests and _are_only_writes_failing(incident):
+    if not guests or not _needs_opening(incident, headline):
         return ""
     opening = [phrase for phrase in headline.sentence if phrase not in headline.on_guests]
     stated = frozenset() if headline.on_guests else headline.stated.guests | _guests_with_stated_duration(incident)
@@ -212,9 +210,10 @@ def _guests_with_stated_duration(incident: AssessedIncident) -> set[str]:
     )
 
 
-def _are_only_writes_failing(incident: AssessedIncident) -> bool:
-    """Return whether all guests run on a disk that still serves reads. "Unavailable" would claim more than that."""
-    return all(row.ongoing and row.disk_access in ("unwritable", "failing") for row in incident.impact)
+def _needs_opening(incident: AssessedIncident, headline: HeadlinePart) -> bool:
+    """Return False if the headline says that the guests run on a failing disk. "Unavailable" would claim more."""
+    can_still_read = all(row.ongoing and row.disk_access in ("unwritable", "failing") for row in incident.impact)
+    return incident.is_outage and not (headline.on_guests and can_still_read)
 
 
 def _earlier_start(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:

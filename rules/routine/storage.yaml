@@ -82,11 +82,10 @@
     - '\b[1-9]\d* logical volume\(s\) in volume group "[^"]+" now active$'
     - 'PV \S+ online, VG \S+ is complete'
     - 'VG \S+ (?:finished|run autoactivation|skip autoactivation)\.?$'
-    - '^(?:No longer m|M)onitoring thin pool \S+$'
     - '^dmeventd ready for processing'
   says: LVM activated a volume group, or began or ended the monitoring of its volumes.
   source: LVM2
-  samples: ['lvm[480]:   7 logical volume(s) in volume group "pve" monitored', 'dmeventd[470]: No longer monitoring thin pool pve-data-tpool.']
+  samples: ['lvm[480]:   7 logical volume(s) in volume group "pve" monitored', 'dmeventd[470]: dmeventd ready for processing.']
   not: ['lvm[480]: PV /dev/sdb online, VG data incomplete (need 1).']
 
 - id: routine.file-system-mounted

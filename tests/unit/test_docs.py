@@ -136,7 +136,7 @@ def test_the_readme_shows_the_headline_status_and_repair_of_the_recording_that_i
     (recording,) = re.findall(r"pveforensics analyze (tests/\S+)", (ROOT / "README.md").read_text(encoding="utf-8"))
     report = json.loads(pveforensics.analyze(ROOT / recording).to_json())
     headline, status, *sections = terminal_answer(report).split("\n\n")
-    (repair,) = [text for text in sections if text.startswith("HOW IT WAS REPAIRED\n")]
+    (repair,) = [text for text in sections if text.startswith("WHAT WAS DONE\n")]
     _, sample = readme_samples()
     assert sample == f"{headline}\n\n{status}\n\n{repair}\n"
 

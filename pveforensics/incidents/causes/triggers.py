@@ -207,7 +207,7 @@ class _TriggerSearch:
     def find_correction(self, response: IncidentResponse | None) -> tuple[Action | None, list[Trigger]]:
         """Return the last edit before the recovery, and the earlier one that it undid. Of several, one must undo one."""
         steps = response.actions if response and self._root.start else ()
-        edits = (judged.action for judged in steps if judged.is_final_change and _is_edit(judged.action))
+        edits = filter(self._is_later_edit, (judged.action for judged in steps if judged.is_final_change))
         fixes = [edit for edit in edits if self._test.bearing_of(edit) >= Bearing.NEEDED and not edit.is_deletion]
         for fix in reversed(fixes):
             undone = self._find_undone(fix)
@@ -215,6 +215,10 @@ class _TriggerSearch:
                 return fix, [Trigger(undone)]
         is_unambiguous = len({(fix.resource, fix.part) for fix in fixes}) == 1
         return fixes[-1] if is_unambiguous else None, []
+
+    def _is_later_edit(self, action: Action) -> bool:
+        """Return False for an edit during an earlier failure of the incident, which cannot have corrected this one."""
+        return _is_edit(action) and action.at.us >= self._failed_us
 
     def _find_undone(self, fix: Action) -> Action | None:
         """Return the last edit of the same thing before the failure, unless that thing has worked since."""

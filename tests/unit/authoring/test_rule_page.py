@@ -10,6 +10,8 @@ from pveforensics.errors import UsageError
 from pveforensics.rulepack import load_pack
 
 PACK = load_pack()
+ONLY_OF_THE_PAST = ("guest-missed-boot", "guest-started-again")
+"""These rules report a guest that is running again, so nothing is left to do."""
 
 
 @pytest.mark.parametrize("rule", PACK.rules[::15], ids=lambda rule: rule.id)
@@ -18,8 +20,9 @@ def test_a_rule_is_shown_in_words_and_as_it_is_written(rule):
     text = show_entry(rule.id)
     assert text.startswith(f"# {rule.path}:{rule.line}\n")
     words, _, written = text.partition("\n## YAML source\n\n")
-    for part in ("## Explanation", "## Detection", "## What to do"):
+    for part in ("## Explanation", "## Detection"):
         assert part in words
+    assert ("## What to do" in words) is (rule.id not in ONLY_OF_THE_PAST)
     # Commands have braces of their own, as in `${name}`, `{a,b}` and `{print $2}`.
     assert re.findall(r"(?<![$%])\{[a-z_][\w.]*\}|\[\[(?!:)", words) == []
     assert f"\nid: {rule.id}\n" in f"\n{written}\n"
