@@ -68,10 +68,19 @@ def _stops_with_node(view: TimelineIndex, changes: Sequence[GuestChange]) -> Ite
             if not (earlier.what is later.what is GuestChangeKind.STARTED and earlier.node == later.node):
                 continue
             boot = view.boot_at(earlier.node, earlier.at)
-            if boot and boot.end and boot.manner is BootManner.CLEAN and boot.end < later.at and later.to == "boot":
+            if boot is None or boot.end is None or boot.manner is not BootManner.CLEAN:
+                continue
+            if boot.end < later.at and _is_start_with_node(view, later):
                 yield GuestChange(
                     boot.end, later.guest, GuestChangeKind.STOPPED, later.node, evidence=boot.evidence[:1]
                 )
+
+
+def _is_start_with_node(view: TimelineIndex, start: GuestChange) -> bool:
+    """Return whether a guest started at boot. The scope of a VM is logged first, and names no requester."""
+    boot = view.boot_at(start.node, start.at)
+    is_early = boot is not None and boot.start is not None and start.at.us - boot.start.us <= _START_TAKES_US
+    return start.to == "boot" or (is_early and not start.to)
 
 
 def _stops_after_end_of_log(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:

@@ -24,7 +24,7 @@ from pveforensics.setup.dated import setup_of
 from pveforensics.setup.versions.baselines import baseline_versions
 from pveforensics.setup.versions.running_state import RUNNING_GUESTS
 from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS, STOPPING_TASKS
-from pveforensics.timebase import DAY, FOREVER_US, HOUR, Instant
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, SECOND, Instant
 
 _UNWATCHED_US = DAY + HOUR
 """Without a log that would show its end, a guest is presumed to run from one nightly report to the next."""
@@ -146,7 +146,14 @@ def _reports_of_pmxcfs(view: TimelineIndex) -> Iterator[GuestReport]:
                 )
             elif row.get("tag") == "pve-guests" and (start := _START_AT_BOOT.match(row.get("msg", ""))):
                 guest = name_guest(view, start["vmid"], start["type"])
-                yield GuestReport(at, guest, is_running=True, evidence=lines_of_rows(dump, row))
+                if not _has_start_failed(view, guest, at):
+                    yield GuestReport(at, guest, is_running=True, evidence=lines_of_rows(dump, row))
+
+
+def _has_start_failed(view: TimelineIndex, guest: str, at: Instant) -> bool:
+    """Return whether another log has the failure of a start. The cluster log has only its beginning, to the second."""
+    tasks = requests_between(view, guest, at.us - 2 * SECOND, at.us + 2 * SECOND)
+    return any(task.type in STARTING_TASKS and task.status and not task.has_succeeded for task in tasks)
 
 
 def _reports_of_backups(view: TimelineIndex) -> Iterator[GuestReport]:
