@@ -165,11 +165,11 @@ def assess_incident(
     cause = decide_cause(index, view, outages)
     holdup = find_holdup(index, view)
     risks = with_risks_of_holdup(index, holdup, find_risks(index, view))
-    period = period_of_failure(index, view)
+    rows = table.rows_of(view.incident.id)
+    period = period_of_failure(index, view, rows)
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = period.start if period and period.is_of_one_outage else first_sign
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
-    rows = table.rows_of(view.incident.id)
     response = find_response(index, view, outages, rows, status)
     candidates = index.changes.candidates_for(
         _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)

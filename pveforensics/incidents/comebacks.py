@@ -8,7 +8,7 @@ from msgspec import Struct
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption
-from pveforensics.model import Evidence, Interval
+from pveforensics.model import Evidence, Interval, OutageRow
 from pveforensics.model.actions import Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Capability, Effect
@@ -50,6 +50,7 @@ class ComebackKind(Enum):
         return self in (ComebackKind.NODE, ComebackKind.SERVICES)
 
 
+_OF_CONNECTIONS = (ComebackKind.LINK, ComebackKind.UPLINK, ComebackKind.SERVER)
 _KINDS_OF_STORAGES = {
     Aspect.STORAGE: ComebackKind.SERVER,
     Aspect.IO: ComebackKind.WRITES,
@@ -68,15 +69,33 @@ class Comeback(Struct, frozen=True):
 
 
 def find_comebacks(
-    index: CaseIndex, disruptions: Sequence[Disruption], steps: Sequence[JudgedAction]
+    index: CaseIndex, disruptions: Sequence[Disruption], steps: Sequence[JudgedAction], rows: Sequence[OutageRow]
 ) -> list[Comeback]:
     """Return the comebacks in order of time. A share that only hung behind the network of its node has none."""
     ended = {step.disruption for step in steps if step.result is ActionResult.ENDED and _is_own_return(step)}
     found = list(filter(None, (_find_comeback(index, one) for one in disruptions if one not in ended)))
+    found += list(_of_rows(rows, found))
     links = _lost_links(disruptions, found)
     reboots = [step for step in steps if step.action.verb in (Verb.BOOT, Verb.REBOOT) and not step.action.guest]
     own = (back for back in found if not _was_behind(links, back) and not _only_ends_reboot(back, reboots))
     return sorted(own, key=lambda back: back.at.us)
+
+
+def _of_rows(rows: Sequence[OutageRow], known: Sequence[Comeback]) -> Iterator[Comeback]:
+    """Yield the returns that only the table has: of free space, and of the uplink behind which a share had hung."""
+    kinds = {back.kind for back in known}
+    for row in {row.subject: row for row in rows}.values():
+        end = row.end
+        if end is None or row.end_bound == "earliest" or end.meaning is Meaning.OUTPUT:
+            continue
+        name, _, node = row.subject.partition(":")[2].partition("@")
+        is_of_uplink = (row.kind, row.effect, row.condition) == ("node", "unreachable", "")
+        if is_of_uplink and kinds.intersection(_OF_CONNECTIONS) == {ComebackKind.SERVER}:
+            lost = Disruption(Resource(ResourceKind.NODE, name), Aspect.REACHABLE, row.start_us, row.start_us, end)
+            yield Comeback(ComebackKind.UPLINK, name, end, row.evidence[-1:], lost)
+        elif (row.kind, row.condition) == ("storage", "full") and not kinds:
+            full = Disruption(Resource(ResourceKind.STORAGE, name, node), Aspect.SPACE, row.start_us, row.start_us, end)
+            yield Comeback(ComebackKind.SPACE, name, end, row.evidence[-1:], full)
 
 
 def _was_behind(links: Sequence[Disruption], back: Comeback) -> bool:

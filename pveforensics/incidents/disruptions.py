@@ -197,7 +197,10 @@ def _without_overlaps(disruptions: Sequence[Disruption]) -> Iterator[Disruption]
         # An end that was noticed says more than the later time at which the state was collected.
         last = max(current, following, key=lambda one: (one.is_watched, one.end_us))
         signs_us = (one.last_failure_us for one in (current, following) if one.last_failure_us <= last.end_us)
-        current = replace(last, start_us=current.start_us, last_failure_us=max(signs_us, default=current.start_us))
+        last_failure_us = max(signs_us, default=current.start_us)
+        aspects = (one.aspect for one in (last, current, following) if one.aspect is not Aspect.OTHER)
+        aspect = next(aspects, Aspect.OTHER) if last.resource.kind is ResourceKind.STORAGE else last.aspect
+        current = replace(last, aspect=aspect, start_us=current.start_us, last_failure_us=last_failure_us)
     yield current
 
 

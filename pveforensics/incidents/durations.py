@@ -120,6 +120,11 @@ def _are_comparable(rows: Sequence[ImpactRow]) -> bool:
     return all(row.duration_s is not None for row in rows) and len({row.omits_planned_stop for row in rows}) <= 1
 
 
+def is_age_of_last_start(row: ImpactRow) -> bool:
+    """Return False if a guest was started several times. It may have lost its changes by a return to its own disk."""
+    return row.outage_count == 1 or bool(row.newer_data_on)
+
+
 def joint_data_age(rows: Sequence[ImpactRow]) -> str:
     """Return the greatest age of the data with which these guests restarted, such as `up to 15 min`."""
     return bounded_duration(max(row.data_age_s or 0 for row in rows), "at_most")

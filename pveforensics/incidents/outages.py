@@ -7,7 +7,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of_span, duration_between
 from pveforensics.incidents.failures import interrupts_web_interface, is_failed_start, is_failure, is_loss_for_guests
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import Course, Ending, Finding, GuestOutage, ImpactRow
+from pveforensics.model import Course, Ending, Finding, GuestOutage, ImpactRow, OutageRow
 from pveforensics.model.outages import Aspect, Capability, Depth, Outage
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning, merge_spans
 
@@ -77,12 +77,12 @@ def _has_lasted(failure: Finding) -> bool:
     return failure.start is not None and failure.end.us - failure.start.us >= MINUTE
 
 
-def period_of_failure(index: CaseIndex, view: IncidentView) -> OutagePeriod | None:
+def period_of_failure(index: CaseIndex, view: IncidentView, rows: Sequence[OutageRow]) -> OutagePeriod | None:
     """Return the time from the main failure to its recovery, if both are known. Its outages decide, if it has any."""
     outages = index.reported.main_outages_of(view.group) if _shares_times_of_outage(index, view) else []
     spans: list[tuple[Instant | None, Instant | None]]
     if outages:
-        spans = [(outage.failures[0].at, outage.end if outage.worked_again else None) for outage in outages]
+        spans = [(_start_in_table(outage, rows), outage.end if outage.worked_again else None) for outage in outages]
     else:
         spans = [(failure.start, _recovery_of(index, failure)) for failure in view.group]
     dated = [(start, end) for start, end in spans if start and end]
@@ -93,6 +93,19 @@ def period_of_failure(index: CaseIndex, view: IncidentView) -> OutagePeriod | No
     # Output shows only that an outage was over, which may have been long before.
     is_measured = bool(outages) and end.us - start.us >= SECOND and end.meaning is not Meaning.OUTPUT
     return OutagePeriod(start, end, is_of_one_outage=is_measured and coincide)
+
+
+def _start_in_table(outage: Outage, rows: Sequence[OutageRow]) -> Instant:
+    """Return the start of an outage as the row of its guest has it. A lock is noticed only when it refuses a start."""
+    noticed, aspect = outage.failures[0].at, outage.capability.aspect
+    for row in rows:
+        if row.start is None or row.planned or row.subject != outage.capability.name:
+            continue
+        is_same_pause = aspect is Aspect.UNPAUSED and row.effect == "paused" and row.end_us == outage.end_us
+        is_locked_out = aspect is Aspect.UNLOCKED and row.start_us + MINUTE < noticed.us < row.end_us
+        if is_same_pause or (is_locked_out and row.effect == "down"):
+            return row.start
+    return noticed
 
 
 def _shares_times_of_outage(index: CaseIndex, view: IncidentView) -> bool:

@@ -93,7 +93,7 @@ def find_response(
         disruptions=disruptions,
         revealing_request=_find_revealing_request(index.actions, disruptions, first_sign),
         notification=notification,
-        comebacks=find_comebacks(index, disruptions, graded),
+        comebacks=find_comebacks(index, disruptions, graded, rows),
         was_start_refused=any(map(is_failed_start, failures)),
     )
 

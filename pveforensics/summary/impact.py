@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import joint_data_age, joint_duration
+from pveforensics.incidents.durations import is_age_of_last_start, joint_data_age, joint_duration
 from pveforensics.incidents.failures import interrupts_web_interface, nodes_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import ImpactLevel, ImpactRow
@@ -94,6 +94,7 @@ _SENTENCES = {
         "{guests} was restarted with data that was {age} old.",
         "{guests} were restarted with data that was {age} old.",
     ),
+    "lost_changes": ("{guests} lost {age} of changes.", "{guests} lost {age} of changes."),
     "still_down": ("{guests} is still down{reason}.", "{guests} are still down{reason}."),
     "presumably_down": ("{guests} is presumably still down.", "{guests} are presumably still down."),
     "data_lost": ("{guests} lost data.", "{guests} lost data."),
@@ -129,7 +130,8 @@ def _outcome(row: ImpactRow) -> str:
     if row.effect != "down":
         return _outcome_while_running(row)
     if row.end is not None:
-        return "old_data" if row.data_age_s else "was_down"
+        loss = "old_data" if is_age_of_last_start(row) else "lost_changes"
+        return loss if row.data_age_s else "was_down"
     if row.stays_down == "removed":
         return "removed"
     if row.ongoing:

@@ -34,12 +34,20 @@ def describe_length(totals: Sequence[SubjectTotal]) -> str:
     if len(seconds) < len(totals) or bounds >= {"at_least", "at_most"}:
         return ""
     if "at_least" in bounds:
-        length = bounded_duration(min(seconds), "at_least")
+        length = _describe_minimum(totals)
     elif "at_most" in bounds and max(totals, key=lambda total: total.seconds or 0).bound != "about":
         length = bounded_duration(max(seconds), "at_most")
     else:
         length = describe_range(min(seconds), max(seconds), is_exact=bounds == {"exact"})
     return f"{length} in all" if any(len(total.periods) > 1 for total in totals) else length
+
+
+def _describe_minimum(totals: Sequence[SubjectTotal]) -> str:
+    """Return the shortest of durations of which some are lower bounds. An estimate is no such bound."""
+    shortest = min(totals, key=lambda total: total.seconds or 0)
+    if shortest.bound == "about":
+        return f"{bounded_duration(shortest.seconds or 0, 'about')} or more"
+    return bounded_duration(shortest.seconds or 0, "at_least")
 
 
 def describe_range(shortest_s: float, longest_s: float, *, is_exact: bool) -> str:

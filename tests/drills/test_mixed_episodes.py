@@ -6,9 +6,13 @@ import pytest
 from case_facts import leading_incident, leading_rows
 from drill.truth import Truth, read_json
 from invariants import find_contradictions
+from less_evidence import is_in_plain_bundle, write_reduced
 from shared_cases import shared_case
 
 from pveforensics.incidents.totals import sum_by_subject
+from pveforensics.model import Options
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND
 
 FOLDER = Path(__file__).parents[1] / "fixtures" / "mixed"
@@ -86,3 +90,25 @@ def test_a_guest_that_hung_and_was_stopped_has_one_open_period():
 def test_the_return_of_the_link_is_the_only_credited_step():
     steps = leading_incident(case_of("switch-recovers-after-restart")).response
     assert [(step.automatic, step.actor) for step in steps if step.result.is_credited] == [(True, None)]
+
+
+@pytest.mark.parametrize(
+    ("name", "subject"),
+    [
+        ("nas-drops-three-times", "storage:vmstore@prox03"),
+        ("nas-full", "storage:synology@cedar"),
+        ("wrong-bridge-port-reset", "node:prox01"),
+    ],
+)
+def test_each_return_of_what_had_failed_is_a_step(name, subject):
+    steps = leading_incident(case_of(name)).response
+    returns_us = [step.at.us for step in steps if step.automatic and not step.actor and step.result == "ended"]
+    ends_us = [period[-1].end_us for period in totals_of(name)[subject].periods]
+    assert returns_us == pytest.approx(ends_us, abs=2 * SECOND, rel=0)
+
+
+def test_a_plain_bundle_keeps_no_repaired_bridge_open_and_stops_no_guest_that_never_started(tmp_path):
+    bundle = write_reduced(FOLDER / "wrong-bridge-port-reset.tar.xz", tmp_path / "plain.tar", is_in_plain_bundle)
+    case = analyze([str(bundle)], load_pack(examples=False), Options(logs=False))
+    assert leading_incident(case).status != "ongoing"
+    assert {row.subject for row in leading_rows(case) if row.kind == "guest"} == {"ct:410", "vm:310"}

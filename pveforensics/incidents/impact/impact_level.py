@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import duration_of, joint_data_age, joint_duration
+from pveforensics.incidents.durations import duration_of, is_age_of_last_start, joint_data_age, joint_duration
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_risk, is_undone_stop
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.outage_rows import OutageTable
@@ -139,6 +139,8 @@ def _is_quorum_lost_everywhere(index: CaseIndex) -> bool:
 def _lost_writes(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
     """Return a sentence on the guests that were started from an older replica or backup, or nothing."""
     if aged := [row for row in rows if row.data_age_s]:
+        if not any(map(is_age_of_last_start, aged)):
+            return f"{_count_guests(aged, 'lost', 'lost')} {joint_data_age(aged)} of changes."
         return f"{_count_guests(aged, 'was', 'were')} restarted with data that was {joint_data_age(aged)} old."
     downtimes = (failure for failure in failures if failure.impact.effect == "down")
     replaced = {guest for down in downtimes if _does_harm(down, FailureHarm.OVERWRITES_DATA) for guest in down.guests}

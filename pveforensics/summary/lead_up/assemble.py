@@ -43,6 +43,8 @@ _FINE_PERIOD_S = 3600
 _COARSE_PERIOD_S = 12 * 3600
 _USUAL_PERIOD_S = 3 * 86400
 _MINUTE_S = 60
+_NAMES_OF_MOMENTS = {"self-fence": "reset", "slow-storage": "first report"}
+"""The kernel reports a stall only after two minutes, so what the metrics show before that can be the failure itself."""
 _HALF_HOUR_S = 1800
 _STORAGE_DELAY_S = 15
 """A write fails at once, but only the next sample shows that the storage is full."""
@@ -113,7 +115,7 @@ class _LeadUpMaker:
             return None
         node, period, drafts = candidates[0]
         courses = [course for draft in drafts for course in draft.courses]
-        failure = "reset" if head.rule == "self-fence" else "failure"
+        failure = _NAMES_OF_MOMENTS.get(head.rule, "failure")
         fault = self._findings.get(summary.cause.finding or "", head)
         relevance = MetricRelevance(fault, summary.cause.basis, node, self._boots.get(node, ()))
         notable = _notable_courses(courses, relevance)

@@ -5,12 +5,12 @@ summary: "NIC {path.fields.nic} on {node} had no carrier[[ from {path.start}]][[
 check: {name: "Simultaneous link losses that the recorder saw", fallback: true}
 course: outage
 headline:
-  says: "lost its network link"
-  many: "lost their network links simultaneously"
-  since: "has had no network link"
-  since_many: "have had no network link"
-  now: "has no network link"
-  now_many: "have no network link"
+  says: "lost a network link"
+  many: "lost the link of a NIC simultaneously"
+  since: "has had a NIC without a link"
+  since_many: "have each had a NIC without a link"
+  now: "has a NIC without a link"
+  now_many: "each have a NIC without a link"
   recovered: "had a network link again"
   consequence: "A shared switch is the likely cause."
   reason: "several nodes lost their links at once, which points to a switch"
