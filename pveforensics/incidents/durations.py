@@ -121,8 +121,8 @@ def _are_comparable(rows: Sequence[ImpactRow]) -> bool:
 
 
 def is_age_of_last_start(row: ImpactRow) -> bool:
-    """Return False if a guest was started several times. It may have lost its changes by a return to its own disk."""
-    return row.outage_count == 1 or bool(row.newer_data_on)
+    """Return False for a second start by a person. The guest may have lost its changes by a return to its own disk."""
+    return row.outage_count == 1 or row.restarted_by == "ha" or bool(row.newer_data_on)
 
 
 def joint_data_age(rows: Sequence[ImpactRow]) -> str:

@@ -202,7 +202,7 @@ def _describe_detection(response: IncidentResponse) -> str:
         sentences.append(f"The failure first showed when {describe_actions([request], names_node=False)}.")
     if milestones.first_sign and milestones.first_action:
         delay = duration_words(max(milestones.first_action.us - _onset_us(response, milestones.first_sign), 0) / SECOND)
-        sentences.append(f"The first logged action came {delay} after the first sign.")
+        sentences.append(f"The first action in the logs came {delay} after the first sign.")
     if (alert := response.notification) and alert.delivery in _DELIVERIES:
         sentences.append(_DELIVERIES[alert.delivery].format(node=alert.node, at=alert.at.utc_words()))
     else:

@@ -81,6 +81,17 @@ def test_a_reset_just_after_the_last_timeout_is_listed_without_a_verdict():
     assert [step.result for step in only_incident(log.analyze()).response] == ["unknown"]
 
 
+def test_a_lock_is_dated_like_the_outage_of_its_guest():
+    log = running_node()
+    log.task(200, "qmshutdown", 100)
+    refuse(log, 2000, "qmstart", LOCKED)
+    log.sudo(2300, "qm unlock 100")
+    log.task(2310, "qmstart", 100)
+    report = log.analyze()
+    (outage,) = (row for row in report.downtimes if not row.planned)
+    assert abs(only_incident(report).start.seconds_since(outage.start)) <= 1
+
+
 def test_what_one_lock_refused_is_one_incident_that_a_good_backup_ends():
     log = running_node()
     back_up(log, 200, LOCKED, seconds=1)
