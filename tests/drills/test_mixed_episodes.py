@@ -27,6 +27,11 @@ def case_of(name):
     return shared_case(FOLDER / f"{name}.tar.xz")
 
 
+def plain_case_of(name, folder):
+    bundle = write_reduced(FOLDER / f"{name}.tar.xz", folder / "plain.tar", is_in_plain_bundle)
+    return analyze([str(bundle)], load_pack(examples=False), Options(logs=False))
+
+
 def truth_of(name):
     return read_json(FOLDER / f"{name}.truth.json", Truth)
 
@@ -108,7 +113,11 @@ def test_each_return_of_what_had_failed_is_a_step(name, subject):
 
 
 def test_a_plain_bundle_keeps_no_repaired_bridge_open_and_stops_no_guest_that_never_started(tmp_path):
-    bundle = write_reduced(FOLDER / "wrong-bridge-port-reset.tar.xz", tmp_path / "plain.tar", is_in_plain_bundle)
-    case = analyze([str(bundle)], load_pack(examples=False), Options(logs=False))
+    case = plain_case_of("wrong-bridge-port-reset", tmp_path)
     assert leading_incident(case).status != "ongoing"
     assert {row.subject for row in leading_rows(case) if row.kind == "guest"} == {"ct:410", "vm:310"}
+
+
+def test_a_plain_bundle_has_the_guests_of_a_storage_that_was_disabled_after_it_had_failed(tmp_path):
+    rows = leading_rows(plain_case_of("storage-only-disabled", tmp_path))
+    assert {row.subject for row in rows if row.effect == "hung"} == {"vm:105", "vm:107"}

@@ -33,7 +33,7 @@ from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event, Interval
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
-from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
 
 _START_TAKES_US = 5 * MINUTE
 _PROMPT_CLEANUP_US = 2 * SECOND
@@ -71,9 +71,9 @@ def _stops_with_node(view: TimelineIndex, changes: Sequence[GuestChange]) -> Ite
             if boot is None or boot.end is None or boot.manner is not BootManner.CLEAN:
                 continue
             if boot.end < later.at and _is_start_with_node(view, later):
-                yield GuestChange(
-                    boot.end, later.guest, GuestChangeKind.STOPPED, later.node, evidence=boot.evidence[:1]
-                )
+                # The log can break off long before the guest does, as when its disk has stalled.
+                at = boot.end.meant_as(Meaning.LAST_LINE)
+                yield GuestChange(at, later.guest, GuestChangeKind.STOPPED, later.node, evidence=boot.evidence[:1])
 
 
 def _is_start_with_node(view: TimelineIndex, start: GuestChange) -> bool:

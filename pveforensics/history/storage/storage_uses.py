@@ -88,7 +88,7 @@ def _impact_of_outage(
     names = outage.fields.get("ids", "").split() or [outage.fields.get("storage", "")]
     setup = setup_of(view)
     defined = _defined(view, names, outage.start)
-    enabled = [storage for storage in defined if not storage.disabled]
+    enabled = _enabled_during(outage, defined)
     # Without storage.cfg, the disks in the guest configurations still name their storage.
     ids = (
         sorted({storage.id for storage in enabled})
@@ -106,6 +106,11 @@ def _impact_of_outage(
         yield {"serves": serves}
     yield _server_that_was_off(view, enabled, outage)
     yield _server_that_was_stopped(view, enabled, outage, shutdowns)
+
+
+def _enabled_during(outage: Interval, storages: Sequence[Storage]) -> list[Storage]:
+    """Return the storages that were in use. Nothing polls a disabled one, so one that was offline was disabled later."""
+    return [storage for storage in storages if outage.state == "offline" or not storage.disabled]
 
 
 def _server_that_was_stopped(
