@@ -19,6 +19,7 @@ from pveforensics.summary.comebacks import describe_last_comeback, write_comebac
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, duration_words
 
 UNKNOWN_FIX = "What removed the fault was not determined."
+UNKNOWN_ATTEMPT = "Whether anybody attempted a repair was not determined."
 _MOST_SINGLE_STEPS = 12
 _MOST_STEPS = 30
 _LINES_PER_ACTION = 3
@@ -216,7 +217,7 @@ def _describe_resolution(response: IncidentResponse, *, is_over: bool) -> str:
     if is_over and not response.is_fix_known:
         sentences.append(UNKNOWN_FIX)
     elif not (response.actions or response.comebacks):
-        sentences.append("Whether anybody attempted a repair was not determined.")
+        sentences.append(UNKNOWN_ATTEMPT)
     first_sign, restored = response.milestones.first_sign, response.milestones.restored
     if first_sign and restored and restored.us > first_sign.us and not _is_start_of_full_sync(response, restored):
         when = f"{'by' if restored.meaning.is_latest else 'at'} {restored.utc_words()}"
