@@ -24,7 +24,7 @@ from pveforensics.model import (
     Status,
     join_names,
 )
-from pveforensics.model.case import CAUSE
+from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import ReportClock, clock_of, date_recovery, timestamp
@@ -43,7 +43,7 @@ from pveforensics.report.repairs import (
     select_repairs,
 )
 from pveforensics.report.response import describe_note, quote_note, with_notes
-from pveforensics.report.statements import close_questions, find_statements
+from pveforensics.report.statements import close_questions, close_repairs, find_statements
 from pveforensics.report.unavailable import UnavailableCells, is_relevant_to_guest, list_unavailable
 from pveforensics.report.what_to_do import (
     ActionGroup,
@@ -136,7 +136,7 @@ class ReportContent:
         stored = describe_unnamed_nodes(complete_outages(complete_document(parse_document(document))))
         self._statements = find_statements(stored)
         self.stated_causes = self._statements[CAUSE]
-        self.doc = doc = close_questions(stored, self.stated_causes)
+        self.doc = doc = close_repairs(close_questions(stored, self.stated_causes), self._statements[FIX])
         news = [problem for problem in doc.summary.other_problems if not problem.long_standing]
         self.summary = replace(doc.summary, status=doc.summary.news_status or doc.summary.status, other_problems=news)
         """The summary as people read it. Known problems have only the lines of `known_problems`."""

@@ -1,6 +1,6 @@
 """The cause and the fix that the administrator stated. A cause replaces the open question, the leads and the search."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 from msgspec.structs import replace
 
@@ -8,6 +8,7 @@ from pveforensics.case import schema
 from pveforensics.model import NarrativeRole, Purpose
 from pveforensics.model.case import STATEMENT_KINDS
 from pveforensics.report.response import quote_note
+from pveforensics.summary.response import UNKNOWN_ATTEMPT, UNKNOWN_FIX
 
 
 def find_statements(doc: schema.Document) -> dict[str, dict[str, schema.Annotation]]:
@@ -29,6 +30,18 @@ def close_questions(doc: schema.Document, explained: Mapping[str, schema.Annotat
         summary=_closed_summary(doc.summary, explained),
         steps=[step for step in doc.steps if not _searches_cause(step, findings)],
     )
+
+
+def close_repairs(doc: schema.Document, fixed: Collection[str]) -> schema.Document:
+    """Return a report for display that does not call the repair of these incidents undetermined."""
+    incidents = [_with_known_fix(each) if each.incident in fixed else each for each in doc.summary.incidents]
+    return replace(doc, summary=replace(doc.summary, incidents=incidents))
+
+
+def _with_known_fix(incident: schema.IncidentSummary) -> schema.IncidentSummary:
+    # The fix can be added to a stored report, which has the resolution only as one text.
+    resolution = incident.resolution.replace(UNKNOWN_FIX, "").replace(UNKNOWN_ATTEMPT, "")
+    return replace(incident, resolution=" ".join(resolution.split()))
 
 
 def _closed_summary(summary: schema.Summary, explained: Mapping[str, schema.Annotation]) -> schema.Summary:
