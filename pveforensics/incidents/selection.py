@@ -1,6 +1,7 @@
 """Selects the incident that the user asked for, by a time or by the end of a node, and the errors that bear on it."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -41,15 +42,34 @@ def find_incident_at(incidents: Sequence[AssessedIncident], moment: Instant) -> 
     return min(dated, key=nearest_first, default=None)
 
 
+def assign_own_times(starts: Mapping[str, int]) -> dict[str, int]:
+    """Return the time that selects each incident and no other, given their starts by ID.
+
+    That is the second in which it began. Where that is ambiguous, it is the first free millisecond from its start.
+    """
+    per_second = Counter(start_us // SECOND for start_us in starts.values())
+    times = {}
+    taken_us = 0
+    for key, start_us in sorted(starts.items(), key=lambda entry: entry[1] // _MILLISECOND):
+        second_us = start_us - start_us % SECOND
+        # A full minute would stand for all of that minute.
+        if per_second[start_us // SECOND] == 1 and second_us % MINUTE:
+            times[key] = second_us
+            continue
+        taken_us = max(start_us - start_us % _MILLISECOND, taken_us + _MILLISECOND)
+        if taken_us % SECOND == 0:
+            taken_us += _MILLISECOND
+        times[key] = taken_us
+    return times
+
+
 def _find_by_own_time(incidents: Sequence[AssessedIncident], moment: Instant) -> AssessedIncident | None:
-    """Return the incident whose main failure has exactly this time, as a report prints it for `--at`."""
+    """Return the incident for which a report prints this time, or else one that began in that second."""
     if moment.us % MINUTE == 0:
         return None
-    precision_us = _MILLISECOND if moment.us % SECOND else SECOND
-    for unit_us in (precision_us, SECOND):
-        if named := [incident for incident in incidents if incident.start_us // unit_us == moment.us // unit_us]:
-            return first_ranked(named)
-    return None
+    own_times = assign_own_times({incident.id: incident.start_us for incident in incidents})
+    named = [incident for incident in incidents if own_times[incident.id] == moment.us]
+    return first_ranked(named or [each for each in incidents if each.start_us // SECOND == moment.us // SECOND])
 
 
 def distance_us(incident: AssessedIncident, moment: Instant) -> int:

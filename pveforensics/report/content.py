@@ -13,6 +13,7 @@ from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_lasting_stop, is_undone_stop
+from pveforensics.incidents.selection import assign_own_times
 from pveforensics.incidents.totals import as_estimate, sum_rows
 from pveforensics.model import (
     FindingRole,
@@ -43,6 +44,7 @@ from pveforensics.report.repairs import (
     select_repairs,
 )
 from pveforensics.report.response import describe_note, quote_note, with_notes
+from pveforensics.report.simultaneous import SimultaneousOutages
 from pveforensics.report.statements import close_questions, close_repairs, find_statements
 from pveforensics.report.unavailable import UnavailableCells, is_relevant_to_guest, list_unavailable
 from pveforensics.report.what_to_do import (
@@ -64,6 +66,7 @@ _MOST_KNOWN_PROBLEMS = 3
 _MOST_NODE_NAMES = 5
 
 _MOST_DIFFS = 3
+_CLASSES_OF_WORK = ("planned_shutdown", "guest_stopped")
 _TOPICS_IN_NARRATIVE = frozenset({"root_cause", "recurrence", "confidence", "missing_evidence"})
 
 
@@ -119,14 +122,20 @@ def _split_paragraphs(sentences: Sequence[schema.NarrativeSentence]) -> list[lis
 
 def list_known_problems(problems: Iterable[schema.OtherProblem], findings: Iterable[schema.Finding]) -> list[str]:
     """Return a line for each of the worst known problems and each diverged replica, and count the rest."""
+    return [problem.text for problem in _select_known_problems(problems, findings)]
+
+
+def _select_known_problems(
+    problems: Iterable[schema.OtherProblem], findings: Iterable[schema.Finding]
+) -> list[schema.OtherProblem]:
     known = [problem for problem in problems if problem.long_standing]
     if len(known) <= _MOST_KNOWN_PROBLEMS + 1:
-        return [problem.text for problem in known]
+        return known
     diverged = {finding.id for finding in findings if finding.class_ == "replication_divergence"}
-    lines = [problem.text for problem in known[:_MOST_KNOWN_PROBLEMS]]
-    lines += (problem.text for problem in known[_MOST_KNOWN_PROBLEMS:] if not diverged.isdisjoint(problem.findings))
-    omitted = len(known) - len(lines)
-    return [*lines, f"The full report lists {omitted} more."] if omitted else lines
+    shown = known[:_MOST_KNOWN_PROBLEMS]
+    shown += (problem for problem in known[_MOST_KNOWN_PROBLEMS:] if not diverged.isdisjoint(problem.findings))
+    omitted = len(known) - len(shown)
+    return [*shown, schema.OtherProblem(text=f"The full report lists {omitted} more.")] if omitted else shown
 
 
 class ReportContent:
@@ -253,16 +262,31 @@ class ReportContent:
         return [] if self.doc.guest_story else group_guests(self.lead_impact)
 
     @property
-    def known_problems(self) -> list[str]:
-        """Return the lines about the known problems that the headline does not name."""
-        return list_known_problems(self.doc.summary.other_problems, self.doc.findings)
+    def known_problems(self) -> list[schema.OtherProblem]:
+        """Return the known problems that the headline does not name. A last item may count further ones."""
+        return _select_known_problems(self.doc.summary.other_problems, self.doc.findings)
 
     @functools.cached_property
-    def incidents_by_second(self) -> Mapping[int, Sequence[schema.IncidentSummary]]:
-        """The incidents by the second since the epoch in which they began."""
-        return group_by_key(
-            (us // SECOND, incident) for incident in self.summary.incidents for us in known_times(incident.start)
-        )
+    def happened(self) -> list[schema.IncidentSummary]:
+        """The failures and the requested work by rank."""
+        return sorted(filter(self._has_happened, self.summary.incidents), key=lambda incident: incident.rank)
+
+    def _has_happened(self, incident: schema.IncidentSummary) -> bool:
+        """Return False for a risk, and for a mere side effect of planned work."""
+        if incident.category != IncidentCategory.PLANNED:
+            return incident.category != IncidentCategory.RISK
+        return any(head.class_ in _CLASSES_OF_WORK for head in self.look_up([incident.head]))
+
+    @functools.cached_property
+    def own_times(self) -> Mapping[str, int]:
+        """The time with which `--at` selects each incident. Neither a risk nor an undated failure has one."""
+        incidents = filter(self._has_happened, self.summary.incidents)
+        return assign_own_times({each.incident: us for each in incidents for us in known_times(each.start or each.end)})
+
+    @functools.cached_property
+    def simultaneous(self) -> SimultaneousOutages:
+        """The outages by time."""
+        return SimultaneousOutages(self.happened, self.outages)
 
     @functools.cached_property
     def known_findings(self) -> set[str]:
@@ -442,9 +466,9 @@ class ReportContent:
     @property
     def impact_line(self) -> str:
         """Return the rating for the first screen, followed by a recent outage that was worse."""
-        return f"{self._describe_rating()} {self.summary.worse_outage}".strip()
+        return f"{self.describe_rating()} {self.summary.worse_outage}".strip()
 
-    def _describe_rating(self) -> str:
+    def describe_rating(self) -> str:
         """Return the rating, with its reason unless the rest of the first screen gives it."""
         level = self.summary.impact_level
         if self._is_about_requested_stop:
@@ -599,7 +623,22 @@ class ReportContent:
 
     def may_be_mistake(self, incident: str) -> bool:
         """Return whether an incident is a stop that a user requested, but may not have meant."""
-        return incident == self.lead_id and self._is_about_requested_stop
+        if incident == self.lead_id:
+            return self._is_about_requested_stop
+        return self._requested_stop(self.summaries.get(incident)) is not None
+
+    def _requested_stop(self, incident: schema.IncidentSummary | None) -> schema.Finding | None:
+        head = self.findings.get(incident.head) if incident else None
+        return head if head and (is_lasting_stop(head) or is_undone_stop(head)) else None
+
+    def status_of_work(self, work: schema.IncidentSummary, clock: ReportClock) -> str:
+        """Return the status of requested work that does not lead. It says nothing about the rest of the cluster."""
+        stop = self._requested_stop(work)
+        if stop is None:
+            return "Planned work."
+        if is_undone_stop(stop):
+            return f"Running again{date_recovery(self.recovery_of(work), self.end_of_logs, clock)}."
+        return f"Still stopped{self.date_status(Status.NO_FAILURE, None, clock)}."
 
     def unavailable(self, incident: str) -> list[UnavailableCells]:
         """Return the table of an incident. Guests that are so many that they are listed by outcome have no rows."""

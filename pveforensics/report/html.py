@@ -21,7 +21,7 @@ def report_html(document: AnyDocument | ReportContent) -> str:
         markdown=markdown_summary(report),
         report=report,
         page=page,
-        briefs=draft_briefs(report, page.outages_in_full),
+        briefs=draft_briefs(report, page.incidents_with_brief),
         extra_style=(
             "log_pane.css",
             "overview.css",

@@ -11,7 +11,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.causes.certainty import is_claimed
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.incidents.failures import confidence_word
-from pveforensics.model import CONFIRMED, FindingRole, IncidentCategory, join_names
+from pveforensics.model import CONFIRMED, FindingRole, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.report.content import ReportContent, paragraph_of_leads, paragraphs_of
 from pveforensics.report.guest_groups import GuestGroup, group_guests
@@ -20,7 +20,7 @@ from pveforensics.report.labels import CLASSES, ROLES, label_of, status_of_incid
 from pveforensics.report.log_pane import option_time
 from pveforensics.report.phrases import time_us
 from pveforensics.report.response import with_notes
-from pveforensics.timebase import MINUTE, SECOND, rfc3339
+from pveforensics.timebase import SECOND, rfc3339
 
 MOST_LISTED = 300
 _MOST_CARDS = 20
@@ -111,17 +111,10 @@ def _causal_links(report: ReportContent, incident: schema.Incident) -> list[Caus
 
 def at_option(incident: schema.IncidentSummary, report: ReportContent) -> str:
     """Return the value of `--at` that makes an incident lead, or nothing if no time does."""
-    time = incident.start or incident.end
-    us = time_us(time)
-    if time is None or us is None or incident.category in (IncidentCategory.RISK, IncidentCategory.PLANNED):
+    us = report.own_times.get(incident.incident)
+    if us is None:
         return ""
-    # Of the incidents that began at the given time, `--at` chooses the one that matters most.
-    rivals = [other.start for other in report.incidents_by_second.get(us // SECOND, ()) if other.rank < incident.rank]
-    if rivals:
-        return "" if time in rivals or us % SECOND == 0 else time
-    # A full minute would stand for all of that minute, in which other incidents may have begun.
-    is_full_minute = us % MINUTE < SECOND
-    return rfc3339(max(us, us - us % SECOND + SECOND // 1000)) if is_full_minute else option_time(us)
+    return rfc3339(us) if us % SECOND else option_time(us)
 
 
 class OtherIncident(NamedTuple):
@@ -152,30 +145,34 @@ class IncidentKind(NamedTuple):
     incidents: list[OtherIncident]
 
 
-def other_incidents(report: ReportContent) -> list[IncidentKind]:
+def other_incidents(report: ReportContent, on_first_screen: Sequence[str]) -> list[IncidentKind]:
     """Return the other incidents by kind, newest first, with outages and current problems before warnings."""
     others = [each for each in report.summary.incidents if each.incident != report.lead_id]
     others.sort(key=lambda each: each.start or each.end or "", reverse=True)
     listed = dict.fromkeys(listed_incidents(report.summary))
     others.sort(key=lambda incident: incident.incident not in listed)
     kinds = list(group_by_key(((each.kind, each.incident in listed), each) for each in others).values())
-    places = _share_space(report, list(listed), kinds)
+    places = _share_space(report, on_first_screen, list(listed), kinds)
     groups = (_group_of_equal_incidents(report, members, places) for members in kinds)
     return [group for group in groups if group.incidents]
 
 
 def _share_space(
-    report: ReportContent, listed: Sequence[str], kinds: Sequence[Sequence[schema.IncidentSummary]]
+    report: ReportContent,
+    on_first_screen: Sequence[str],
+    listed: Sequence[str],
+    kinds: Sequence[Sequence[schema.IncidentSummary]],
 ) -> dict[str, int]:
     """Return each incident's position in the queue for space.
 
-    Each row of the overview comes first, then each kind, and then the rest of `listed`. After them, the kinds take turns.
+    The first screen comes first, then each row of the overview, each kind, and the rest of `listed`.
+    After them, the kinds take turns.
     """
     newest_of_rows = {key for row in report.summary.overview.rows for key in row.incidents[:1]}
     rows_by_rank = (key for key in listed if key in newest_of_rows)
     newest_of_kinds = (members[0].incident for members in kinds)
     in_turns = (incident.incident for turn in zip_longest(*kinds) for incident in turn if incident is not None)
-    ordered = dict.fromkeys([*rows_by_rank, *newest_of_kinds, *listed, *in_turns])
+    ordered = dict.fromkeys([*on_first_screen, *rows_by_rank, *newest_of_kinds, *listed, *in_turns])
     return {key: position for position, key in enumerate(ordered)}
 
 

@@ -1,19 +1,20 @@
 """Lays out the page: which parts are open, which are folded, and what links can lead to."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal, NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Criticality, IncidentCategory, Purpose, Status
+from pveforensics.model import Criticality, Purpose, Status
 from pveforensics.model.basics import severity_rank
 from pveforensics.report import details
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.incident import draw_incident
 from pveforensics.report.drawing.lead_up import draw_lead_ups
-from pveforensics.report.drawing.weeks import draw_weeks
+from pveforensics.report.drawing.status_lanes import draw_status
 from pveforensics.report.incidents import Card, IncidentKind, IncidentPart, other_incidents
 from pveforensics.report.log_pane import LogPanes
+from pveforensics.report.next_incidents import NextIncidents
 from pveforensics.report.overview import ListedOutage, listed_outages, other_outages, warnings_by_kind
 from pveforensics.report.quotes import Quotes
 from pveforensics.report.requirement_chains import MOST_CHAINS, RequirementChain, find_chains
@@ -21,7 +22,7 @@ from pveforensics.report.requirement_chains import MOST_CHAINS, RequirementChain
 _OPEN_CARDS = 4
 _OPEN_CARDS_AMONG_INCIDENTS = 2
 _OPEN_OUTAGES = 6
-_MOST_OUTAGES_IN_SENTENCES = 2
+_MOST_OUTAGES_WITHOUT_TABLE = 2
 _MOST_OTHER_CARDS = 100
 _MOST_CITED_PER_PART = 40
 
@@ -29,16 +30,17 @@ _MOST_CITED_PER_PART = 40
 class OverviewLayout(NamedTuple):
     """How the page lists the outages, and which of them are open or folded."""
 
-    form: Literal["sentences", "all_outages", "other_outages"]
+    form: Literal["no_table", "all_outages", "other_outages"]
     outages: list[ListedOutage]
     folded: list[ListedOutage]
 
 
-def _lay_out_overview(report: ReportContent) -> OverviewLayout:
-    """Tell a few other outages in sentences. More get a table, which includes the leading one if that is past."""
+def _lay_out_overview(report: ReportContent, on_first_screen: Sequence[str]) -> OverviewLayout:
+    """Leave a few other outages to the first screen. More get a table, which includes the leading one if that is past."""
     others, folded = other_outages(report, _OPEN_OUTAGES)
-    if sum(len(outage.incidents) for outage in others) <= _MOST_OUTAGES_IN_SENTENCES:
-        return OverviewLayout("sentences", others, folded)
+    ids = {incident.incident for outage in others for incident in outage.incidents}
+    if len(ids) <= _MOST_OUTAGES_WITHOUT_TABLE and ids <= {report.lead_id, *on_first_screen}:
+        return OverviewLayout("no_table", others, folded)
     if report.summary.status == Status.ONGOING or report.summary.selection:
         return OverviewLayout("other_outages", others, folded)
     return OverviewLayout("all_outages", *listed_outages(report, _OPEN_OUTAGES))
@@ -53,8 +55,9 @@ class Page:
         self.lead_pane = self.panes.start(report.lead_id)
         self.quotes = Quotes(report.doc.evidence, self.panes)
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
-        self.kinds = other_incidents(report)
-        self.overview = _lay_out_overview(report)
+        self.next = NextIncidents(report)
+        self.kinds = other_incidents(report, self.next.ids)
+        self.overview = _lay_out_overview(report, self.next.ids)
         self._main_outages = [outage.incidents[0].incident for outage in self.overview.outages]
         # Paper has room for the story of one other outage. The overview ranks the worst first.
         self.printed_outage = next((key for key in self._main_outages if key != report.lead_id), "")
@@ -72,7 +75,7 @@ class Page:
         )
         self.folds = details.folds_by_group(report)
         self.charts = draw_incident(report, self.lead.key_rows)
-        self.weeks = draw_weeks(report)
+        self.status_chart = draw_status(report)
         self.lead_ups = draw_lead_ups(report.doc.metrics, self._incidents_with_details(), report.clock)
         self._requirements = group_by_key((row.incident, row) for row in report.doc.requirements)
         self._targets = self._find_targets()
@@ -131,12 +134,12 @@ class Page:
         return report.summary.status == Status.RECOVERED and not report.first_repairs.whole and not has_caution
 
     @property
-    def outages_in_full(self) -> list[schema.IncidentSummary]:
-        """The other outages that have their own part. A report on one guest has a brief only about its subject."""
+    def incidents_with_brief(self) -> list[schema.IncidentSummary]:
+        """The other incidents with their own part. A report on one guest has a brief only about its subject."""
         if self._report.doc.guest_story:
             return []
-        in_full = (other.summary for kind in self.kinds for other in kind.incidents if other.part)
-        return [incident for incident in in_full if incident.category == IncidentCategory.OUTAGE]
+        in_full = set(self._incidents_with_details()) - {self._report.lead_id}
+        return [incident for incident in self._report.happened if incident.incident in in_full]
 
     def chains_of(self, incident: str) -> tuple[list[RequirementChain], int]:
         """Return the diagrams of an incident's unmet requirements, and how many more it has."""

@@ -14,7 +14,7 @@ from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.drawing.action_marks import style_of
 from pveforensics.report.impact_table import filled_columns
-from pveforensics.report.overview import MOST_DATES, describe_other_outage, when_words
+from pveforensics.report.overview import MOST_DATES, when_words
 from pveforensics.report.prose import Piece, split_prose
 from pveforensics.report.response import response_section
 from pveforensics.report.safe_text import show_hidden_characters
@@ -79,9 +79,7 @@ def template_environment() -> Environment:
 
     environment = make_environment()
     environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS, prose_on=prose_html)
-    environment.globals.update(
-        when_words=when_words, most_dates=MOST_DATES, describe_other_outage=describe_other_outage
-    )
+    environment.globals.update(when_words=when_words, most_dates=MOST_DATES)
     environment.globals.update(table_columns=COLUMNS)
     environment.globals.update(filled_columns=filled_columns, response_section=response_section, style_of_step=style_of)
     return environment

@@ -4,13 +4,15 @@ import math
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from pveforensics.case import schema
 from pveforensics.model import Purpose, Status, join_names
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
 from pveforensics.report.incidents import at_option
 from pveforensics.report.labels import KNOWN_PROBLEMS, LEADS, OTHER_PROBLEMS, STATEMENTS, TOPICS, label_of
-from pveforensics.report.overview import describe_later_warning, other_outages, overview_lines
+from pveforensics.report.next_incidents import MOST_PROBLEMS, NextIncidents
+from pveforensics.report.overview import overview_lines
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection
@@ -32,14 +34,12 @@ ANSWER_LINES = 39  # The path of the report follows.
 _MOST_ROWS, _MOST_LINES, _MOST_ERRORS = 32, 5, 3
 _MOST_OUTAGES, _MOST_RULES = 5, 8
 _MOST_NAMED_GUESTS = 24
-_MOST_PROBLEMS = 5
 _FEWEST_STEPS = 4
 
 
 class _AnswerExtent(NamedTuple):
     """What the short form shows in addition to the headline, the status and the plan."""
 
-    has_other_incidents: bool = False
     has_follow_up: bool = False
     has_background: bool = False
     has_prevention: bool = True
@@ -47,12 +47,13 @@ class _AnswerExtent(NamedTuple):
     has_notes: bool = True
     """The open questions and key facts below the story."""
     has_story: bool = True
+    has_steps: bool = True
+    """The list of what was done, as opposed to the sentences on the recovery."""
 
 
 _ANSWER_EXTENTS = (
-    _AnswerExtent(has_other_incidents=True, has_follow_up=True, has_background=True),
-    _AnswerExtent(has_other_incidents=True, has_follow_up=True),
-    _AnswerExtent(has_other_incidents=True),
+    _AnswerExtent(has_follow_up=True, has_background=True),
+    _AnswerExtent(has_follow_up=True),
     _AnswerExtent(),
     _AnswerExtent(has_prevention=False),
 )
@@ -61,6 +62,7 @@ _BRIEF_EXTENTS = (
     _AnswerExtent(has_fallbacks=False, has_notes=False),
     _AnswerExtent(has_fallbacks=False, has_notes=False, has_story=False),
 )
+_EXTENTS_WITHOUT_STEPS = (_AnswerExtent(has_steps=False), _AnswerExtent(has_steps=False, has_prevention=False))
 _ESSENTIAL_TOPICS = frozenset({"latest_evidence", "requested_time"})
 _BACKGROUND_TOPICS = frozenset({"risk", "recurrence"})
 
@@ -76,6 +78,7 @@ def terminal_summary(
     screen = _Screen(report, width, colour=colour, wraps_logs=wraps_logs)
     return _join_blocks(
         *screen.opening(has_status_label=True),
+        screen.next_incidents(),
         _section(report.story_title.upper(), screen.story(has_background=True)),
         "\n".join(map(screen.wrap, report.notes)),
         screen.response(FIRST_SCREEN_STEPS),
@@ -105,6 +108,9 @@ def terminal_answer(
         # A narrow terminal gets more lines, not less content.
         wide = _Screen(report, WIDEST_PROSE, colour=False, wraps_logs=True)
         extent = _first_that_fits(wide, (extent, *_BRIEF_EXTENTS), followed_by)
+    elif extent == _ANSWER_EXTENTS[-1] and screen.next.listed:
+        # The steps stay if the answer is too long even without them.
+        extent = _first_that_fits(screen, (extent, *_EXTENTS_WITHOUT_STEPS, extent), followed_by)
     return screen.answer(extent)
 
 
@@ -125,7 +131,7 @@ class AnswerSections(NamedTuple):
 
 def answer_sections(report: ReportContent, width: int) -> AnswerSections:
     """Return the paragraphs from the headline to the status, the story, and the urgent steps with all cautions."""
-    screen = _Screen(report, width, colour=False, wraps_logs=False)
+    screen = _Screen(report, width, colour=False, wraps_logs=False, names_options=False)
     return AnswerSections(
         list(screen.opening(has_status_label=True)),
         _section(report.story_title.upper(), screen.story(has_background=False)),
@@ -145,10 +151,14 @@ def _section(title: str, lines: Iterable[str]) -> str:
 class _Screen(TextScreen):
     """Writes the sections of one summary, each as wrapped paragraphs."""
 
-    def __init__(self, report: ReportContent, width: int, *, colour: bool, wraps_logs: bool) -> None:
+    def __init__(
+        self, report: ReportContent, width: int, *, colour: bool, wraps_logs: bool, names_options: bool = True
+    ) -> None:
         super().__init__(report.clock, width, colour=colour)
         self.report = report
         self.wraps_logs = wraps_logs
+        self.names_options = names_options
+        self.next = NextIncidents(report)
 
     def answer(self, extent: _AnswerExtent) -> str:
         report = self.report
@@ -158,14 +168,13 @@ class _Screen(TextScreen):
             has_background=extent.has_background, has_notes=extent.has_notes, has_events=extent.has_story
         )
         shows_guests = extent.has_story or any(row.effect != "unknown" for row in report.lead_impact)
-        later = () if report.first_repairs.whole else map(self.wrap, describe_later_warning(report))
         return _join_blocks(
             *self.opening(has_status_label=False),
             "\n".join(story),
             "\n".join(map(self.wrap, report.notes)),
             "\n".join(self.guest_groups(most_named=3) if shows_guests else ()),
-            self.response(self._most_steps(extent)),
-            "\n".join(self.other_incidents() if extent.has_other_incidents else later),
+            self.response(self._most_steps(extent), has_steps=extent.has_steps),
+            self.next_incidents(),
             _section("WHAT TO DO", self.urgent_actions(extent)),
             _section("UNRECOGNIZED ERRORS", self.unrecognized_errors()) if shows_errors else "",
             self._pointer(extent, shows_errors=shows_errors),
@@ -178,11 +187,13 @@ class _Screen(TextScreen):
         is_urgent = self.report.lead is not None and self.report.lead.status == Status.ONGOING
         return 0 if is_urgent else _FEWEST_STEPS
 
-    def response(self, most: int) -> str:
+    def response(self, most: int, *, has_steps: bool = True) -> str:
         """Return the section on what was done about the leading incident."""
         section = response_section(self.report.lead, most) if most else None
         if section is None:
             return ""
+        if section.opening and not has_steps:
+            return _section(section.title.upper(), [self.wrap(section.opening)])
         if not section.steps:
             return _section(section.title.upper(), [self.wrap(f"{section.opening} {section.closing}")])
         steps = self._dated_lines([(step.at, step_text(step)) for step in section.steps])
@@ -204,8 +215,8 @@ class _Screen(TextScreen):
             details = "more details" if extent.has_story else "what happened"
             return self.wrap(f"Stop if a result is not as expected. Add -v for {details} and further steps.")
         omitted = []
-        if report.other_outages and not extent.has_other_incidents:
-            omitted.append(count_words(len(report.other_outages), "other outage"))
+        if outages := self.next.omitted_outages:
+            omitted.append(count_words(len(outages), "more outage" if self.next.listed else "other outage"))
         if report.unrecognized_errors and not shows_errors:
             omitted.append(count_words(len(report.unrecognized_errors), "unrecognized error"))
         if report.later_actions or self._urgent_groups(extent) != report.what_to_do:
@@ -230,13 +241,13 @@ class _Screen(TextScreen):
         yield self._paint(self.wrap(report.summary.headline), BOLD)
         if report.summary.selection:
             yield self.wrap(report.summary.selection)
-        if problems := report.other_problems(_MOST_PROBLEMS):
-            items = (self.wrap(problem.text, BULLET, report.near(problem.findings)) for problem in problems)
+        if problems := report.other_problems(MOST_PROBLEMS):
+            items = (self._problem(problem) for problem in problems)
             yield "\n".join((f"{OTHER_PROBLEMS}:", *items))
         heading = report.status_heading(report.clock)
         if has_status_label:  # Scripts search the full form for "Status: Ongoing" and the like.
             heading = f"Status: {report.status_heading(report.clock, is_labeled=True)}"
-        status = f"{heading} {report.status_text} {report.impact_line}"
+        status = f"{heading} {report.status_text} {self.next.impact_line}"
         style = RED if report.summary.status == Status.ONGOING else BOLD
         context = self.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
         yield "\n".join(
@@ -247,16 +258,31 @@ class _Screen(TextScreen):
         """Return a line for each. A single one shares that of the label."""
         problems = self.report.known_problems
         if len(problems) <= 1:
-            return [self.wrap(f"{KNOWN_PROBLEMS}: {problem}") for problem in problems]
-        return [f"{KNOWN_PROBLEMS}:", *(self.wrap(problem, BULLET) for problem in problems)]
+            return [
+                self.wrap(f"{KNOWN_PROBLEMS}: {problem.text}{self._option(problem.incident)}") for problem in problems
+            ]
+        return [f"{KNOWN_PROBLEMS}:", *map(self._problem, problems)]
+
+    def _problem(self, problem: schema.OtherProblem) -> str:
+        return self.wrap(problem.text + self._option(problem.incident), BULLET, self.report.near(problem.findings))
+
+    def _option(self, key: str) -> str:
+        """Return the option that selects another incident, as one word that can be copied from the end of its line."""
+        incident = self.report.summaries.get(key)
+        value = at_option(incident, self.report) if incident and self.names_options else ""
+        return f" --at={value}" if value else ""
+
+    def next_incidents(self) -> str:
+        """Return a line for each incident that the reader may be looking for instead."""
+        lines = [
+            self.wrap(self.next.describe(incident) + self._option(incident.incident), BULLET, time_us(incident.start))
+            for incident in self.next.listed
+        ]
+        return "\n".join(("Also in these logs (select one with --at):", *lines)) if lines else ""
 
     def other_incidents(self) -> list[str]:
-        lines = [self.wrap(line, BULLET) for line in overview_lines(self.report, _MOST_OUTAGES)]
-        shown, _ = other_outages(self.report, _MOST_OUTAGES)
-        if shown and (value := at_option(shown[0].incidents[0], self.report)):
-            subject = "that outage" if len(shown) == 1 else "the first of these"
-            lines.append(self.wrap(f"For a report on {subject}, add --at={value}"))
-        return lines
+        """Return the outages with their effects and causes."""
+        return [self.wrap(line, BULLET) for line in overview_lines(self.report, _MOST_OUTAGES)]
 
     def actions(self) -> Iterator[str]:
         report = self.report

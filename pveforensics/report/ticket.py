@@ -112,7 +112,7 @@ class _Ticket(MarkupWriter):
             self._brief(report.summary.selection),
             self._other_problems(extent.problems),
             self._status_line(),
-            self._labeled_list(KNOWN_PROBLEMS, list(map(self._brief, report.known_problems))),
+            self._labeled_list(KNOWN_PROBLEMS, [self._brief(problem.text) for problem in report.known_problems]),
             f"{self._plain(''.join(report.subject), 240)}. {clock.day_line}. {clock.zone_line}.",
             *([self._story()] if extent.has_story else map(self._brief, report.describe_statements(report.lead_id))),
             self._notes(extent),

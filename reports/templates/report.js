@@ -29,7 +29,8 @@ const copyText = async text => {
   // A second click on a link does not change the hash, but its target may have been hidden since the first.
   addEventListener("click", event => {
     const link = event.target.closest("a[href^='#']");
-    if (!link || link.hash !== location.hash || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    // A link in a chart has no `hash` property.
+    if (link?.getAttribute("href") !== location.hash || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     open();
   });

@@ -174,7 +174,7 @@ def test_what_must_be_stated_cannot_be_removed_or_emptied(editor):
 
 def test_another_outage_has_its_own_brief_and_edits_outlast_a_look_at_the_report(open_report):
     page = open_report(several_outages())
-    page.locator("#overview").get_by_role("link", name="beta was reset by its watchdog").click()
+    page.locator(".outages").get_by_role("link", name="beta was reset by its watchdog").click()
     button = page.locator(".incident:has(:target)").get_by_role("button", name="Prepare for ticket")
     button.click()
     assert page.locator(".editor h1").inner_text().startswith("beta was reset")

@@ -8,11 +8,12 @@ pytestmark = pytest.mark.browser
 
 
 @pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
-def test_a_row_opens_its_incident(open_report, script):
+@pytest.mark.parametrize("place", ["#next-incidents", ".status-chart", ".outages"])
+def test_one_click_opens_an_incident(open_report, place, script):
     page = open_report(several_outages(), script=script)
     story = page.locator(".incident .told", has_text="beta")
     assert not story.is_visible()
-    page.locator("#overview").get_by_role("link", name="beta was reset by its watchdog").click()
+    page.locator(place).get_by_role("link", name="beta was reset by its watchdog").first.click()
     assert story.is_visible()
     assert 0 <= story.bounding_box()["y"] < 900
 
@@ -23,10 +24,44 @@ def test_outages_follow_the_leading_incident_and_warnings_are_folded(open_report
     actions = page.get_by_role("heading", name="What to do")
     assert page.locator("#overview").bounding_box()["y"] > actions.bounding_box()["y"]
     assert not page.locator("#warnings li").is_visible()
-    assert page.locator("#overview svg.wide rect.down").count() == 4
-    assert page.locator("#overview svg.wide circle").count() == 2
+    assert page.locator(".status-lane a:not([tabindex]) .down").count() == 4
+    assert page.locator(".status-lane .warning").count() == 2
     targets = [link.get_attribute("href") for link in page.locator("#overview a").all()]
     assert all(page.locator(target).count() == 1 for target in targets)
+
+
+def test_the_tab_key_visits_each_incident_once_and_enter_opens_it(open_report):
+    case = several_outages()
+    page = open_report(case)
+    page.locator(".status-lane a").first.focus()
+    visited = []
+    while page.locator(".status-lane a:focus").count():
+        visited.append(page.locator(":focus").get_attribute("href"))
+        page.keyboard.press("Tab")
+    assert sorted(visited) == sorted(f"#{incident.incident}" for incident in case.summary.incidents)
+    page.keyboard.press("Shift+Tab")
+    page.keyboard.press("Enter")
+    page.locator(visited[-1]).wait_for()
+
+
+def test_a_mark_opens_its_incident_again_after_that_was_closed(open_report):
+    page = open_report(several_outages())
+    mark = page.locator(".status-chart").get_by_role("link", name="beta was reset").first
+    for _ in range(2):
+        mark.click()
+        page.locator(".incident[open] > summary").click()
+
+
+def test_both_buttons_of_an_incident_open_the_same_brief(open_report):
+    page = open_report(several_outages())
+    line = page.locator("#next-incidents li", has_text="beta")
+    line.get_by_role("button").click()
+    assert page.locator(".editor h1").inner_text().startswith("beta was reset")
+    page.get_by_label("Note").fill("Kept")
+    page.get_by_role("button", name="Back to the report").click()
+    line.get_by_role("link").click()
+    page.locator(".incident:has(:target) .prepare").click()
+    assert page.get_by_label("Note").input_value() == "Kept"
 
 
 def test_no_label_overlaps_and_a_phone_needs_no_scrolling_sideways(open_report):

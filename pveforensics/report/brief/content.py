@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.model import CauseBasis, IncidentCategory, Status, join_names
 from pveforensics.model.case import CAUSE
-from pveforensics.model.wording import guest_label
+from pveforensics.model.wording import count_words, guest_label
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
 from pveforensics.report.brief.log_lines import find_proofs, select_lines
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
@@ -19,7 +19,8 @@ from pveforensics.report.data_loss import describe_data_loss, has_lost_data
 from pveforensics.report.drawing.action_marks import style_of
 from pveforensics.report.impact_table import worst_first
 from pveforensics.report.labels import STATUSES, label_of
-from pveforensics.report.phrases import time_us
+from pveforensics.report.next_incidents import describe_duration, describe_incident
+from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.response import is_credited, quote_note, response_section, select_steps
 from pveforensics.timebase import SECOND
 
@@ -62,7 +63,9 @@ class Brief:
         self._guest = report.doc.guest_story
         self._impact = self._select_impact()
         self.near = time_us(incident.start or incident.end)
-        self.status = incident.status if self._is_failure and not self._guest else report.summary.status
+        self._has_own_opening = (self._is_failure or not self._is_lead) and not self._guest
+        self._simultaneous = [] if self._guest else report.simultaneous.during(incident)
+        self.status = incident.status if self._has_own_opening else report.summary.status
         self.rows, self.omitted_rows = self._write_table()
         clock = report.clock if self._is_lead or self.near is None else report.clock.for_day(self.near)
         self.clock = clock.with_rounding(is_rounded=not self._do_seconds_matter())
@@ -128,7 +131,7 @@ class Brief:
 
     def _split_headline(self) -> list[str]:
         """Return the sentences of the headline. That of the whole report may also count other incidents."""
-        own = (self._incident.opening or self._incident.headline) if self._is_failure and not self._guest else ""
+        own = (self._incident.opening or self._incident.headline) if self._has_own_opening else ""
         sentences = split_sentences(self._private.prose(own or self._report.summary.headline))
         counts_other_stops = self._guest is not None and self._is_failure and len(self._guest.down) > 1
         return sentences[: max(1, len(sentences) - counts_other_stops)] or ["The logs show no incident."]
@@ -136,20 +139,45 @@ class Brief:
     @property
     def status_heading(self) -> str:
         """The status of this incident alone, with its time."""
+        if not (self._is_failure or self._is_lead):
+            return self._report.status_of_work(self._incident, self.clock)
         name = label_of(_STATUS_NAMES, self.status) if self._is_failure else self._report.status_name
         return f"{name}{self._report.date_status(self.status, self._incident, self.clock)}."
 
     @property
     def status_text(self) -> str:
-        """What is true at the end of the logs. Another failure is not described, but it is not denied either."""
+        """What is true at the end of the logs. Another failure that lasts is only named."""
         report = self._report
-        has_other_failure = not self._findings.issuperset(report.ongoing - report.known_findings)
-        if self._guest is None and has_other_failure and self._is_failure:
-            since_then = self._texts([report.summary.since_then]) if self._is_lead else []
-            return " ".join((*since_then, "Another problem, which this page does not cover, has not been resolved."))
+        unresolved = report.ongoing - report.known_findings - self._findings
+        if unresolved and self._has_own_opening:
+            since_then = report.summary.since_then if self._is_lead else ""
+            return " ".join(self._texts([since_then, self._name_problems(unresolved)]))
         if not self._is_lead:
             return ""
         return " ".join(self._texts(split_sentences(report.status_text)))
+
+    def _name_problems(self, unresolved: frozenset[str]) -> str:
+        """Return a sentence on the incidents of these findings, except the one that `other_outage` names."""
+        report = self._report
+        owners = [
+            each for each in report.happened if any(unresolved.intersection(role.findings) for role in each.roles)
+        ]
+        lines = [describe_incident(self.clock, owner) for owner in owners if owner not in self._simultaneous[:1]]
+        if not owners:
+            lines = [as_sentence(finding.title) for finding in report.look_up(sorted(unresolved))]
+        if len(lines) > 1:
+            return f"{len(lines):,} other problems have not been resolved, including this one: {lines[0]}"
+        return f"Another problem has not been resolved: {lines[0]}" if lines else ""
+
+    @property
+    def other_outage(self) -> str:
+        """The one line about what else was out at the same time, which the reader may have noticed too."""
+        if not self._simultaneous:
+            return ""
+        first, *rest = self._simultaneous
+        line = describe_incident(self.clock, first, describe_duration(self._report, first))
+        more = f" The full report lists {count_words(len(rest), 'more outage')} at that time." if rest else ""
+        return self._private.prose(f"Another outage at the same time: {line}{more}")
 
     @property
     def may_lack_events(self) -> bool:

@@ -157,12 +157,12 @@
     });
   };
 
-  const createDraft = opener => {
+  const createDraft = incident => {
     const editor = template.content.firstElementChild.cloneNode(true), sheet = document.createElement("main");
-    const source = all(document, "template[data-brief]").find(each => each.dataset.brief === opener.dataset.prepare);
+    const source = all(document, "template[data-brief]").find(each => each.dataset.brief === incident);
     sheet.append(source.content.cloneNode(true));
     editor.append(sheet);
-    const draft = { editor, sheet, opener }, cause = fieldOf(editor, "cause");
+    const draft = { editor, sheet }, cause = fieldOf(editor, "cause");
     all(sheet, ".item").forEach(addControls);
     keepPlain(sheet);
     for (const slot of all(sheet, "[data-field]")) fieldOf(editor, slot.dataset.field).value = slot.textContent;
@@ -198,8 +198,10 @@
   for (const opener of all(document, "[data-prepare]")) {
     opener.hidden = false;
     opener.addEventListener("click", () => {
-      if (!drafts.has(opener)) drafts.set(opener, createDraft(opener));
-      current = drafts.get(opener);
+      // An incident can have several buttons, which all open the same draft.
+      const incident = opener.dataset.prepare;
+      if (!drafts.has(incident)) drafts.set(incident, createDraft(incident));
+      current = Object.assign(drafts.get(incident), { opener });
       // Unlike a second style element, this sheet needs no further entry in the Content-Security-Policy.
       const sheet = new CSSStyleSheet();
       sheet.replaceSync(frame.split(/<\/?style>/)[1] + style);

@@ -125,13 +125,12 @@ def test_the_notice_of_a_recording_has_no_other_guest_in_its_source():
     assert own.upper().replace(":", " ") in text_of(page)
 
 
-def test_other_incidents_are_left_out_but_one_that_lasts_is_not_denied():
+def test_other_incidents_are_left_out_but_one_that_lasts_is_named():
     report = ReportContent(make_document(several_outages()))
     other = next(outage for outage in report.other_outages if outage.nodes != report.lead.nodes)
     assert other.title not in text_of(brief_html(report))
-    assert "Another problem" not in brief_html(report)
     lasting = replace(report.doc, at_end=replace(report.doc.at_end, ongoing=[other.head]))
-    assert "Another problem" in brief_html(lasting)
+    assert other.title in text_of(brief_html(lasting))
 
 
 def test_hundreds_of_guests_are_grouped_and_lost_data_and_lasting_outages_are_stated():

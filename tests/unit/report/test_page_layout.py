@@ -43,12 +43,12 @@ def test_an_ongoing_failure_comes_before_the_table_of_outages(status, is_story_f
     assert (page.index('class="told"') < page.index('class="outages"')) == is_story_first
 
 
-def test_one_other_outage_is_a_paragraph_with_a_link():
+def test_one_other_outage_has_a_link_on_the_first_screen_and_no_table():
     report = make_document(several_outages())
     worst = report.summary.overview.rows[0]
     rows = [worst, schema.OverviewRow(incidents=[report.summary.incident])]
     page = report_html(with_summary(report, overview=replace(report.summary.overview, rows=rows)))
-    assert re.findall(r'class="other-outage">.*href="#([^"]*)', page) == worst.incidents
+    assert f'href="#{worst.incidents[0]}"' in page.partition("</header>")[0]
     assert 'class="outages"' not in page
 
 

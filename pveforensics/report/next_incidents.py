@@ -1,0 +1,86 @@
+"""The other incidents on the first screen. No order is always right, so the reader gets the next few to choose from."""
+
+from operator import attrgetter
+
+from pveforensics.case import schema
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.totals import sum_by_subject, sum_rows
+from pveforensics.model import ImpactLevel, IncidentCategory, Status
+from pveforensics.model.wording import list_guests
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.content import ReportContent
+from pveforensics.report.overview import when_words
+from pveforensics.report.unavailable import KINDS
+from pveforensics.summary.rounding import round_durations
+from pveforensics.summary.total_words import describe_length
+
+MOST_PROBLEMS = 5
+_MOST_NEXT = 3
+_LEVEL_RANKS = {level.value: level.rank for level in ImpactLevel}
+
+
+class NextIncidents:
+    """The next three incidents by rank, and each outage at the time of the leading one."""
+
+    def __init__(self, report: ReportContent) -> None:
+        self._report = report
+        others = [incident for incident in report.happened if incident.incident != report.lead_id]
+        self.simultaneous = report.simultaneous.during(report.lead) if report.lead else []
+        problems = (*report.summary.other_problems[:MOST_PROBLEMS], *report.known_problems)
+        with_line = [problem.incident for problem in problems if problem.incident]
+        chosen = {incident.incident: incident for incident in (*others[:_MOST_NEXT], *self.simultaneous)}
+        self.listed = [incident for key, incident in chosen.items() if key not in with_line]
+        """Those that need a line. A current or known problem already has one."""
+        if report.doc.guest_story:  # Its first screen has all downtimes of the guest.
+            self.listed = []
+        self.ids = [*map(attrgetter("incident"), self.listed), *with_line]
+        """All incidents that the first screen names besides the leading one."""
+        self.omitted_outages = [outage for outage in report.other_outages if outage.incident not in self.ids]
+
+    @property
+    def impact_line(self) -> str:
+        """The rating of the leading incident. It names a worse outage only if that may have no line."""
+        if any(map(self._is_worse, self.omitted_outages)):
+            return self._report.impact_line
+        return self._report.describe_rating()
+
+    def describe_extent(self, incident: schema.IncidentSummary) -> str:
+        """Return how long a listed incident lasted, with its impact if that is worse than that of the leading one."""
+        impact = f"{incident.impact_level} impact" if self._is_worse(incident) else ""
+        intent = "requested" if incident.category == IncidentCategory.PLANNED else ""
+        return ", ".join(filter(None, (intent, describe_duration(self._report, incident), impact)))
+
+    def describe(self, incident: schema.IncidentSummary) -> str:
+        """Return the line of a listed incident."""
+        return describe_incident(self._report.clock, incident, self.describe_extent(incident))
+
+    def _is_worse(self, incident: schema.IncidentSummary) -> bool:
+        of_lead = _LEVEL_RANKS.get(self._report.summary.impact_level, 0)
+        return _LEVEL_RANKS.get(incident.impact_level, 0) > max(of_lead, ImpactLevel.MINOR.rank)
+
+
+def describe_incident(clock: ReportClock, incident: schema.IncidentSummary, extent: str = "") -> str:
+    """Return a line such as `pve1 lost quorum (8 Sep 22:31, for 4 min)`, with a period."""
+    facts = ", ".join(filter(None, (when_words(clock, incident), extent)))
+    return f"{incident.title.removesuffix('.')} ({facts})."
+
+
+def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -> str:
+    """Return for how long the guests of an incident were out, or else the first other subjects of its table."""
+    if incident.status == Status.ONGOING:
+        return "ongoing"
+    rows = report.rows_of(incident.incident)
+    failures = [row for row in rows if not row.planned] or rows
+    by_kind = group_by_key((total.first.kind, total) for total in sum_by_subject(failures))
+    guests = sum_rows(rows).guests or [guest for guest in by_kind.get("guest", ()) if guest.first.planned]
+    totals = guests or next((by_kind[kind] for kind in KINDS if kind in by_kind), [])
+    length = describe_length(totals) if totals else ""
+    if not length:
+        # A warning can be a single message, which has no duration.
+        return "duration unknown" if incident.category == IncidentCategory.OUTAGE else ""
+    if " min" in length:
+        length = round_durations(length)
+    if any(total.last.ongoing for total in totals):
+        length += " so far"
+    names = list_guests((guest.first.subject for guest in guests), 1) if guests else ""
+    return f"{names} unavailable for {length}" if names else f"for {length}"
