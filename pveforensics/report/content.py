@@ -12,7 +12,13 @@ from pveforensics.case.restore import restore_rows
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_lasting_stop, is_undone_stop
+from pveforensics.incidents.failures import (
+    HARMLESS_CLASSES,
+    is_failure,
+    is_lasting_stop,
+    is_orderly_shutdown,
+    is_undone_stop,
+)
 from pveforensics.incidents.selection import assign_own_times
 from pveforensics.incidents.totals import as_estimate, sum_rows
 from pveforensics.model import (
@@ -66,7 +72,6 @@ _MOST_KNOWN_PROBLEMS = 3
 _MOST_NODE_NAMES = 5
 
 _MOST_DIFFS = 3
-_CLASSES_OF_WORK = ("planned_shutdown", "guest_stopped")
 _TOPICS_IN_NARRATIVE = frozenset({"root_cause", "recurrence", "confidence", "missing_evidence"})
 
 
@@ -275,7 +280,9 @@ class ReportContent:
         """Return False for a risk, and for a mere side effect of planned work."""
         if incident.category != IncidentCategory.PLANNED:
             return incident.category != IncidentCategory.RISK
-        return any(head.class_ in _CLASSES_OF_WORK for head in self.look_up([incident.head]))
+        return any(
+            is_orderly_shutdown(head) or head.class_ == "guest_stopped" for head in self.look_up([incident.head])
+        )
 
     @functools.cached_property
     def own_times(self) -> Mapping[str, int]:

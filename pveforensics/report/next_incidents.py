@@ -25,10 +25,10 @@ class NextIncidents:
     def __init__(self, report: ReportContent) -> None:
         self._report = report
         others = [incident for incident in report.happened if incident.incident != report.lead_id]
-        self.simultaneous = report.simultaneous.during(report.lead) if report.lead else []
+        self._simultaneous = report.simultaneous.during(report.lead) if report.lead else []
         problems = (*report.summary.other_problems[:MOST_PROBLEMS], *report.known_problems)
         with_line = [problem.incident for problem in problems if problem.incident]
-        chosen = {incident.incident: incident for incident in (*others[:_MOST_NEXT], *self.simultaneous)}
+        chosen = {incident.incident: incident for incident in (*others[:_MOST_NEXT], *self._simultaneous)}
         self.listed = [incident for key, incident in chosen.items() if key not in with_line]
         """Those that need a line. A current or known problem already has one."""
         if report.doc.guest_story:  # Its first screen has all downtimes of the guest.
@@ -43,6 +43,11 @@ class NextIncidents:
         if any(map(self._is_worse, self.omitted_outages)):
             return self._report.impact_line
         return self._report.describe_rating()
+
+    def is_minor(self, incident: schema.IncidentSummary) -> bool:
+        """Return whether a line may give way on a full terminal. That of an outage or a stopped guest never does."""
+        is_outage = incident.category == IncidentCategory.OUTAGE or incident in self._simultaneous
+        return not is_outage and not self._report.may_be_mistake(incident.incident)
 
     def describe_extent(self, incident: schema.IncidentSummary) -> str:
         """Return how long a listed incident lasted, with its impact if that is worse than that of the leading one."""
@@ -62,7 +67,8 @@ class NextIncidents:
 def describe_incident(clock: ReportClock, incident: schema.IncidentSummary, extent: str = "") -> str:
     """Return a line such as `pve1 lost quorum (8 Sep 22:31, for 4 min)`, with a period."""
     facts = ", ".join(filter(None, (when_words(clock, incident), extent)))
-    return f"{incident.title.removesuffix('.')} ({facts})."
+    title = incident.title.removesuffix(".")
+    return f"{title[:-1]}; {facts})." if title.endswith(")") else f"{title} ({facts})."
 
 
 def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -> str:

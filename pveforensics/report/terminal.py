@@ -4,6 +4,8 @@ import math
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.case import schema
 from pveforensics.model import Purpose, Status, join_names
 from pveforensics.model.wording import count_words
@@ -49,6 +51,8 @@ class _AnswerExtent(NamedTuple):
     has_story: bool = True
     has_steps: bool = True
     """The list of what was done, as opposed to the sentences on the recovery."""
+    has_minor_incidents: bool = True
+    """The lines of the next incidents that were no outages, and the `--at` of each problem."""
 
 
 _ANSWER_EXTENTS = (
@@ -60,9 +64,15 @@ _ANSWER_EXTENTS = (
 _BRIEF_EXTENTS = (
     _AnswerExtent(has_fallbacks=False),
     _AnswerExtent(has_fallbacks=False, has_notes=False),
+    _AnswerExtent(has_fallbacks=False, has_notes=False, has_minor_incidents=False),
     _AnswerExtent(has_fallbacks=False, has_notes=False, has_story=False),
+    _AnswerExtent(has_fallbacks=False, has_notes=False, has_story=False, has_minor_incidents=False),
 )
-_EXTENTS_WITHOUT_STEPS = (_AnswerExtent(has_steps=False), _AnswerExtent(has_steps=False, has_prevention=False))
+_EXTENTS_WITHOUT_STEPS = (
+    _AnswerExtent(has_steps=False),
+    _AnswerExtent(has_steps=False, has_prevention=False),
+    _AnswerExtent(has_steps=False, has_prevention=False, has_minor_incidents=False),
+)
 _ESSENTIAL_TOPICS = frozenset({"latest_evidence", "requested_time"})
 _BACKGROUND_TOPICS = frozenset({"risk", "recurrence"})
 
@@ -108,7 +118,7 @@ def terminal_answer(
         # A narrow terminal gets more lines, not less content.
         wide = _Screen(report, WIDEST_PROSE, colour=False, wraps_logs=True)
         extent = _first_that_fits(wide, (extent, *_BRIEF_EXTENTS), followed_by)
-    elif extent == _ANSWER_EXTENTS[-1] and screen.next.listed:
+    elif extent == _ANSWER_EXTENTS[-1] and screen.next.ids:
         # The steps stay if the answer is too long even without them.
         extent = _first_that_fits(screen, (extent, *_EXTENTS_WITHOUT_STEPS, extent), followed_by)
     return screen.answer(extent)
@@ -131,9 +141,9 @@ class AnswerSections(NamedTuple):
 
 def answer_sections(report: ReportContent, width: int) -> AnswerSections:
     """Return the paragraphs from the headline to the status, the story, and the urgent steps with all cautions."""
-    screen = _Screen(report, width, colour=False, wraps_logs=False, names_options=False)
+    screen = _Screen(report, width, colour=False, wraps_logs=False)
     return AnswerSections(
-        list(screen.opening(has_status_label=True)),
+        list(screen.opening(has_status_label=True, has_options=False)),
         _section(report.story_title.upper(), screen.story(has_background=False)),
         _section("WHAT TO DO", screen.urgent_actions(_AnswerExtent())),
     )
@@ -151,13 +161,10 @@ def _section(title: str, lines: Iterable[str]) -> str:
 class _Screen(TextScreen):
     """Writes the sections of one summary, each as wrapped paragraphs."""
 
-    def __init__(
-        self, report: ReportContent, width: int, *, colour: bool, wraps_logs: bool, names_options: bool = True
-    ) -> None:
+    def __init__(self, report: ReportContent, width: int, *, colour: bool, wraps_logs: bool) -> None:
         super().__init__(report.clock, width, colour=colour)
         self.report = report
         self.wraps_logs = wraps_logs
-        self.names_options = names_options
         self.next = NextIncidents(report)
 
     def answer(self, extent: _AnswerExtent) -> str:
@@ -169,12 +176,12 @@ class _Screen(TextScreen):
         )
         shows_guests = extent.has_story or any(row.effect != "unknown" for row in report.lead_impact)
         return _join_blocks(
-            *self.opening(has_status_label=False),
+            *self.opening(has_status_label=False, has_options=extent.has_minor_incidents),
             "\n".join(story),
             "\n".join(map(self.wrap, report.notes)),
             "\n".join(self.guest_groups(most_named=3) if shows_guests else ()),
             self.response(self._most_steps(extent), has_steps=extent.has_steps),
-            self.next_incidents(),
+            self.next_incidents(has_minor=extent.has_minor_incidents),
             _section("WHAT TO DO", self.urgent_actions(extent)),
             _section("UNRECOGNIZED ERRORS", self.unrecognized_errors()) if shows_errors else "",
             self._pointer(extent, shows_errors=shows_errors),
@@ -235,15 +242,17 @@ class _Screen(TextScreen):
         """Return a sentence in lines, indented behind its label."""
         return "\n".join(self._wrap(text, label, near))
 
-    def opening(self, *, has_status_label: bool) -> Iterator[str]:
+    def opening(self, *, has_status_label: bool, has_options: bool = True) -> Iterator[str]:
         """Yield the headline, why this incident leads, what else is wrong, and the status."""
         report = self.report
         yield self._paint(self.wrap(report.summary.headline), BOLD)
         if report.summary.selection:
             yield self.wrap(report.summary.selection)
-        if problems := report.other_problems(MOST_PROBLEMS):
-            items = (self._problem(problem) for problem in problems)
-            yield "\n".join((f"{OTHER_PROBLEMS}:", *items))
+        problems, known = report.other_problems(MOST_PROBLEMS), report.known_problems
+        if has_options:
+            problems, known = self._with_options(problems), self._with_options(known)
+        if problems:
+            yield "\n".join((f"{OTHER_PROBLEMS}:", *map(self._problem, problems)))
         heading = report.status_heading(report.clock)
         if has_status_label:  # Scripts search the full form for "Status: Ongoing" and the like.
             heading = f"Status: {report.status_heading(report.clock, is_labeled=True)}"
@@ -251,32 +260,33 @@ class _Screen(TextScreen):
         style = RED if report.summary.status == Status.ONGOING else BOLD
         context = self.wrap(f"{''.join(report.subject)}. {report.clock.day_line}. {report.clock.zone_line}.")
         yield "\n".join(
-            (self._paint(self.wrap(status, near=report.end_of_logs), style), context, *self._known_problems())
+            (self._paint(self.wrap(status, near=report.end_of_logs), style), context, *self._known_problems(known))
         )
 
-    def _known_problems(self) -> list[str]:
+    def _known_problems(self, problems: Sequence[schema.OtherProblem]) -> list[str]:
         """Return a line for each. A single one shares that of the label."""
-        problems = self.report.known_problems
         if len(problems) <= 1:
-            return [
-                self.wrap(f"{KNOWN_PROBLEMS}: {problem.text}{self._option(problem.incident)}") for problem in problems
-            ]
+            return [self.wrap(f"{KNOWN_PROBLEMS}: {problem.text}") for problem in problems]
         return [f"{KNOWN_PROBLEMS}:", *map(self._problem, problems)]
 
     def _problem(self, problem: schema.OtherProblem) -> str:
-        return self.wrap(problem.text + self._option(problem.incident), BULLET, self.report.near(problem.findings))
+        return self.wrap(problem.text, BULLET, self.report.near(problem.findings))
+
+    def _with_options(self, problems: Iterable[schema.OtherProblem]) -> list[schema.OtherProblem]:
+        return [replace(problem, text=problem.text + self._option(problem.incident)) for problem in problems]
 
     def _option(self, key: str) -> str:
         """Return the option that selects another incident, as one word that can be copied from the end of its line."""
         incident = self.report.summaries.get(key)
-        value = at_option(incident, self.report) if incident and self.names_options else ""
+        value = at_option(incident, self.report) if incident else ""
         return f" --at={value}" if value else ""
 
-    def next_incidents(self) -> str:
+    def next_incidents(self, *, has_minor: bool = True) -> str:
         """Return a line for each incident that the reader may be looking for instead."""
         lines = [
             self.wrap(self.next.describe(incident) + self._option(incident.incident), BULLET, time_us(incident.start))
             for incident in self.next.listed
+            if has_minor or not self.next.is_minor(incident)
         ]
         return "\n".join(("Also in these logs (select one with --at):", *lines)) if lines else ""
 

@@ -163,11 +163,13 @@ def _style_of(incident: schema.IncidentSummary) -> str:
 def _share_lanes(rows: _Rows) -> list[_Rows]:
     """Return the rows of each lane, given those of all incidents by rank.
 
-    Of too many subjects, those with the same incidents share a lane, and then the last ones of the most common kind.
+    Of too many subjects, those that fared alike share a lane, and then the last ones of the most common kind.
     """
     lanes = list(group_by_key((row.subject, row) for row in rows).values())
     if len(lanes) > MOST_LANES:
-        fates = {own[0].subject: (kind_of(own[0]), frozenset(row.incident for row in own)) for own in lanes}
+        fates = {
+            own[0].subject: (kind_of(own[0]), frozenset((row.incident, row.ongoing) for row in own)) for own in lanes
+        }
         lanes = list(group_by_key((fates[row.subject], row) for row in rows).values())
     by_kind = group_by_key((kind_of(own[0]), own) for own in lanes)
     for _ in lanes[MOST_LANES:]:

@@ -1,0 +1,145 @@
+"""An incident that does not lead has a line, a mark, a brief and a time that selects it."""
+
+import re
+
+import pytest
+from msgspec.structs import replace
+from small_cases import DAY_S, account, at, downtime, finding, reset, several_outages, weeks
+
+from pveforensics.case import schema
+from pveforensics.case.document import make_document
+from pveforensics.incidents.selection import assign_own_times
+from pveforensics.model import Criticality, Headline
+from pveforensics.report.brief.content import Brief
+from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.content import ReportContent
+from pveforensics.report.drawing.status_lanes import MOST_LANES, draw_status
+from pveforensics.report.html import report_html
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.next_incidents import NextIncidents, describe_duration
+from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.terminal import terminal_answer, terminal_summary
+from pveforensics.summary.migration import lead_with_time
+from pveforensics.summary.response import UNKNOWN_FIX
+from pveforensics.timebase import SECOND
+
+
+@pytest.fixture(scope="module")
+def report():
+    return ReportContent(make_document(several_outages()))
+
+
+def row(incident, subject, start, end, **keys):
+    times = {"start": at(start).iso(), "end": end and at(end).iso(), "duration_s": end and end - start}
+    return schema.OutageRow(subject=subject, effect="down", incident=incident and incident.incident, **times, **keys)
+
+
+def with_rows(report, *rows):
+    return ReportContent(replace(report.doc, outages=list(rows)))
+
+
+def with_changed(report, incident, **changes):
+    incidents = [replace(each, **changes) if each == incident else each for each in report.summary.incidents]
+    return ReportContent(replace(report.doc, summary=replace(report.doc.summary, incidents=incidents)))
+
+
+def brief_of(report, incident):
+    return Brief(report, incident, Anonymizer(report.doc))
+
+
+@pytest.mark.parametrize("write", [terminal_answer, terminal_summary])
+def test_the_printed_options_select_the_next_three(report, write):
+    selected = [lead_with_time(report.doc, time).summary.incident for time in re.findall(r"--at=(\S+)", write(report))]
+    assert [report.summaries[key].rank for key in selected] == [2, 3, 4]
+
+
+@pytest.mark.parametrize("start_us", [60 * SECOND, 61 * SECOND, 62 * SECOND - 1000])
+def test_incidents_that_began_together_get_different_times(start_us):
+    times = assign_own_times({"a": start_us, "b": start_us, "c": start_us, "alone": 62 * SECOND + 5000})
+    assert len(set(times.values())) == 4
+    assert times["alone"] == 62 * SECOND
+
+
+@pytest.mark.parametrize(("start", "is_simultaneous"), [(650, True), (800, False)])
+def test_an_outage_at_the_same_time_is_listed_whatever_its_rank(report, start, is_simultaneous):
+    last = report.happened[-1]
+    own = [row(report.lead, "vm:100", 600, 700), row(report.lead, "vm:100", 1000, 1100)]
+    report = with_rows(report, *own, row(last, "web:gamma", start, 900))
+    assert (last in NextIncidents(report).listed) == is_simultaneous
+    assert (last.title in brief_of(report, report.lead).other_outage) == is_simultaneous
+    known = with_changed(report, last, long_standing=True)
+    assert not brief_of(known, known.lead).other_outage
+    of_guest = ReportContent(replace(report.doc, guest_story=schema.GuestStory(guest="vm:100")))
+    assert not brief_of(of_guest, of_guest.lead).other_outage
+
+
+def test_the_duration_is_the_sum_of_the_rows_and_not_their_span(report):
+    other = report.happened[1]
+    report = with_rows(report, row(other, "vm:100", 600, 900), row(other, "vm:100", 7200, 7500))
+    assert re.findall(r"\d+ (?:min|h)", describe_duration(report, other)) == ["10 min"]
+
+
+def test_every_incident_has_a_brief(report):
+    assert set(re.findall(r'data-brief="([^"]+)', report_html(report))) == set(report.summaries)
+
+
+def test_the_brief_of_a_stop_does_not_borrow_the_leading_outage():
+    headline = Headline(about="guests", says="was stopped")
+    stop = finding("beta", 300, None, class_="guest_stopped", criticality=Criticality.INFO, headline=headline)
+    case = account(
+        replace(stop, guests=("vm:200",)), reset(start=2000, end=2100), intervals=downtime("vm:104", 2000, None)
+    )
+    report = ReportContent(make_document(case))
+    brief = brief_of(report, report.happened[1])
+    assert "VM 200" in brief.headline[0]
+    assert brief.status != report.summary.status
+
+
+def test_one_incident_has_neither_list_nor_chart():
+    report = ReportContent(make_document(weeks(reset())))
+    assert NextIncidents(report).listed == []
+    assert draw_status(report) is None
+
+
+def test_hundreds_of_guests_share_lanes_but_not_with_those_still_down(report):
+    lasting = (row(report.lead, f"vm:{vmid}", DAY_S, None, ongoing=True) for vmid in (900, 901))
+    past = (
+        row(incident, f"vm:{vmid}", bit * DAY_S + 1, bit * DAY_S + 60)
+        for vmid in range(100, 500)
+        for bit, incident in enumerate(report.happened)
+        if vmid >> bit & 1
+    )
+    chart = draw_status(with_rows(report, *lasting, *past))
+    assert len(chart.lanes) == MOST_LANES
+    assert set(chart.titles) == set(report.summaries)
+    assert [lane.name for lane in chart.lanes if lane.marks[-1].right > 900] == ["VM 900 and 1 more"]
+
+
+def test_a_lane_has_its_planned_work_and_no_mark_covers_another_incident(report):
+    close = [row(incident, "vm:100", 600 * incident.rank, 600 * incident.rank + 60) for incident in report.happened[:3]]
+    work = [row(None, subject, DAY_S, DAY_S + 60, planned=True) for subject in ("vm:100", "vm:101")]
+    lane, _without_rows = draw_status(with_rows(report, *close, *work)).lanes
+    assert [mark.style for mark in lane.marks if not mark.incident] == ["planned"]
+    assert sorted(mark.level for mark in lane.marks if mark.incident) == [0, 1, 2]
+
+
+@pytest.mark.parametrize(("pause_s", "gaps"), [(120, 0), (DAY_S, 1)])
+def test_a_gap_in_the_logs_is_drawn_but_not_a_reboot(report, pause_s, gaps):
+    spans = [
+        schema.Span(start=at(start).iso(), end=at(end).iso())
+        for start, end in ((0, DAY_S), (DAY_S + pause_s, 21 * DAY_S))
+    ]
+    first, *others = report.doc.nodes
+    chart = draw_status(ReportContent(replace(report.doc, nodes=[replace(first, coverage=spans), *others])))
+    assert sum(mark.style == "gap" for lane in chart.lanes for mark in lane.marks) == gaps
+
+
+@pytest.mark.parametrize("write", [terminal_summary, markdown_summary, postmortem_markdown, report_html])
+def test_a_stated_fix_answers_the_question_of_its_own_incident(report, write):
+    others = [replace(each, resolution="") for each in report.happened[1:]]
+    summary = replace(report.doc.summary, incidents=[replace(report.lead, resolution=UNKNOWN_FIX), *others])
+    for key, is_open in ((report.lead_id, False), (others[0].incident, True)):
+        fix = schema.Annotation(text="Replaced the switch.", incident=key, kind="fix")
+        text = write(replace(report.doc, summary=summary, annotations=[fix]))
+        assert (UNKNOWN_FIX in " ".join(text.split())) == is_open
+        assert is_open or fix.text in text
