@@ -1,11 +1,12 @@
 """The other incidents on the first screen. No order is always right, so the reader gets the next few to choose from."""
 
+from collections.abc import Sequence
 from operator import attrgetter
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.totals import sum_by_subject, sum_rows
-from pveforensics.model import ImpactLevel, IncidentCategory, Status
+from pveforensics.incidents.totals import SubjectTotal, sum_by_subject, sum_rows
+from pveforensics.model import ImpactLevel, IncidentCategory, OutageRow, Status
 from pveforensics.model.wording import list_guests
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
@@ -16,6 +17,8 @@ from pveforensics.summary.total_words import describe_length
 
 MOST_PROBLEMS = 5
 _MOST_NEXT = 3
+_MOST_SIMULTANEOUS = 8
+"""A guest that is down for weeks coincides with everything in those weeks."""
 _LEVEL_RANKS = {level.value: level.rank for level in ImpactLevel}
 
 
@@ -25,7 +28,7 @@ class NextIncidents:
     def __init__(self, report: ReportContent) -> None:
         self._report = report
         others = [incident for incident in report.happened if incident.incident != report.lead_id]
-        self._simultaneous = report.simultaneous.during(report.lead) if report.lead else []
+        self._simultaneous = report.simultaneous.during(report.lead)[:_MOST_SIMULTANEOUS] if report.lead else []
         problems = (*report.summary.other_problems[:MOST_PROBLEMS], *report.known_problems)
         with_line = [problem.incident for problem in problems if problem.incident]
         chosen = {incident.incident: incident for incident in (*others[:_MOST_NEXT], *self._simultaneous)}
@@ -75,11 +78,7 @@ def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -
     """Return for how long the guests of an incident were out, or else the first other subjects of its table."""
     if incident.status == Status.ONGOING:
         return "ongoing"
-    rows = report.rows_of(incident.incident)
-    failures = [row for row in rows if not row.planned] or rows
-    by_kind = group_by_key((total.first.kind, total) for total in sum_by_subject(failures))
-    guests = sum_rows(rows).guests or [guest for guest in by_kind.get("guest", ()) if guest.first.planned]
-    totals = guests or next((by_kind[kind] for kind in KINDS if kind in by_kind), [])
+    totals = _main_totals(report.rows_of(incident.incident))
     length = describe_length(totals) if totals else ""
     if not length:
         # A warning can be a single message, which has no duration.
@@ -88,5 +87,14 @@ def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -
         length = round_durations(length)
     if any(total.last.ongoing for total in totals):
         length += " so far"
-    names = list_guests((guest.first.subject for guest in guests), 1) if guests else ""
-    return f"{names} unavailable for {length}" if names else f"for {length}"
+    if totals[0].first.kind != "guest" or totals[0].first.effect == "failing":
+        return f"for {length}"
+    return f"{list_guests((guest.first.subject for guest in totals), 1)} unavailable for {length}"
+
+
+def _main_totals(rows: Sequence[OutageRow]) -> Sequence[SubjectTotal]:
+    if guests := sum_rows(rows).guests:
+        return guests
+    failures = [row for row in rows if not row.planned] or rows
+    by_kind = group_by_key((total.first.kind, total) for total in sum_by_subject(failures))
+    return next((by_kind[kind] for kind in KINDS if kind in by_kind), [])

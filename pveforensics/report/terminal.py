@@ -67,6 +67,8 @@ _BRIEF_EXTENTS = (
     _AnswerExtent(has_fallbacks=False, has_notes=False, has_minor_incidents=False),
     _AnswerExtent(has_fallbacks=False, has_notes=False, has_story=False),
     _AnswerExtent(has_fallbacks=False, has_notes=False, has_story=False, has_minor_incidents=False),
+    # The other incidents stay if the answer is too long even without them.
+    _AnswerExtent(has_fallbacks=False, has_notes=False, has_story=False),
 )
 _EXTENTS_WITHOUT_STEPS = (
     _AnswerExtent(has_steps=False),
@@ -78,17 +80,23 @@ _BACKGROUND_TOPICS = frozenset({"risk", "recurrence"})
 
 
 def terminal_summary(
-    document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False, wraps_logs: bool = False
+    document: AnyDocument | ReportContent,
+    width: int = WIDTH,
+    *,
+    colour: bool = False,
+    wraps_logs: bool = False,
+    offers_others: bool = True,
 ) -> str:
     """Return the summary with all sections. Its first paragraph is the headline alone, because scripts read it.
 
     `wraps_logs` is for a terminal, which would break a long log line within a word. In a file, the lines stay whole.
+    `offers_others` lists the next incidents with their `--at`, which a mail about one reboot does not need.
     """
     report = read_report(document)
     screen = _Screen(report, width, colour=colour, wraps_logs=wraps_logs)
     return _join_blocks(
-        *screen.opening(has_status_label=True),
-        screen.next_incidents(),
+        *screen.opening(has_status_label=True, has_options=offers_others),
+        screen.next_incidents() if offers_others else "",
         _section(report.story_title.upper(), screen.story(has_background=True)),
         "\n".join(map(screen.wrap, report.notes)),
         screen.response(FIRST_SCREEN_STEPS),

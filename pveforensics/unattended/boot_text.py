@@ -43,7 +43,7 @@ def _describe_guests(rows: Sequence[schema.ImpactRow]) -> str:
 def mail_body(report: ReportContent, incidents: Sequence[schema.IncidentSummary]) -> str:
     """Return the summary of the leading incident, followed by the other `incidents`, which are separate reboots."""
     own_ids = {incident.incident for incident in incidents}
-    blocks = [terminal_summary(_select(report, own_ids), MAIL_WIDTH)]
+    blocks = [terminal_summary(_select(report, own_ids), MAIL_WIDTH, offers_others=False)]
     blocks += (_describe_separately(report, incident) for incident in incidents if incident.incident != report.lead_id)
     others = (incident for incident in report.summary.incidents if incident.incident not in own_ids)
     if count := sum(incident.category == IncidentCategory.OUTAGE for incident in others):

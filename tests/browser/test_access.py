@@ -11,6 +11,7 @@ import cases
 import golden_cases
 import pytest
 from axe_core import AXE, COLOR_RULES, LAYOUT_RULES, VALIDATE, needed, violations
+from small_cases import several_outages
 
 from pveforensics.case import document
 from pveforensics.report.html import report_html
@@ -28,6 +29,11 @@ def test_axe_finds_nothing(open_report, name):
     assert violations(page) == []
     page.emulate_media(color_scheme="dark")
     assert violations(page, COLOR_RULES) == []
+
+
+def test_axe_finds_nothing_with_several_outages(open_report):
+    needed(AXE)
+    assert violations(open_report(several_outages())) == []
 
 
 def test_axe_finds_nothing_with_everything_folded(open_report):

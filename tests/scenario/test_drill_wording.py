@@ -48,7 +48,7 @@ EFFECTS = (
 RECOVERIES = (
     Wording("Now: Nothing. The logs show the recovery.", "power-cut"),
     Wording("Service was restored", "power-cut", ("restored-guest-replica-renamed",)),
-    Wording("Later, and resolved", "cluster-faults-repaired"),
+    Wording("Also in these logs", "cluster-faults-repaired"),
     Wording("has been up again since", "reverse-proxy"),
     Wording("/etc/hosts now has a correct entry", "hosts-entry-restored"),
     Wording("had an uplink again by 21:08:44", "wrong-bridge-port-corrected"),

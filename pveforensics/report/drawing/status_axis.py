@@ -16,8 +16,8 @@ _CLOSE_SHARE = 0.02
 
 class _AxisPart(NamedTuple):
     period: Span
-    left: int
-    right: int
+    start_x: int
+    end_x: int
 
 
 class StatusAxis:
@@ -41,20 +41,20 @@ class StatusAxis:
     @property
     def split(self) -> int:
         """The position at which the scale changes, or 0."""
-        return self._parts[-1].left
+        return self._parts[-1].start_x
 
     def x(self, us: int) -> int:
         """Return the position of a time, kept within the axis."""
-        for (start, end), left, right in self._parts:
+        for (start, end), start_x, end_x in self._parts:
             if us <= end:
-                return left + round((right - left) * max(us - start, 0) / (end - start))
+                return start_x + round((end_x - start_x) * max(us - start, 0) / (end - start))
         return FULL_WIDTH
 
     def ticks(self, pixels: int) -> Iterator[AxisTick]:
         """Yield the grid lines whose labels fit an axis that is at least this wide."""
-        for period, left, right in self._parts:
+        for period, start_x, end_x in self._parts:
             margin = Canvas(pixels, (), period, self._clock).margin
-            canvas = Canvas(margin + pixels * (right - left) / FULL_WIDTH, (), period, self._clock)
+            canvas = Canvas(margin + pixels * (end_x - start_x) / FULL_WIDTH, (), period, self._clock)
             for tick in canvas.ticks(overhang=0):
                 if tick.label:
-                    yield tick._replace(x=left + round((tick.x - margin) * FULL_WIDTH / pixels))
+                    yield tick._replace(x=start_x + round((tick.x - margin) * FULL_WIDTH / pixels))

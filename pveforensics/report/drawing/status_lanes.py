@@ -7,7 +7,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import IncidentCategory, Status, join_names
+from pveforensics.model import IncidentCategory, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.canvas import AxisTick, Span
@@ -46,15 +46,15 @@ class StatusMark(NamedTuple):
 
     incident: str
     style: str
-    left: int
-    right: int
+    start_x: int
+    end_x: int
     level: int = 0
     """Incidents that are too close to click one of them are drawn below each other."""
 
     @property
     def reach(self) -> Span:
         """The positions between which a click opens it."""
-        return max(self.left - _REACH, 0), min(self.right + _REACH, FULL_WIDTH)
+        return max(self.start_x - _REACH, 0), min(self.end_x + _REACH, FULL_WIDTH)
 
 
 class StatusLane(NamedTuple):
@@ -123,16 +123,21 @@ def _write_titles(report: ReportContent, lanes: Iterable[StatusLane]) -> Iterato
 
 def _periods_by_lane(report: ReportContent) -> Iterator[tuple[str, list[_LanePeriod]]]:
     """Yield the name and the periods of each lane. The incidents that have no row share the last one."""
-    of_incidents = (row for incident in report.happened for row in report.outages_of(incident.incident))
-    rows = [row for row in of_incidents if kind_of(row) in KINDS and any(known_times(row.start, row.end))]
+    rows = _dated_rows(report)
     drawn = {row.incident: report.summaries[row.incident] for row in rows if row.incident}
     routine = (row for row in report.doc.outages or () if row.planned and row.incident not in drawn)
     work = group_by_key((row.subject, row) for row in routine)
     for own in _share_lanes(rows):
         own_work = (row for subject in dict.fromkeys(row.subject for row in own) for row in work[subject])
         yield _name_lane(own), list(_periods_of_rows([*own, *own_work], drawn))
-    if others := list(_periods_of_incidents(each for each in report.happened if each.incident not in drawn)):
+    without_rows = (incident for incident in report.happened if incident.incident not in drawn)
+    if others := list(_periods_of_incidents(without_rows, report.ongoing)):
         yield "Other incidents" if rows else "Incidents", others
+
+
+def _dated_rows(report: ReportContent) -> _Rows:
+    rows = (row for incident in report.happened for row in report.outages_of(incident.incident))
+    return [row for row in rows if kind_of(row) in KINDS and any(known_times(row.start, row.end))]
 
 
 def _periods_of_rows(rows: _Rows, owners: Mapping[str, schema.IncidentSummary]) -> Iterator[_LanePeriod]:
@@ -146,9 +151,12 @@ def _periods_of_rows(rows: _Rows, owners: Mapping[str, schema.IncidentSummary]) 
             yield _LanePeriod("", "planned", span)
 
 
-def _periods_of_incidents(incidents: Iterable[schema.IncidentSummary]) -> Iterator[_LanePeriod]:
+def _periods_of_incidents(
+    incidents: Iterable[schema.IncidentSummary], ongoing: frozenset[str]
+) -> Iterator[_LanePeriod]:
+    """Yield the period of each main failure. A side effect that lasts does not extend it."""
     for incident in incidents:
-        if span := known_span(incident.start, incident.end, is_ongoing=incident.status == Status.ONGOING):
+        if span := known_span(incident.start, incident.end, is_ongoing=incident.head in ongoing):
             yield _LanePeriod(incident.incident, _style_of(incident), span)
 
 
@@ -191,14 +199,14 @@ def _name_lane(rows: _Rows) -> str:
 def _draw_marks(periods: Iterable[_LanePeriod], axis: StatusAxis) -> Iterator[StatusMark]:
     """Yield the marks of a lane. A period is visible however short it was."""
 
-    def place(span: Span) -> Span:
-        left = min(axis.x(span[0]), FULL_WIDTH - _THINNEST_MARK)
-        return left, max(axis.x(span[1]), left + _THINNEST_MARK)
+    def extent_of(span: Span) -> Span:
+        start_x = min(axis.x(span[0]), FULL_WIDTH - _THINNEST_MARK)
+        return start_x, max(axis.x(span[1]), start_x + _THINNEST_MARK)
 
     first, last = axis.period
     visible = (period for period in periods if period.span[1] >= first and period.span[0] <= last)
     for owner, spans in group_by_key(((each.incident, each.style), each.span) for each in visible).items():
-        yield from (StatusMark(*owner, *extent) for extent in join_spans(map(place, spans)))
+        yield from (StatusMark(*owner, *extent) for extent in join_spans(map(extent_of, spans)))
 
 
 def _stack_marks(report: ReportContent, marks: Iterable[StatusMark]) -> list[StatusMark]:
@@ -213,15 +221,17 @@ def _stack_marks(report: ReportContent, marks: Iterable[StatusMark]) -> list[Sta
         free = next((number for number, taken in enumerate(levels) if _has_space(mark, taken)), None)
         if mark.incident and free is not None:
             levels[free].append(mark._replace(level=free))
-        elif not mark.incident or mark.right - mark.left > _THINNEST_MARK:
+        elif not mark.incident or mark.end_x - mark.start_x > _THINNEST_MARK:
             behind.append(mark)
     placed = (mark for level in levels for mark in level)
-    return [*reversed(behind), *sorted(placed, key=lambda mark: (mark.style != "planned", mark.left))]
+    return [*reversed(behind), *sorted(placed, key=lambda mark: (mark.style != "planned", mark.start_x))]
 
 
 def _has_space(mark: StatusMark, taken: Iterable[StatusMark]) -> bool:
-    left, right = mark.reach
-    return not any(other.left < right and left < other.right and other.incident != mark.incident for other in taken)
+    start_x, end_x = mark.reach
+    return not any(
+        other.start_x < end_x and start_x < other.end_x and other.incident != mark.incident for other in taken
+    )
 
 
 def _draw_gaps(nodes: Sequence[schema.Node], axis: StatusAxis) -> Iterator[StatusLane]:
@@ -242,4 +252,4 @@ def _find_gaps(node: schema.Node, axis: StatusAxis) -> tuple[Span, ...]:
     gaps = ((start, end) for (_, start), (end, _) in pairwise(spans) if end - start >= _SHORTEST_GAP_US)
     # The margin keeps a few minutes of logs visible between two gaps of days.
     extents = ((axis.x(start) + _GAP_MARGIN, axis.x(end) - _GAP_MARGIN) for start, end in gaps)
-    return tuple((min(left, right - 1), right) for left, right in extents if right > 0)
+    return tuple((min(start_x, end_x - 1), end_x) for start_x, end_x in extents if end_x > 0)

@@ -8,9 +8,8 @@ from small_cases import DAY_S, at, downtime, finding, reset, weeks
 
 from pveforensics.case.document import make_document
 from pveforensics.model import Course, Criticality, Ending, GuestEffect, Headline, Options, RuleTraits
-from pveforensics.report.content import read_report
 from pveforensics.report.labels import OTHER_PROBLEMS
-from pveforensics.report.terminal import answer_sections, terminal_answer
+from pveforensics.report.terminal import terminal_answer
 from pveforensics.summary.migration import complete_document, lead_with_time
 
 NOW = 21 * DAY_S
@@ -149,8 +148,8 @@ def test_the_status_below_the_headline_is_that_of_its_incident():
 
 def test_the_first_screen_names_the_newer_incident_that_gave_way():
     case = weeks(FAILED_BACKUP, LAST_NIGHT)
-    opening = answer_sections(read_report(make_document(case)), 100).opening
-    assert FAILED_BACKUP.headline.says in " ".join(" ".join(opening).split())
+    screen = terminal_answer(make_document(case))
+    assert FAILED_BACKUP.headline.says in " ".join(screen.split())
 
 
 @pytest.mark.parametrize(("earlier_s", "gives_way"), [(900, False), (1000, True)])

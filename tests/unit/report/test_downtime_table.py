@@ -12,11 +12,14 @@ from pveforensics.api import LoadedCase
 from pveforensics.case.document import make_document
 from pveforensics.cli import app
 from pveforensics.incidents.assess import assess_case
-from pveforensics.incidents.impact.downtime_rows import add_downtimes
 from pveforensics.model import GuestEffect
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 from pveforensics.timebase import Meaning
+
+
+def add_downtimes(case):
+    return replace(case, downtimes=assess_case(case).table.downtimes)
 
 
 def loaded(case):

@@ -13,7 +13,6 @@ from pveforensics.case.document import document_json, load_document, make_docume
 from pveforensics.model import FindingRole, Link, Phrase
 from pveforensics.report import details, incidents
 from pveforensics.report.content import ReportContent
-from pveforensics.report.drawing import weeks
 from pveforensics.report.drawing.lanes import find_lanes
 from pveforensics.report.html import report_html
 from pveforensics.report.impact_table import impact_cells
@@ -208,7 +207,7 @@ def test_all_checks_are_named_and_their_reason_is_stated_once(fenced):
 @pytest.mark.slow
 def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
     document = completed(cases.many(incidents=400))
-    kinds = incidents.other_incidents(ReportContent(document))
+    kinds = incidents.other_incidents(ReportContent(document), ())
     listed = [each for kind in kinds for each in kind.incidents]
     assert sum(kind.total for kind in kinds) == 399
     assert len(listed) == incidents.MOST_LISTED
@@ -273,24 +272,6 @@ def test_a_narrative_that_spans_days_dates_every_time(fenced):
     changed = with_summary(fenced, narrative=[schema.NarrativeSentence(role="trigger", text=text)])
     for output in outputs(changed):
         assert "On 11 Mar at 03:00:00, it began. On 14 Mar at 03:00:05, it ended." in output
-
-
-def test_a_lasting_side_effect_does_not_extend_the_mark_of_a_node_that_is_back(fenced):
-    def end_of_mark(ongoing):
-        report = ReportContent(replace(fenced, at_end=replace(fenced.at_end, ongoing=ongoing)))
-        return weeks._mark_of(report, replace(report.lead, status="ongoing")).end, report.end_of_logs
-
-    end, end_of_logs = end_of_mark(["f-side-effect"])
-    assert end < end_of_logs
-    assert end_of_mark([ReportContent(fenced).lead.head]) == (end_of_logs, end_of_logs)
-
-
-def test_the_chart_of_outages_marks_a_lost_node_that_the_incident_is_not_about(fenced):
-    report = ReportContent(fenced)
-    (node,) = report.lead.nodes
-    assert list(weeks._other_lost_nodes(report, report.lead)) == []
-    ((lane, mark),) = weeks._other_lost_nodes(report, replace(report.lead, nodes=["another"]))
-    assert (lane, mark.label) == (node, "Down")
 
 
 def test_what_left_the_first_screen_is_still_on_the_page(fenced):

@@ -13,6 +13,7 @@ from pveforensics.model import Criticality, Headline
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.content import ReportContent
+from pveforensics.report.drawing.status_axis import FULL_WIDTH
 from pveforensics.report.drawing.status_lanes import MOST_LANES, draw_status
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
@@ -112,7 +113,15 @@ def test_hundreds_of_guests_share_lanes_but_not_with_those_still_down(report):
     chart = draw_status(with_rows(report, *lasting, *past))
     assert len(chart.lanes) == MOST_LANES
     assert set(chart.titles) == set(report.summaries)
-    assert [lane.name for lane in chart.lanes if lane.marks[-1].right > 900] == ["VM 900 and 1 more"]
+    assert [lane.name for lane in chart.lanes if lane.marks[-1].end_x > 900] == ["VM 900 and 1 more"]
+
+
+@pytest.mark.parametrize("is_main_failure", [True, False])
+def test_a_lasting_side_effect_does_not_extend_a_mark(report, is_main_failure):
+    at_end = replace(report.doc.at_end, ongoing=[report.lead.head if is_main_failure else "f-side-effect"])
+    lasting = replace(with_changed(report, report.lead, status="ongoing").doc, at_end=at_end, outages=[])
+    (lane,) = draw_status(ReportContent(lasting)).lanes
+    assert any(mark.end_x == FULL_WIDTH for mark in lane.marks) == is_main_failure
 
 
 def test_a_lane_has_its_planned_work_and_no_mark_covers_another_incident(report):
