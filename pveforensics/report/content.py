@@ -188,6 +188,15 @@ class ReportContent:
         """The repairs that answer each finding."""
         return group_by_key((key, repair) for repair in self.repairs for key in repair.findings)
 
+    def actions_for(self, findings: Iterable[str]) -> list[AdvisedAction]:
+        """Return the steps that answer any of these findings, in their order."""
+        positions = {position for key in findings for position in self._positions_of_actions.get(key, ())}
+        return [self.actions[position] for position in sorted(positions)]
+
+    @functools.cached_property
+    def _positions_of_actions(self) -> Mapping[str, Sequence[int]]:
+        return group_by_key((key, position) for position, each in enumerate(self.actions) for key in each.finding_ids)
+
     @property
     def next_failure(self) -> str:
         """What follows the label "Next time", or nothing if the report has no prediction."""
@@ -275,6 +284,13 @@ class ReportContent:
     def happened(self) -> list[schema.IncidentSummary]:
         """The failures and the requested work by rank."""
         return sorted(filter(self._has_happened, self.summary.incidents), key=lambda incident: incident.rank)
+
+    @functools.cached_property
+    def unresolved_incidents(self) -> dict[str, schema.IncidentSummary]:
+        """The incidents with a new failure that lasts, by their ID and in order of rank."""
+        news = self.ongoing - self.known_findings
+        lasting = (each for each in self.happened if any(news.intersection(role.findings) for role in each.roles))
+        return {incident.incident: incident for incident in lasting}
 
     def _has_happened(self, incident: schema.IncidentSummary) -> bool:
         """Return False for a risk, and for a mere side effect of planned work."""

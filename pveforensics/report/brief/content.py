@@ -158,16 +158,15 @@ class Brief:
 
     def _name_problems(self, unresolved: frozenset[str]) -> str:
         """Return a sentence on the incidents of these findings, except the one that `other_outage` names."""
-        report = self._report
-        owners = [
-            each for each in report.happened if any(unresolved.intersection(role.findings) for role in each.roles)
-        ]
-        lines = [describe_incident(self.clock, owner) for owner in owners if owner not in self._simultaneous[:1]]
-        if not owners:
-            lines = [as_sentence(finding.title) for finding in report.look_up(sorted(unresolved))]
-        if len(lines) > 1:
-            return f"{len(lines):,} other problems have not been resolved, including this one: {lines[0]}"
-        return f"Another problem has not been resolved: {lines[0]}" if lines else ""
+        others = dict(self._report.unresolved_incidents)
+        others.pop(self._id, None)
+        if not others:
+            loose = self._report.look_up(sorted(unresolved))
+            return _name_unresolved(as_sentence(loose[0].title), len(loose)) if loose else ""
+        if self._simultaneous:
+            others.pop(self._simultaneous[0].incident, None)
+        first = next(iter(others.values()), None)
+        return _name_unresolved(describe_incident(self.clock, first), len(others)) if first else ""
 
     @property
     def other_outage(self) -> str:
@@ -251,6 +250,12 @@ class Brief:
         claims = find_proofs(self._report, self._incident, self._recovery) if self._is_failure else []
         quoted = select_lines(claims, self._private)
         return [LabeledText("" if line.node in line.text else line.node, line.text) for line in quoted]
+
+
+def _name_unresolved(first: str, count: int) -> str:
+    if count > 1:
+        return f"{count:,} other problems have not been resolved, including this one: {first}"
+    return f"Another problem has not been resolved: {first}"
 
 
 def _name_guests(rows: Sequence[schema.ImpactRow]) -> str:

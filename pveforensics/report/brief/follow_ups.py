@@ -44,7 +44,7 @@ def choose_follow_ups(
 def _find_candidates(report: ReportContent, incident: schema.IncidentSummary) -> tuple[Iterator[FollowUp], ...]:
     """Return what is left, the prevention and the tests of one incident."""
     findings = {key for role in incident.roles for key in role.findings}
-    own = [action for action in filter(_is_goal, report.actions) if not findings.isdisjoint(action.finding_ids)]
+    own = list(filter(_is_goal, report.actions_for(findings)))
     # Only the leading incident has steps on the first screen.
     is_lead = incident.incident == report.lead_id
     prominent = [action for action in own if action.is_immediate or not (is_lead or action.is_check)]

@@ -1,6 +1,6 @@
 """The chart of the whole period, as on a status page: a lane for each thing that failed, and the gaps in the logs."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -125,14 +125,17 @@ def _periods_by_lane(report: ReportContent) -> Iterator[tuple[str, list[_LanePer
     """Yield the name and the periods of each lane. The incidents that have no row share the last one."""
     rows = _dated_rows(report)
     drawn = {row.incident: report.summaries[row.incident] for row in rows if row.incident}
-    routine = (row for row in report.doc.outages or () if row.planned and row.incident not in drawn)
-    work = group_by_key((row.subject, row) for row in routine)
+    work = group_by_key((row.subject, row) for row in _routine_work(report, drawn))
     for own in _share_lanes(rows):
         own_work = (row for subject in dict.fromkeys(row.subject for row in own) for row in work[subject])
         yield _name_lane(own), list(_periods_of_rows([*own, *own_work], drawn))
     without_rows = (incident for incident in report.happened if incident.incident not in drawn)
     if others := list(_periods_of_incidents(without_rows, report.ongoing)):
         yield "Other incidents" if rows else "Incidents", others
+
+
+def _routine_work(report: ReportContent, incidents: Collection[str]) -> _Rows:
+    return [row for row in report.doc.outages or () if row.planned and row.incident not in incidents]
 
 
 def _dated_rows(report: ReportContent) -> _Rows:
@@ -215,23 +218,22 @@ def _stack_marks(report: ReportContent, marks: Iterable[StatusMark]) -> list[Sta
     def rank_of(mark: StatusMark) -> int:
         return report.summaries[mark.incident].rank if mark.incident else UNRANKED
 
-    levels: list[list[StatusMark]] = [[] for _ in range(_MOST_LEVELS)]
-    behind = []
+    # Each level has the incident at each of its positions.
+    levels = [[""] * FULL_WIDTH for _ in range(_MOST_LEVELS)]
+    placed, behind = [], []
     for mark in sorted(marks, key=rank_of):
         free = next((number for number, taken in enumerate(levels) if _has_space(mark, taken)), None)
         if mark.incident and free is not None:
-            levels[free].append(mark._replace(level=free))
+            levels[free][mark.start_x : mark.end_x] = [mark.incident] * (mark.end_x - mark.start_x)
+            placed.append(mark._replace(level=free))
         elif not mark.incident or mark.end_x - mark.start_x > _THINNEST_MARK:
             behind.append(mark)
-    placed = (mark for level in levels for mark in level)
     return [*reversed(behind), *sorted(placed, key=lambda mark: (mark.style != "planned", mark.start_x))]
 
 
-def _has_space(mark: StatusMark, taken: Iterable[StatusMark]) -> bool:
+def _has_space(mark: StatusMark, taken: Sequence[str]) -> bool:
     start_x, end_x = mark.reach
-    return not any(
-        other.start_x < end_x and start_x < other.end_x and other.incident != mark.incident for other in taken
-    )
+    return set(taken[start_x:end_x]) <= {"", mark.incident}
 
 
 def _draw_gaps(nodes: Sequence[schema.Node], axis: StatusAxis) -> Iterator[StatusLane]:
