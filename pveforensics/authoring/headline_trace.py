@@ -10,7 +10,6 @@ from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.errors import InputError, UsageError
 from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.harm import kind_of_harm
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.model import Case, Finding, Options, Phrase
@@ -131,7 +130,7 @@ def _describe_lead(opening: Opening, incidents: Sequence[AssessedIncident]) -> I
         yield "  No incident leads, because none is a recent failure."
     else:
         yield f"  The finding of {opening.incident.view.head.rule} is the main failure of the incident that leads."
-        yield "  Incidents are ranked by standing, by whether they are the latest, by what they stopped, and by severity."
+        yield "  Incidents are ranked by their tier, and then by their last change."
     for finding in opening.findings:
         yield f"  Based on {finding.rule}: {finding.title}"
     for incident in sorted(incidents, key=lambda incident: incident.rank):
@@ -143,7 +142,6 @@ def _describe_incident(incident: AssessedIncident, *, is_leading: bool) -> Itera
     facts = (
         f"tier {incident.tier.name.lower()}",
         "known problem" if incident.long_standing else "",
-        f"harm {kind_of_harm(incident).name.lower()}",
         "stopped nothing" if view.depth is None else f"stopped {view.depth.name.lower()}",
         f"status {incident.status.value}",
         f"impact {incident.rating.level.value}",

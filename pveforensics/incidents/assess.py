@@ -32,8 +32,8 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime_rows import (
     list_downtimes,
+    row_of_outage,
     rows_of_other_stops,
-    rows_of_planned_stops,
     rows_of_undone_stops,
 )
 from pveforensics.incidents.impact.exposed_guests import find_nodes_without_guests, find_storages_without_guests
@@ -43,11 +43,13 @@ from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import (
+    find_guest_stops_of_round,
+    sum_downtimes_of_round,
     view_notable_finding,
     view_planned_round,
     view_requested_stops,
     view_undated_errors,
-    view_undone_stop,
+    view_undone_stops,
 )
 from pveforensics.incidents.outage_rows import OutageTable, tabulate_outages
 from pveforensics.incidents.outages import (
@@ -95,7 +97,7 @@ def assess_case(case: Case) -> Assessment:
     views = [*view_incidents(index), *view_requested_stops(index)]
     impacts = {view: find_impact(index, view) for view in views}
     table = tabulate_outages(index, views, list_downtimes(index, chain.from_iterable(impacts.values())))
-    views += view_undone_stop(index)
+    views += view_undone_stops(index)
     incidents = [assess_incident(index, view, table, impact=impacts.get(view)) for view in views]
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
     if is_uneventful and not case.unresolved_errors and (notable := view_notable_finding(index)):
@@ -111,10 +113,16 @@ def assess_case(case: Case) -> Assessment:
 
 def _with_rows_of_work(index: CaseIndex, table: OutageTable, incidents: Sequence[AssessedIncident]) -> OutageTable:
     """Return the table in which planned work owns its rows. Such work is an incident only if it has a rank."""
-    work = [incident for incident in incidents if incident.is_routine_work]
-    claimed = {(row.guest, row.start): incident.id for incident in work for row in incident.planned_downtimes}
+    work = sorted((each for each in incidents if each.is_routine_work), key=lambda each: each.is_undone_stop)
+    claimed = {(row.guest, row.start): incident.id for incident in work for row in _stops_in(index, incident)}
     downtimes = (replace(row, incident=claimed.get((row.guest, row.start), row.incident)) for row in table.downtimes)
     return tabulate_outages(index, [incident.view for incident in incidents], tuple(downtimes))
+
+
+def _stops_in(index: CaseIndex, work: AssessedIncident) -> Sequence[ImpactRow]:
+    if work.is_undone_stop:
+        return work.planned_downtimes
+    return [row_of_outage(index, down) for down in find_guest_stops_of_round(index, work.view.group)]
 
 
 def _mark_planned(table: OutageTable, incidents: Sequence[AssessedIncident]) -> OutageTable:
@@ -128,8 +136,10 @@ def findings_of_outages(case: Case) -> set[str]:
     """Return the ids of all findings of the outages that cannot be accepted.
 
     Released accept files cover a failed web interface or a held lock, so an outage of management alone is left out.
+    They also cover a familiar failure, whatever its rank.
     """
-    outages = (incident for incident in assess_case(case).incidents if incident.is_outage)
+    unfamiliar = (incident for incident in assess_case(case).incidents if not incident.view.incident.is_familiar)
+    outages = (incident for incident in unfamiliar if incident.category is IncidentCategory.OUTAGE)
     serious = (outage for outage in outages if not is_management_outage(outage.view, outage.impact, outage.guests))
     return {finding.id for outage in serious for finding in outage.view.findings}
 
@@ -255,7 +265,7 @@ def _categorize(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow
 
 def _planned_downtimes(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow]) -> Sequence[ImpactRow]:
     if is_orderly_shutdown(view.head):
-        return rows_of_planned_stops(index, view.group)
+        return sum_downtimes_of_round(index, view.group)
     if is_undone_stop(view.head):
         return rows_of_undone_stops(index, view.group)
     return rows_of_other_stops(index, view.incident.id, impact)

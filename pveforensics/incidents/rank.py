@@ -1,50 +1,47 @@
-"""Ranks the incidents by four tiers, and then by harm and time. People collect a bundle because something stopped."""
+"""Orders the incidents by their tier, and then the newest first. People collect a bundle soon after the trouble."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from operator import attrgetter
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.harm import (
-    IncidentHarm,
-    LossKind,
-    counted_at_us,
-    has_left_guest_down,
-    is_newly_failing,
-    measure_harm,
-    was_only_retried,
-)
-from pveforensics.incidents.notable import find_last_stop, interest_without_news, is_outdated
+from pveforensics.incidents.failures import is_orderly_shutdown
+from pveforensics.incidents.notable import is_outdated, is_part_of_other_work
 from pveforensics.incidents.record import AssessedIncident, Tier
-from pveforensics.model import ImpactLevel
-from pveforensics.timebase import DAY, WEEK
+from pveforensics.incidents.standing import IncidentStanding, counted_at_us, find_standing, is_of_unknown_age
+from pveforensics.model import Criticality
+from pveforensics.outages.known_problems import is_never_known
+from pveforensics.timebase import DAY, HOUR, WEEK
+
+
+class _PlaceInOrder(NamedTuple):
+    """The sort key of an incident. The lowest comes first."""
+
+    tier: Tier
+    gives_way: bool
+    mildness_in_excerpt: tuple[int, ...]
+    age_us: int
+    mildness: tuple[int, ...]
 
 
 def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
-    """Return the incidents in their given order, each with its tier and its rank."""
+    """Return the incidents in their given order, each with its tier, its rank and whether it is a known problem."""
     if not incidents:
         return []
     now_us = max(index.end.us if index.end else 0, *(counted_at_us(incident, 0) for incident in incidents))
-    harms = {incident: measure_harm(incident, now_us) for incident in incidents}
-    ages_us = {incident: now_us - counted_at_us(incident, now_us) for incident in incidents}
-    tiers = {incident: _tier_of(index, incident, harms[incident], ages_us[incident]) for incident in incidents}
-
-    def first_to_last(incident: AssessedIncident) -> tuple[object, ...]:
-        if tiers[incident] is Tier.NOTHING_NEW:
-            interest = interest_without_news(incident, ages_us[incident])
-            return -tiers[incident], interest, harms[incident], -ages_us[incident]
-        return -tiers[incident], -ages_us[incident], harms[incident]
-
-    ordered = sorted(incidents, key=first_to_last, reverse=True)
-    newest = ordered[0]
-    tier = tiers[newest]
-    # The day before the newest harm can reach beyond the last week.
-    rival_tiers = (tier, Tier.OTHER_FAILURE) if tier is Tier.RECENT_HARM else (tier,)
-    rivals = [other for other in ordered if tiers[other] in rival_tiers and ages_us[other] - ages_us[newest] <= DAY]
-    leader = find_last_stop(tiers, now_us) or _choose_leader(tier, rivals, harms)
-    ranks = _number_from(leader, ordered, has_time=bool(index.case.options.at))
-    return [replace(each, tier=tiers[each], rank=ranks[each]) for each in incidents if each in ranks]
+    standings = {incident: find_standing(index, incident, now_us) for incident in incidents}
+    leader, *others = sorted(incidents, key=_Order(index, standings).place_of)
+    listed = (other for other in others if not is_part_of_other_work(index, other))
+    ranked = {}
+    for rank, incident in enumerate((leader, *listed), 1):
+        standing = standings[incident]
+        is_known = _is_known_problem(incident, standing, leads=incident is leader)
+        ranked[incident] = replace(
+            incident, tier=standing.tier, rank=rank, long_standing=is_known, is_news=standing.is_news
+        )
+    return [ranked[incident] for incident in incidents if incident in ranked]
 
 
 def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
@@ -52,33 +49,60 @@ def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | No
     return min(incidents, key=attrgetter("rank"), default=None)
 
 
-def _number_from(
-    leader: AssessedIncident, ordered: Sequence[AssessedIncident], *, has_time: bool
-) -> dict[AssessedIncident, int]:
-    """Return the ranks. Routine work has one only if it leads, or if the user may be asking for it with `--at`."""
-    others = (incident for incident in ordered if incident is not leader)
-    listed = (other for other in others if not other.is_routine_work or (has_time and other.is_undone_stop))
-    return {incident: rank for rank, incident in enumerate((leader, *listed), 1)}
+class _Order:
+    """Places an incident among all others, to some of which it may give way."""
+
+    def __init__(self, index: CaseIndex, standings: Mapping[AssessedIncident, IncidentStanding]) -> None:
+        self._standings = standings
+        self._is_excerpt = _is_excerpt(index)
+        outages = (each for each in standings.values() if each.tier is Tier.RECENT_OUTAGE and each.age_us <= DAY)
+        self._has_outage_of_an_hour = any(outage.length_us >= HOUR for outage in outages)
+        older = (each for each in standings.values() if each.tier is Tier.OLDER_FAILURE)
+        self._has_loss_of_last_week = any(failure.had_worked and failure.age_us <= WEEK for failure in older)
+        self._is_uneventful = all(_yields_to_risk(each, standing) for each, standing in standings.items())
+
+    def place_of(self, incident: AssessedIncident) -> _PlaceInOrder:
+        """Return the sort key of an incident."""
+        standing, head = self._standings[incident], incident.view.head
+        mildness = (incident.view.depth is None, -head.criticality.rank)
+        place = _PlaceInOrder(standing.tier, False, (), standing.age_us, mildness)
+        match standing.tier:
+            case Tier.URGENT:
+                return place._replace(gives_way=not standing.endangers_data)
+            case Tier.RECENT_OUTAGE:
+                return place._replace(gives_way=self._has_outage_of_an_hour and not standing.is_long)
+            case Tier.RECENT_FAILURE | Tier.TRIFLE if self._is_excerpt:
+                return place._replace(mildness_in_excerpt=mildness)
+            case Tier.RECENT_FAILURE:
+                return place._replace(gives_way=is_of_unknown_age(incident))
+            case Tier.REQUESTED if self._has_loss_of_last_week and not standing.is_long:
+                return place._replace(tier=Tier.OLDER_FAILURE, age_us=WEEK + 1)
+            case Tier.REQUESTED:
+                return place._replace(gives_way=not incident.is_requested_stop)
+            case Tier.RISK:
+                is_pressing = self._is_uneventful and head.criticality.rank >= Criticality.HIGH.rank
+                return place._replace(tier=Tier.RECENT_FAILURE if is_pressing else Tier.RISK, age_us=0)
+        return place
 
 
-def _tier_of(index: CaseIndex, incident: AssessedIncident, harm: IncidentHarm, age_us: int) -> Tier:
-    if not incident.has_failed or incident.long_standing or was_only_retried(incident) or is_outdated(incident, age_us):
-        return Tier.NOTHING_NEW
-    is_critical = bool(incident.ongoing) and incident.rating.level is ImpactLevel.CRITICAL
-    if is_critical or has_left_guest_down(index, incident):
-        return Tier.URGENT
-    return Tier.RECENT_HARM if harm.kind is not LossKind.NOTHING and age_us <= WEEK else Tier.OTHER_FAILURE
+def _is_excerpt(index: CaseIndex) -> bool:
+    """Return whether the input is only a short piece of logs. Its last line then says nothing about the trouble."""
+    is_short = index.start is None or index.end is None or index.end.us - index.start.us < DAY
+    return is_short and all(source.format for source in index.case.sources)
 
 
-def _choose_leader(
-    tier: Tier, rivals: Sequence[AssessedIncident], harms: dict[AssessedIncident, IncidentHarm]
-) -> AssessedIncident:
-    """Return the newest incident of a day that does not give way to one that did far more harm."""
-    if tier is Tier.NOTHING_NEW:
-        return rivals[0]
-    worst = max(harms[rival] for rival in rivals)
+def _yields_to_risk(incident: AssessedIncident, standing: IncidentStanding) -> bool:
+    """Return whether a serious risk says more than an incident. Its headline also names the last reboots."""
+    if incident.has_failed:
+        return is_outdated(incident, standing.age_us)
+    return standing.tier is not Tier.REQUESTED or is_orderly_shutdown(incident.view.head)
 
-    def holds_its_place(rival: AssessedIncident) -> bool:
-        return (tier is Tier.RECENT_HARM and is_newly_failing(rival)) or not worst.far_exceeds(harms[rival])
 
-    return next(filter(holds_its_place, rivals))
+def _is_known_problem(incident: AssessedIncident, standing: IncidentStanding, *, leads: bool) -> bool:
+    """Return whether it is a habit, or an older failure that continues. One that leads is known only if it is no news."""
+    if standing.tier is not Tier.OLDER_FAILURE:
+        return standing.tier is Tier.HABIT
+    if leads:
+        return incident.long_standing and not standing.is_news
+    is_left_over = bool(incident.ongoing) and standing.age_us > WEEK
+    return incident.long_standing or (is_left_over and not any(map(is_never_known, incident.ongoing)))

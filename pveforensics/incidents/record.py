@@ -40,10 +40,15 @@ from pveforensics.timebase import Instant
 class Tier(enum.IntEnum):
     """How likely an incident is the reason why the bundle was collected, the most likely first."""
 
-    URGENT = 1  # It keeps guests down, puts data at risk or leaves the cluster without quorum.
-    RECENT_HARM = 2
-    OTHER_FAILURE = 3
-    NOTHING_NEW = 4  # It is a known problem, planned work, a risk or a trifle.
+    URGENT = 1  # Something failed on the last day and is still down, or data is in danger.
+    RECENT_OUTAGE = 2
+    RECENT_FAILURE = 3
+    REQUESTED = 4
+    OLDER_FAILURE = 5
+    TRIFLE = 6
+    HABIT = 7
+    RISK = 8
+    SIDE_EFFECT = 9  # Planned work was bound to cause it.
 
 
 class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
@@ -111,7 +116,9 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """All periods of its main failure, if that came back."""
     long_standing: bool = False
     """Whether it is a known problem."""
-    tier: Tier = Tier.NOTHING_NEW
+    is_news: bool = False
+    """Whether it is a failure that began or ended in the last week, or that endangers data."""
+    tier: Tier = Tier.RISK
     rank: int = 0
 
     def has_contributed(self, risk: Finding) -> bool:
@@ -183,7 +190,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
 
     @property
     def is_routine_work(self) -> bool:
-        """Whether it is an orderly round of shutdowns or an undone stop, which matters only if nothing failed."""
+        """Whether it is an orderly round of shutdowns or an undone stop."""
         return self.is_undone_stop or is_orderly_shutdown(self.view.head)
 
     @property
@@ -195,7 +202,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     @property
     def has_happened(self) -> bool:
         """Whether it is a failure or a stop at a known time."""
-        return self.at is not None and (self.has_failed or self.is_requested_stop or self.is_undone_stop)
+        return self.at is not None and (self.has_failed or self.is_requested_stop or self.is_routine_work)
 
     @property
     def start_us(self) -> int:

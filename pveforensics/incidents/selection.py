@@ -33,8 +33,8 @@ def find_incident_at(incidents: Sequence[AssessedIncident], moment: Instant) -> 
         return named
 
     def nearest_first(incident: AssessedIncident) -> tuple[bool, int, int, int]:
-        # A stop that was undone is usually routine, so it yields to a failure that the time narrowly misses.
-        distance = distance_us(incident, moment) + (MINUTE if incident.is_undone_stop else 0)
+        # Requested work yields to a failure that the time narrowly misses.
+        distance = distance_us(incident, moment) + (MINUTE if incident.is_routine_work else 0)
         # A known problem is in progress at any time, and must not hide an incident that was narrowly missed.
         is_near_news = not incident.long_standing and distance <= HOUR
         return not is_near_news, distance, -_first_sign_us(incident), incident.rank

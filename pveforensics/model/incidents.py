@@ -115,6 +115,9 @@ class Incident(Struct, frozen=True, dict=True):
     recurrence: str = ""
     head: str = ""
     """The id of the finding by which the incident is counted."""
+    is_familiar: bool = False
+    """Whether it has had the same error for long, or also came and went on an earlier day without stopping a guest."""
+    is_habit: bool = False
     long_standing: bool = False
     """Whether it is a known problem."""
     during_repair: tuple[str, ...] = ()

@@ -1,6 +1,7 @@
 """Decides which failures are not new. That is settled for each subject and error, before anything is linked.
 
-A known problem has had the same error for more than a day, or it comes and goes without doing harm.
+A known problem has had the same error for more than a day, or it is a habit. Whether an old failure leads the report
+nevertheless is decided when the incidents are ranked.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -14,10 +15,11 @@ from pveforensics.common.span_index import Span, SpanIndex, span_of_times
 from pveforensics.model import Course, Criticality, Ending, FailureHarm, Finding, History, NodeState
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.outages import Aspect, Capability, Depth
+from pveforensics.outages.habits import find_habitual
 from pveforensics.timebase import DAY, HOUR, LONGEST_DAILY_PAUSE, MINUTE, WEEK, Meaning
 
-FAR_MORE = 10
-"""Harm of the same kind is far greater if it is this many times as much."""
+FAR_LONGER = 10
+"""A failure that lasts this many times as long as the earlier ones is a different matter."""
 
 _ANOTHER_DAY_US = 20 * HOUR
 """Starts that are this far apart are on different days, although a daily schedule can shift."""
@@ -36,9 +38,16 @@ class KnownFailures(NamedTuple):
 
     failures: Sequence[Finding]
     is_unbroken: bool
-    """Whether it never recovered. Otherwise, each of its periods can have effects of its own."""
+    """Whether it never recovered. Otherwise, it comes and goes, and each of its periods can have effects of its own."""
     other_errors: Sequence[Finding] = ()
     """The later failures of the same subject. They are news, unless something else that failed explains them."""
+
+
+class OldFailures(NamedTuple):
+    """The known problems, and the wider choice of familiar ones, which may also come and go at any hour."""
+
+    known: Sequence[KnownFailures] = ()
+    familiar: Sequence[KnownFailures] = ()
 
 
 class _FailedSubject(NamedTuple):
@@ -50,26 +59,30 @@ class _FailedSubject(NamedTuple):
 
 def find_known_problems(
     failures: Sequence[Finding], depth_of: Callable[[Finding], Depth | None], history: History, logs: Span | None
-) -> list[KnownFailures]:
+) -> OldFailures:
     """Return the known problems among failures that are in order of time. `logs` is the period of the logs."""
     # A short excerpt cannot show that nothing else has happened since.
     if logs is None or logs[1] - logs[0] < _ANOTHER_DAY_US:
-        return []
+        return OldFailures()
     dated = [failure for failure in failures if failure.start and failure.start.meaning is not Meaning.OUTPUT]
     judge = _AgeJudge(dated, depth_of, history, end_us=logs[1])
-    return _judge_by_subject(judge, [failure for failure in dated if not is_never_known(failure)])
+    candidates = [failure for failure in dated if not is_never_known(failure)]
+    return OldFailures(
+        _judge_by_subject(judge.find_known, candidates), _judge_by_subject(judge.find_familiar, candidates)
+    )
 
 
-def _judge_by_subject(judge: "_AgeJudge", candidates: Sequence[Finding]) -> list[KnownFailures]:
+def _judge_by_subject(
+    judge: Callable[[_FailedSubject, Sequence[Finding]], list[KnownFailures]], candidates: Sequence[Finding]
+) -> list[KnownFailures]:
     by_subject = group_by_key((subject, failure) for failure in candidates for subject in _subjects_of(failure))
     problems = []
     news: set[str] = set()
     for subject, own in by_subject.items():
-        problem = judge.find_problem(subject, own)
-        covered = {failure.id for failure in problem.failures} if problem else set()
+        found = judge(subject, own)
+        covered = {failure.id for problem in found for failure in problem.failures}
         news.update(failure.id for failure in own if failure.id not in covered)
-        if problem:
-            problems.append(problem)
+        problems += found
     # A failure that also names something new shows that the problem has spread.
     return [
         problem._replace(failures=[failure for failure in problem.failures if failure.id not in news])
@@ -115,10 +128,25 @@ class _AgeJudge:
         self._history = history
         self._end_us = end_us
 
-    def find_problem(self, subject: _FailedSubject, failures: Sequence[Finding]) -> KnownFailures | None:
-        """Return the known problem that all or some failures of a subject are."""
+    def find_known(self, subject: _FailedSubject, failures: Sequence[Finding]) -> list[KnownFailures]:
+        """Return the habit of a subject, and those of its other failures that have long been unbroken."""
+        habit = self._find_habit(failures)
+        habitual = {failure.id for failure in habit.failures} if habit else set()
+        unbroken = self._find_unbroken(subject, [failure for failure in failures if failure.id not in habitual])
+        return [problem for problem in (habit, unbroken) if problem and not self._is_attended(subject)]
+
+    def find_familiar(self, subject: _FailedSubject, failures: Sequence[Finding]) -> list[KnownFailures]:
+        """Return the failures of a subject that recur at any hours, or else those that have long been unbroken."""
         problem = self._find_recurring(failures) or self._find_unbroken(subject, failures)
-        return problem if problem and not self._is_attended(subject) else None
+        return [problem] if problem and not self._is_attended(subject) else []
+
+    def _find_habit(self, failures: Sequence[Finding]) -> KnownFailures | None:
+        recurring = self._find_recurring(failures)
+        if recurring is None:
+            return None
+        spans = [(_start_us(each), _start_us(each) + self._length_us(each)) for each in recurring.failures]
+        habitual = find_habitual(recurring.failures, spans, self._end_us)
+        return KnownFailures(habitual, is_unbroken=False) if habitual else None
 
     def _find_unbroken(self, subject: _FailedSubject, failures: Sequence[Finding]) -> KnownFailures | None:
         """Return the failures that have had the same error for long, on the nodes on which that is so."""
@@ -177,7 +205,7 @@ class _AgeJudge:
         if not precedents:
             return None
         nodes = {node for failure in harmless if _start_us(failure) <= earlier_day_us for node in failure.nodes}
-        longest_us = FAR_MORE * max(MINUTE, *map(self._length_us, precedents))
+        longest_us = FAR_LONGER * max(MINUTE, *map(self._length_us, precedents))
 
         def is_usual(failure: Finding) -> bool:
             has_spread = not nodes.issuperset(failure.nodes) or self._length_us(failure) > longest_us

@@ -21,12 +21,11 @@ from pveforensics.incidents.assess import Assessment, assess_case
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import settle_causes
 from pveforensics.incidents.causes.fences import add_mechanisms
-from pveforensics.incidents.failures import failure_time, is_failure, is_risk
-from pveforensics.incidents.impact.downtime_rows import rows_of_planned_stops
+from pveforensics.incidents.failures import failure_time, is_failure, is_orderly_shutdown, is_risk
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import view_alone
 from pveforensics.incidents.milestones import find_milestones
-from pveforensics.incidents.notable import is_followed_by_planned_work
+from pveforensics.incidents.notable import is_followed_by_planned_work, sum_downtimes_of_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, findings_of_known_problems
 from pveforensics.incidents.selection import find_requested, mark_background_errors
@@ -76,8 +75,9 @@ from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import (
     Opening,
     admit_accepted_failures,
-    has_new_error,
+    is_nothing_new,
     open_with_known_problem,
+    open_with_past_failure,
     open_without_failure,
 )
 from pveforensics.timebase import Instant
@@ -129,8 +129,10 @@ def describe_incidents(
         narrative = teller.write_narrative(index, incident) if incident.id in narrated else ()
         summary = summarize_incident(index, incident, times, narrative)
         summaries.append(replace(summary, earlier=earlier.get(incident.id, "")))
+    known = {incident.id for incident in incidents if incident.long_standing}
     return replace(
         case,
+        incidents=tuple(replace(each, long_standing=each.id in known) for each in case.incidents),
         summary=Summary(incidents=tuple(summaries)),
         notes=(*case.notes, *dict.fromkeys(teller.notes)),
         impact=tuple(row for incident in incidents for row in incident.impact),
@@ -185,8 +187,10 @@ def _status_of_news(news: CaseIndex, opening: Opening, incidents: Sequence[Asses
     if len(others) == len(incidents):
         return None
     if opening.incident and opening.incident.long_standing and opening.incident.rank == 1:
-        return None if has_new_error(news) else Status.NO_FAILURE
-    return overall_status(news, opening.status, others)
+        return Status.NO_FAILURE if is_nothing_new(news, incidents) else None
+    status = overall_status(news, opening.status, others)
+    is_uneventful = opening.incident is None and opening.status is Status.NO_FAILURE and is_nothing_new(news, incidents)
+    return Status.NO_FAILURE if is_uneventful and status is Status.RECOVERED else status
 
 
 def _stated_above_status(opening: Opening, summary: Summary, incidents: Sequence[AssessedIncident]) -> StatedFacts:
@@ -199,15 +203,18 @@ def _stated_above_status(opening: Opening, summary: Summary, incidents: Sequence
 
 def choose_opening(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
     """Return the headline of the requested or highest-ranked incident, or one that says that nothing failed."""
-    if requested := find_requested(index, incidents):
-        return Opening.about(requested, write_own_headline(index, requested, times))
     lead = first_ranked(incidents)
+    requested = find_requested(index, incidents)
+    if requested and not (requested is lead and is_orderly_shutdown(requested.view.head)):
+        return Opening.about(requested, write_own_headline(index, requested, times))
     if lead is None or not (lead.has_failed or lead.is_requested_stop or lead.is_undone_stop):
         return open_without_failure(index, times, incidents)
     if lead.long_standing:
-        return open_with_known_problem(index, times, lead)
+        return open_with_known_problem(index, times, lead, incidents)
     if is_followed_by_planned_work(index, lead):
         return open_without_failure(index, times, incidents)
+    if lead.has_failed and not lead.ongoing and is_nothing_new(index, incidents):
+        return open_with_past_failure(index, times, lead)
     if counting := count_outages_in_headline(index, times, lead, incidents):
         return replace(Opening.about(lead, counting), counted=[each for each in incidents if each.is_outage])
     repeats = "" if lead.relapses else count_times(_repeats_of(lead, incidents))
@@ -292,7 +299,9 @@ def _rate_without_incident(index: CaseIndex, findings: Sequence[Finding], status
     planned = [finding for finding in findings if finding.class_ == "planned_shutdown"]
     if planned and status in (Status.RECOVERED, Status.NO_FAILURE):
         rating = rate_impact(index, planned, (), Status.NO_FAILURE)
-        return rating._replace(reason=describe_planned_downtime(rows_of_planned_stops(index, planned)) or rating.reason)
+        return rating._replace(
+            reason=describe_planned_downtime(sum_downtimes_of_round(index, planned)) or rating.reason
+        )
     return rate_impact(index, findings, (), status)
 
 

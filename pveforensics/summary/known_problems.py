@@ -8,7 +8,7 @@ from pveforensics.incidents.failures import is_failed_start, nodes_of
 from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import AdvisedStep, Course, Finding, Phrase, Status
+from pveforensics.model import AdvisedStep, Course, Finding, IncidentCategory, Phrase, Status
 from pveforensics.model.wording import date_words, list_nodes, local_time, name_guests
 from pveforensics.summary.clauses import as_sentence, describe, write_clause
 from pveforensics.summary.headline import write_headline
@@ -28,6 +28,11 @@ def write_own_headline(logs: LogContext, incident: AssessedIncident, times: Time
 
 def state_known_problem(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
     """Yield one sentence with the start of a known problem and its harm, and then one without the harm."""
+    is_over = incident.is_main_failure_over or incident.period is not None
+    if is_over and incident.ongoing and incident.category is IncidentCategory.OUTAGE:
+        # Only something that the outage left behind persists, such as a guest that nobody started.
+        yield write_headline(logs, incident, TimePhrases(logs.clock, logs.start, logs.end))
+        return
     view = incident.view
     since = incident.at or view.start
     clause = _date_problem(logs, incident, since) if since else describe(view.group, logs)

@@ -22,7 +22,8 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime_rows import list_downtimes
 from pveforensics.incidents.impact.guest_outages import restore_outages
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
-from pveforensics.incidents.incident_view import view_alone, view_incidents
+from pveforensics.incidents.incident_view import view_incidents
+from pveforensics.incidents.notable import view_equals
 from pveforensics.incidents.outage_rows import OutageTable, list_outages, tabulate_outages
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
@@ -107,7 +108,11 @@ def lead_with_time(document: schema.Document, at: str) -> schema.Document:
     ratings = {
         stored.incident: ImpactRating(stored.impact_level, stored.impact_reason) for stored in case.summary.incidents
     }
-    incidents = [replace(incident, rating=ratings[incident.id]) for incident in assess_stored_incidents(index)]
+    known = {stored.incident for stored in case.summary.incidents if stored.long_standing}
+    incidents = [
+        replace(each, rating=ratings[each.id], long_standing=each.id in known)
+        for each in assess_stored_incidents(index)
+    ]
     opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
     if opening.incident is not None:
         case = _with_narrative(case, index, opening.incident)
@@ -378,7 +383,8 @@ def assess_stored_incidents(index: CaseIndex) -> list[AssessedIncident]:
     for stored in index.case.summary.incidents:
         view = views.get(stored.incident)
         if view is None and stored.head in index.findings:  # A risk or a near miss belongs to no incident.
-            view = view_alone([index.findings[stored.head]])
+            equals = (key for role in stored.roles if role.role == "planned" for key in role.findings)
+            view = view_equals(index.look_up(dict.fromkeys((stored.head, *equals))))
         if view is not None and view.incident.id == stored.incident:
             impact = impacts.get(stored.incident, [])
             incident = assess_incident(index, view, table, stored.status, impact)

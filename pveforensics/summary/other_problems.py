@@ -4,12 +4,12 @@ from collections.abc import Mapping, Sequence
 from operator import attrgetter
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.harm import counted_at_us
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import distance_us
 from pveforensics.incidents.seriousness import seriousness_of
+from pveforensics.incidents.standing import counted_at_us
 from pveforensics.model import Finding, FindingKind, IncidentSummary, OtherProblem, Status
 from pveforensics.model.wording import count_words
 from pveforensics.summary.clauses import as_sentence, write_clause

@@ -13,10 +13,10 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.failures import interrupts_web_interface
-from pveforensics.incidents.harm import counted_at_us
 from pveforensics.incidents.impact.impact_level import outage_rows
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, Tier, findings_of_known_problems
+from pveforensics.incidents.standing import counted_at_us
 from pveforensics.model import Finding, ImpactLevel, IncidentCategory, Overview, OverviewRow, Phrase, Status, Summary
 from pveforensics.model.wording import WEEKDAYS, count_words, date_words, local_time, time_words
 from pveforensics.summary.cause import word_cause
@@ -62,11 +62,11 @@ def add_overview(
 
 
 def _find_displaced(failures: Sequence[AssessedIncident], summary: Summary) -> AssessedIncident | None:
-    """Return the newest incident of its tier if that gave way to the leading one. An ongoing one is listed anyway."""
+    """Return the first newer failure that gave way to the leading one. An ongoing one is listed anyway."""
     lead = next((incident for incident in failures if incident.id == summary.incident), None)
-    if lead is None or not (lead.tier is Tier.RECENT_HARM or (lead.tier is Tier.OTHER_FAILURE and lead.is_outage)):
+    if lead is None or lead.tier is not Tier.RECENT_OUTAGE:
         return None
-    past = (other for other in failures if other.tier is lead.tier and not other.ongoing)
+    past = (other for other in failures if other.tier <= Tier.RECENT_FAILURE and not other.ongoing)
     return first_ranked([other for other in past if counted_at_us(other, 0) > counted_at_us(lead, FOREVER_US)])
 
 

@@ -11,10 +11,11 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import joint_duration
+from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.network_work import find_network_edits, find_network_restart, has_just_restarted_network
 from pveforensics.incidents.notable import last_round
 from pveforensics.incidents.rank import first_ranked
-from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.selection import is_new_at_requested_time
 from pveforensics.incidents.status import find_missing_nodes, is_anything_checked
 from pveforensics.model import (
@@ -108,6 +109,7 @@ def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequen
         _empty_window(index.case, times)
         or _unrecognized_error(index, times, at_requested_time)
         or _unreachable_nodes(index)
+        or _work_beside_known_problem(index, times, incidents)
         or _failed_check(index)
         or _network_restart(index, times)
         or _unconfirmed_uplink(index)
@@ -121,22 +123,38 @@ def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequen
     )
 
 
-def open_with_known_problem(index: CaseIndex, times: TimePhrases, problem: AssessedIncident) -> Opening:
-    """Return that nothing new has failed, with the planned work of the last day and the worst known problem."""
+def open_with_known_problem(
+    index: CaseIndex, times: TimePhrases, problem: AssessedIncident, incidents: Sequence[AssessedIncident]
+) -> Opening:
+    """Return that nothing new has failed, if that is so, with the newest known problem."""
     doubt = _network_restart(index, times) or _unconfirmed_uplink(index)
     if doubt := doubt or (None if problem.absent_nodes else _unreachable_nodes(index)):
         return doubt
     statements = list(state_known_problem(index, problem))
-    if has_new_error(index):
-        return Opening.about(problem, first_that_fits(statements, MOST_WORDS))
-    prefaces = [NOTHING_NEW]
-    if stops := _recent_planned_round(index):
-        prefaces.insert(0, NOTHING_NEW.followed_by(f"{_name_planned_work(index, stops)} "))
-    options = [preface + statement for preface in prefaces for statement in statements]
-    return Opening.about(problem, first_that_fits(options, MOST_WORDS))
+    if is_nothing_new(index, incidents):
+        statements = [NOTHING_NEW + statement for statement in statements]
+    headline = first_that_fits(statements, MOST_WORDS)
+    if problem.tier is not Tier.HABIT:
+        return Opening.about(problem, headline)
+    # A habit needs no repair, so it is named without becoming the subject of the report.
+    if _has_new_error(index):
+        return open_without_failure(index, times, incidents)
+    return Opening(headline.sentence, Status.NO_FAILURE)
 
 
-def has_new_error(index: CaseIndex) -> bool:
+def open_with_past_failure(index: CaseIndex, times: TimePhrases, failure: AssessedIncident) -> Opening:
+    """Return that nothing new has failed, with the last failure that is more than a week old."""
+    spare_words = MOST_WORDS - count_headline_words(NOTHING_NEW.sentence)
+    statement = write_headline(index, failure, times, most_words=spare_words)
+    return Opening.about(failure, first_that_fits([NOTHING_NEW + statement, statement], MOST_WORDS))
+
+
+def is_nothing_new(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> bool:
+    """Return whether the logs show no failure of the last week, and nothing that may be one."""
+    return not any(incident.is_news for incident in incidents) and not _has_new_error(index)
+
+
+def _has_new_error(index: CaseIndex) -> bool:
     """Return whether an unrecognized error or an unexplained restart of the last day may be a new failure."""
     day_ago_us = index.end.us - DAY if index.end else 0
     times = [error.at for error in index.case.unresolved_errors]
@@ -332,8 +350,8 @@ def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
     stops = _last_planned_round(index)
     if not stops:
         return None
-    work = next((incident for incident in incidents if incident.is_routine_work), None)
-    others = [each for each in incidents if each is not work and each.category is not IncidentCategory.RISK]
+    work = next((incident for incident in incidents if is_orderly_shutdown(incident.view.head)), None)
+    others = [each for each in incidents if each.tier not in (Tier.REQUESTED, Tier.RISK)]
     statement = _state_planned_work(index, times, stops)
     if outdated := sum(incident.has_failed for incident in others):
         remark = Phrase(f" The report also lists {count_words(outdated, 'earlier, unrelated failure')}.")
@@ -344,6 +362,27 @@ def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
         headline = _with_downtime(statement, work, (Phrase(" The errors around that time were side effects."),))
         return Opening(headline, Status.NO_FAILURE, findings=stops, planned_work=work)
     return _network_edit(index, times, stops) or _uneventful_work(index, statement, stops, work)
+
+
+def _work_beside_known_problem(
+    index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]
+) -> Opening | None:
+    """Return a headline about the shutdowns of the last day that also names the worst known problem."""
+    work = first_ranked(incidents)
+    known = [incident for incident in incidents if incident.long_standing]
+    if work is None or not is_orderly_shutdown(work.view.head) or not known or _has_new_error(index):
+        return None
+    if doubt := _network_restart(index, times) or _unconfirmed_uplink(index):
+        return doubt
+    worst = max(known, key=lambda problem: (problem.has_diverged_replica, problem.rating.level.rank, -problem.rank))
+    stops = work.view.group
+    preface = NOTHING_NEW if is_nothing_new(index, incidents) else HeadlinePart(())
+    dated = preface + HeadlinePart(_state_planned_work(index, times, stops))
+    undated = preface.followed_by(_name_planned_work(index, stops))
+    problems = list(state_known_problem(index, worst))
+    options = [begin.followed_by(" ") + problem for begin in (dated, undated) for problem in problems]
+    headline = first_that_fits([*options, dated, undated], MOST_WORDS)
+    return Opening(headline.sentence, Status.NO_FAILURE, findings=stops, planned_work=work)
 
 
 def _uneventful_work(

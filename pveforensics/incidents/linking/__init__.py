@@ -73,7 +73,8 @@ class _Linker:
         self._resumed = ResumedProblems(findings, history.node_periods)
         problems = find_known_problems(list(filter(is_failure, findings)), self._reported.depth_of, history, logs)
         possible = self._find_possible_links()
-        self._background = Background(problems, by_id, possible)
+        self._background = Background(problems.known, by_id, possible)
+        self._familiar = Background(problems.familiar, by_id, possible)
         self._links = [link for link in possible if self._background.allows_link(link.cause, link.effect)]
         self._links_to = group_by_key((link.effect, link) for link in self._links)
 
@@ -82,7 +83,8 @@ class _Linker:
         by_age = group_by_key((self._background.is_known(group), group) for group in self._group_by_dependency())
         old, new = by_age[True], by_age[False]
         for group in merge_groups(old, self._background.pair_periods(old)):
-            yield replace(self._make_incident(group, ()), long_standing=True)
+            is_habit = self._background.is_habit(group)
+            yield replace(self._make_incident(group, ()), long_standing=True, is_habit=is_habit)
         yield from self._make_new_incidents(new)
 
     def _make_new_incidents(self, groups: Sequence[Sequence[Finding]]) -> Iterator[Incident]:
@@ -126,4 +128,5 @@ class _Linker:
     ) -> Incident:
         members = {finding.id for finding in group}
         links = [link for finding in group for link in self._links_to[finding.id] if link.cause in members]
-        return make_incident(group, context, drop_implied_links(links), during_repair)
+        incident = make_incident(group, context, drop_implied_links(links), during_repair)
+        return replace(incident, is_familiar=self._familiar.is_known(group))

@@ -18,6 +18,7 @@ class Background:
         explained = {link.effect for link in links if not _is_state(by_id[link.cause])}
         self._problems = [_with_explained_errors(problem, explained) for problem in problems]
         self._ids = {failure.id for problem in self._problems for failure in problem.failures}
+        self._unbroken = {failure.id for problem in problems if problem.is_unbroken for failure in problem.failures}
         self._causes_of_news = {link.cause for link in links if link.effect not in self._ids}
 
     def has(self, finding: Finding) -> bool:
@@ -51,6 +52,10 @@ class Background:
         members = {finding.id for group in groups for finding in group}
         for problem in self._problems:
             yield from pairwise(failure.id for failure in problem.failures if failure.id in members)
+
+    def is_habit(self, group: Sequence[Finding]) -> bool:
+        """Return whether a group that is a known problem only comes and goes."""
+        return self._unbroken.isdisjoint(finding.id for finding in group)
 
     def is_known(self, group: Sequence[Finding]) -> bool:
         """Return whether a group has nothing but known problems and the collected state that confirms them."""

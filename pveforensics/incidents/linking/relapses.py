@@ -4,17 +4,23 @@ from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.subjects import aspects_of
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.failures import is_failure, is_reboot
 from pveforensics.incidents.linking.links import reach_all
 from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.incidents.seriousness import seriousness_of
-from pveforensics.model import LIKELY, Finding, Link
+from pveforensics.model import LIKELY, Course, Finding, Link
 from pveforensics.model.outages import Depth
 from pveforensics.outages.fold import RELAPSE_WINDOW_US
-from pveforensics.outages.known_problems import error_of
-from pveforensics.timebase import Meaning
+from pveforensics.outages.known_problems import FAR_LONGER, error_of
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Meaning
+
+_LONG_PAUSE_US = 15 * MINUTE
+_SHORTEST_US = 10 * SECOND
+"""A single error stands for one round of polls."""
+_OF_OUTAGES = (Depth.DATA, Depth.NODE, Depth.UPLINK, Depth.QUORUM, Depth.GUEST)
 
 
 class _EstablishedCause(NamedTuple):
@@ -37,6 +43,11 @@ class _DatedMainFailure(NamedTuple):
     end_us: int
     finding: str
     cause: _EstablishedCause
+    group: str
+    """The ID of the first finding of its group."""
+    longest_us: int = 0
+    """The length of the longest period so far."""
+    is_outage: bool = False
 
 
 def pair_relapses(
@@ -44,17 +55,32 @@ def pair_relapses(
 ) -> Iterator[tuple[str, str]]:
     """Yield pairs of IDs that join the groups whose main failures are periods of one outage."""
     causes_of = group_by_key((link.effect, link.cause) for link in links)
-    keyed = (entry for group in groups for entry in _occurrences_in(group, causes_of, reported, collected_us))
+    keyed = [entry for group in groups for entry in _occurrences_in(group, causes_of, reported, collected_us)]
+    outages = SpanIndex((each for _, each in keyed if each.is_outage), lambda each: (each.start_us, each.start_us))
     for alike in group_by_key(keyed).values():
         latest, *others = sorted(alike, key=lambda occurrence: occurrence.start_us)
         for later in others:
-            if later.start_us - latest.end_us > RELAPSE_WINDOW_US or later.cause.contradicts(latest.cause):
+            if not _is_relapse(latest, later, outages):
                 latest = later
                 continue
             yield latest.finding, later.finding
             # A period whose cause is unknown must not bridge two that have different ones.
             cause = _EstablishedCause(*(new or old for new, old in zip(later.cause, latest.cause, strict=True)))
-            latest = later._replace(end_us=max(latest.end_us, later.end_us), cause=cause)
+            longest_us = max(latest.longest_us, later.longest_us)
+            latest = later._replace(end_us=max(latest.end_us, later.end_us), cause=cause, longest_us=longest_us)
+
+
+def _is_relapse(earlier: _DatedMainFailure, later: _DatedMainFailure, outages: SpanIndex[_DatedMainFailure]) -> bool:
+    """Return whether a failure continues the earlier periods, instead of being an incident of its own."""
+    pause_us = later.start_us - earlier.end_us
+    if pause_us > RELAPSE_WINDOW_US or later.cause.contradicts(earlier.cause):
+        return False
+    if pause_us <= 0:
+        return True
+    if pause_us >= _LONG_PAUSE_US and later.longest_us >= FAR_LONGER * max(earlier.longest_us, _SHORTEST_US):
+        return False
+    between = (other for other in outages.touching(earlier.end_us, later.start_us) if other.end_us < later.start_us)
+    return all(other.group in (earlier.group, later.group) for other in between)
 
 
 def way_of_failing(failure: Finding, reported: ReportedOutages) -> Hashable:
@@ -79,12 +105,25 @@ def _occurrences_in(
         return  # Each reboot is work of its own.
     certain = frozenset((root.rule, frozenset(root.nodes)) for root in roots or main if _is_always_logged(root))
     cause = _establish_cause(main, [root for root in roots if is_failure(root) and root.class_ != "quorum_loss"])
+    traces = _traces_of_reset(main, roots)
     for failure in main:
-        key = way_of_failing(failure, reported), certain
+        key = way_of_failing(failure, reported), certain, traces
+        depth = reported.depth_of(failure)
         if failure.start is not None:
-            yield key, _DatedMainFailure(start_us(failure), _over_us(failure), failure.id, cause)
-        elif failure.end is None and collected_us is not None and reported.depth_of(failure) is not None:
-            yield key, _DatedMainFailure(collected_us, collected_us, failure.id, cause)
+            period = _DatedMainFailure(start_us(failure), _over_us(failure), failure.id, cause, group[0].id)
+            # How long a job or a message lasts depends only on when it is tried again.
+            has_length = depth is not Depth.JOB and (depth is not None or failure.course is Course.OUTAGE)
+            length_us = min(period.end_us, collected_us or FOREVER_US) - period.start_us if has_length else 0
+            yield key, period._replace(longest_us=length_us, is_outage=depth in _OF_OUTAGES)
+        elif failure.end is None and collected_us is not None and depth is not None:
+            yield key, _DatedMainFailure(collected_us, collected_us, failure.id, cause, group[0].id)
+
+
+def _traces_of_reset(main: Sequence[Finding], roots: Sequence[Finding]) -> frozenset[str]:
+    """Return what was logged before an unclean shutdown. Any fault can end a node, so a silent one borrows no cause."""
+    if not any(failure.class_ == "unclean_boot" for failure in main):
+        return frozenset()
+    return frozenset(finding.class_ for finding in (*main, *roots) if is_failure(finding)) - {"node_lost"}
 
 
 def _roots_of(

@@ -6,10 +6,10 @@ from functools import cached_property
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex, span_of_times
 from pveforensics.findings.time_order import end_us, start_us
-from pveforensics.incidents.failures import is_failure, is_orderly_shutdown, runs_twice
+from pveforensics.incidents.failures import is_failed_start, is_failure, is_orderly_shutdown, runs_twice
 from pveforensics.incidents.linking.links import reach
 from pveforensics.incidents.reported_outages import ReportedOutages
-from pveforensics.model import Course, Ending, Finding, History, Link
+from pveforensics.model import Course, Ending, Finding, History, Interval, Link
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import RELAPSE_US, Aspect, Depth, Outage
@@ -105,7 +105,30 @@ class OpenFailures:
         first_us, last_us = self._spans[failure.id]
         at_us = start_us(attempt)
         is_tolerated = at_us - first_us > DAY and last_us - at_us > DAY
-        return at_us - first_us >= _OWN_ERRORS_US and not is_tolerated and not self._is_maintenance(failure)
+        if at_us - first_us < _OWN_ERRORS_US or is_tolerated:
+            return False
+        return not self._is_maintenance(failure) and not self._is_of_unused_guests(failure)
+
+    def _is_of_unused_guests(self, failure: Finding) -> bool:
+        """Return whether a start failed for guests that had not been running, so that nothing was lost."""
+        if not is_failed_start(failure) or failure.class_ != "task_failure":
+            return False
+        return not any(self._was_in_use(guest, start_us(failure)) for guest in failure.guests)
+
+    def _was_in_use(self, guest: str, at_us: int) -> bool:
+        """Return whether a guest had run before a time, and had not been left stopped for more than a day."""
+        earlier = {
+            each.start.us: each for each in self._states_of_guests[guest] if each.start and each.start.us < at_us
+        }
+        if not earlier:
+            return False
+        since_us = max(earlier)
+        return earlier[since_us].fields.get("request") != "stop" or at_us - since_us <= DAY
+
+    @cached_property
+    def _states_of_guests(self) -> Mapping[str, Sequence[Interval]]:
+        states = (each for each in self._history.intervals if each.qualified_state in ("guest.running", "guest.down"))
+        return group_by_key((state.subject_name, state) for state in states)
 
     def _is_maintenance(self, failure: Finding) -> bool:
         """Return whether a failure began during a planned shutdown that caused it."""

@@ -24,6 +24,7 @@ from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return
 from pveforensics.summary.stories.guests import GuestPart, StartSettings
+from pveforensics.summary.stories.maintenance import tell_chores
 from pveforensics.summary.stories.preludes import tell_earlier_disk_errors, tell_first_stop
 from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses, tell_shutdowns
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
@@ -115,6 +116,7 @@ class _Narration:
         if events:
             events[0] = replace(events[0], role=NarrativeRole.TRIGGER, starts_paragraph=False)
         yield from without_repeated_times(events)
+        yield from tell_chores(self._index, self._incident)
         labeled = self._labeled
         if self._incident.trigger and self._incident.trigger.is_certain:
             labeled = [statement for statement in labeled if statement.role is not NarrativeRole.UNKNOWN]

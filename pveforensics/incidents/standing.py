@@ -1,0 +1,221 @@
+"""Finds the tier, the age and the length of one incident, by which incidents are ordered without knowing any rule."""
+
+from typing import NamedTuple
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_current_failed_start, is_failed_start, is_orderly_shutdown, runs_twice
+from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S, interrupts_backups, outage_rows
+from pveforensics.incidents.outages import is_loss
+from pveforensics.incidents.record import AssessedIncident, Tier
+from pveforensics.model import (
+    Course,
+    Criticality,
+    FailureHarm,
+    Finding,
+    ImpactLevel,
+    IncidentCategory,
+    OutageRow,
+    Status,
+)
+from pveforensics.model.response import ActionResult
+from pveforensics.timebase import DAY, LONGEST_DAILY_PAUSE, MINUTE, SECOND, WEEK, Meaning
+
+_WEEKEND_US = 3 * DAY
+_FIRST_POLL_US = 3 * MINUTE
+"""Within this time after a boot, the daemons have tried everything once."""
+_VITAL = ("guest", "node", "quorum")
+_OF_REPLICATION = ("replication_failure", "replication_divergence")
+
+
+class IncidentStanding(NamedTuple):
+    """What decides the place of an incident. Its age is the time since its last change."""
+
+    tier: Tier
+    age_us: int
+    length_us: int
+    had_worked: bool = False
+    endangers_data: bool = False
+    is_news: bool = False
+
+    @property
+    def is_long(self) -> bool:
+        """Whether something was out for 15 minutes."""
+        return self.length_us >= LONG_OUTAGE_S * SECOND
+
+
+def find_standing(index: CaseIndex, incident: AssessedIncident, now_us: int) -> IncidentStanding:
+    """Return the standing of an incident at the end of the logs."""
+    age_us = now_us - _last_change_us(incident, now_us)
+    standing = IncidentStanding(_tier_without_failure(incident), age_us, _length_us(incident, now_us))
+    if not incident.has_failed:
+        return standing
+    endangers_data = any(map(_endangers_data, incident.ongoing))
+    standing = standing._replace(had_worked=_had_worked(index, incident), endangers_data=endangers_data)
+    tier = _tier_of_failure(index, incident, standing, now_us)
+    has_shown_beginning = tier is not Tier.HABIT and (standing.had_worked or not incident.long_standing)
+    return standing._replace(tier=tier, is_news=tier is Tier.URGENT or (has_shown_beginning and age_us <= WEEK))
+
+
+def counted_at_us(incident: AssessedIncident, now_us: int) -> int:
+    """Return the end of an incident, or its start while it lasts. A state without a start is as new as the bundle."""
+    if incident.ongoing:
+        return max(incident.start_us, *(period.start.us for period in incident.relapses), 0) or now_us
+    restored = incident.totals.end
+    ends = (incident.end, restored if restored and restored.meaning is not Meaning.OUTPUT else None)
+    return max((end.us for end in ends if end), default=incident.start_us or now_us)
+
+
+def is_of_unknown_age(incident: AssessedIncident) -> bool:
+    """Return whether only command output shows a fault that can have gone unnoticed for weeks."""
+    head = incident.view.head
+    is_dated = incident.at is not None and incident.at.meaning is not Meaning.OUTPUT
+    return not is_dated and head.course is Course.FAULT and head.class_ != "service_failure"
+
+
+def _tier_of_failure(index: CaseIndex, incident: AssessedIncident, standing: IncidentStanding, now_us: int) -> Tier:
+    if standing.endangers_data:
+        return Tier.URGENT
+    if incident.view.incident.is_habit:
+        return Tier.HABIT
+    if _was_only_retried(incident):
+        return Tier.TRIFLE
+    is_recent = standing.age_us <= DAY and not incident.long_standing
+    if _counts_as_outage(index, incident, standing):
+        if is_recent and _is_newly_down(index, incident, now_us - DAY):
+            return Tier.URGENT
+        is_of_weekend = standing.age_us <= _WEEKEND_US and standing.had_worked and standing.is_long
+        return Tier.RECENT_OUTAGE if is_recent or is_of_weekend else Tier.OLDER_FAILURE
+    if _is_trifle(incident, standing):
+        return Tier.TRIFLE
+    return Tier.RECENT_FAILURE if is_recent else Tier.OLDER_FAILURE
+
+
+def _tier_without_failure(incident: AssessedIncident) -> Tier:
+    if incident.is_requested_stop or incident.is_routine_work:
+        return Tier.REQUESTED
+    return Tier.RISK if incident.category is IncidentCategory.RISK else Tier.SIDE_EFFECT
+
+
+def _last_change_us(incident: AssessedIncident, now_us: int) -> int:
+    """Return when a subject of an incident last failed or recovered. An error that is repeated changes nothing."""
+    if incident.long_standing:
+        return incident.start_us
+    if is_orderly_shutdown(incident.view.head):
+        return max(map(start_us, incident.view.group))
+    rows = _rows_of_losses(incident) if incident.ongoing else []
+    edges = (edge for row in rows for edge in (row.start, row.end) if edge and edge.meaning is not Meaning.OUTPUT)
+    return max([counted_at_us(incident, now_us), *(edge.us for edge in edges)])
+
+
+def _rows_of_losses(incident: AssessedIncident) -> list[OutageRow]:
+    """Return the rows of what was unavailable. A job fails only when it runs."""
+    return [row for row in incident.rows if not row.planned and row.kind not in ("backup", "replication")]
+
+
+def _length_us(incident: AssessedIncident, now_us: int) -> int:
+    """Return for how long the subject that was out the longest was out, without the pauses between its periods."""
+    by_subject = group_by_key((row.subject, row.duration_s or 0) for row in _rows_of_losses(incident))
+    lengths_s = [*map(sum, by_subject.values()), *(row.affected_s for row in outage_rows(incident.impact))]
+    if incident.is_routine_work:
+        lengths_s += (row.duration_s or 0 for row in incident.planned_downtimes)
+        lengths_s += ((min(end_us(stop), now_us) - start_us(stop)) / SECOND for stop in incident.view.group)
+    if any(lengths_s) or incident.at is None:
+        return round(max(lengths_s, default=0) * SECOND)
+    is_lasting = bool(incident.ongoing) or incident.is_requested_stop
+    return (now_us if is_lasting else (incident.end or incident.at).us) - incident.at.us
+
+
+def _counts_as_outage(index: CaseIndex, incident: AssessedIncident, standing: IncidentStanding) -> bool:
+    """Return whether guests, a node, quorum or data were hit, a lesser loss lasted, or somebody had to repair it."""
+    if incident.rating.level is ImpactLevel.CRITICAL or any(row.has_known_effect for row in incident.impact):
+        return True
+    if any(row.kind in _VITAL for row in _rows_of_losses(incident)) or _has_left_guest_down(index, incident):
+        return True
+    losses = [failure for failure in incident.view.problems if is_loss(failure)]
+    if any(loss.is_node_end or loss.class_ == "quorum_loss" or runs_twice(loss) for loss in losses):
+        return True
+    has_lasted = standing.is_long or incident.status is not Status.RECOVERED
+    return (bool(losses) and has_lasted) or _was_worked_on(incident)
+
+
+def _was_worked_on(incident: AssessedIncident) -> bool:
+    """Return whether a failure has ended, and somebody had taken a step that is known to be about it."""
+    if incident.status is not Status.RECOVERED or incident.response is None:
+        return False
+    steps = (judged for judged in incident.response.actions if judged.is_by_person)
+    has_step = any(step.is_final_change or step.result is not ActionResult.UNKNOWN for step in steps)
+    return has_step or incident.correction is not None
+
+
+def _is_newly_down(index: CaseIndex, incident: AssessedIncident, since_us: int) -> bool:
+    """Return whether something is still down that is not known to have failed before a time."""
+    starts = [row.start for row in _rows_of_losses(incident) if row.ongoing]
+    starts += (failure.start for failure in incident.ongoing if is_loss(failure))
+    is_critical = bool(incident.ongoing) and incident.rating.level is ImpactLevel.CRITICAL
+    if is_critical or _has_left_guest_down(index, incident):
+        starts.append(incident.at)
+    return any(start is None or start.us >= since_us for start in starts)
+
+
+def _endangers_data(failure: Finding) -> bool:
+    is_overwriting = failure.traits.harm is FailureHarm.OVERWRITES_DATA and failure.impact.effect == "data_lost"
+    return is_overwriting or runs_twice(failure)
+
+
+def _is_trifle(incident: AssessedIncident, standing: IncidentStanding) -> bool:
+    """Return whether a failure that is no outage was over within a minute, or is a minor message without an effect."""
+    problems = incident.view.problems
+    if incident.long_standing or any(map(_has_cost_a_copy, problems)):
+        return False
+    is_minor = all(problem.criticality is Criticality.LOW for problem in problems)
+    if is_minor and not incident.rows and incident.view.depth is None and not any(map(is_failed_start, problems)):
+        return True
+    has_ended = incident.status is Status.RECOVERED and incident.view.head.course is not Course.EVENT
+    return has_ended and incident.at is not None and standing.length_us <= MINUTE
+
+
+def _has_cost_a_copy(failure: Finding) -> bool:
+    """Return whether a backup or a replication was missed. A backup server that is away shows neither."""
+    return failure.class_ in _OF_REPLICATION or (interrupts_backups(failure) and not failure.is_about("storage"))
+
+
+def _had_worked(index: CaseIndex, incident: AssessedIncident) -> bool:
+    """Return whether the logs show the beginning of a failure. An old one may have been there at the first attempt."""
+    head = incident.view.head
+    if is_failed_start(head):
+        return not incident.long_standing and bool(outage_rows(incident.impact))
+    if not incident.long_standing or any(outage.last_worked for outage in incident.outages[:1]):
+        return True
+    first_us = incident.start_us
+    is_daily = head.course is Course.EVENT or head.class_ == "task_failure"
+    first_attempt_us = LONGEST_DAILY_PAUSE if is_daily else _FIRST_POLL_US
+    if index.start is None or first_us - index.start.us <= first_attempt_us:
+        return False
+    return not any(index.returns_of(node).any_between(first_us - _FIRST_POLL_US, first_us) for node in head.nodes)
+
+
+def _has_left_guest_down(index: CaseIndex, incident: AssessedIncident) -> bool:
+    """Return whether a guest that had run failed to start, and has no later start in a log that reaches the end."""
+    for failure in filter(is_failed_start, incident.view.problems):
+        for record in map(index.record_of, failure.guests):
+            is_unstarted = record.open_downtime is not None and is_current_failed_start(failure, record.unstarted)
+            if is_unstarted and index.has_current_log(record.last_node):
+                return True
+    return False
+
+
+def _was_only_retried(incident: AssessedIncident) -> bool:
+    """Return whether minor tasks or jobs failed, and succeeded when they were repeated without any change."""
+    if incident.is_outage or incident.status is not Status.RECOVERED:
+        return False
+    if not all(map(_is_minor_operation, incident.view.problems)):
+        return False
+    return not incident.was_repaired_by_change
+
+
+def _is_minor_operation(failure: Finding) -> bool:
+    is_operation = failure.class_ in ("task_failure", "replication_failure") and not interrupts_backups(failure)
+    has_missed_runs = bool(failure.jobs) and end_us(failure) - start_us(failure) > MINUTE
+    return is_operation and failure.criticality is Criticality.LOW and not has_missed_runs

@@ -1,0 +1,27 @@
+"""Tells what else was done to guests during a round of shutdowns."""
+
+from collections.abc import Iterator
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_orderly_shutdown
+from pveforensics.incidents.notable import find_guest_stops_of_round
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import NarrativeRole
+from pveforensics.model.wording import list_guests
+from pveforensics.summary.stories.statements import Statement
+
+_DEEDS = {"migration": "restarted for migration", "reboot": "rebooted", "backup": "backed up in stop mode"}
+
+
+def tell_chores(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield one sentence for each kind of work that stopped guests. The table has their times."""
+    if not is_orderly_shutdown(incident.view.head):
+        return
+    stops = find_guest_stops_of_round(index, incident.view.group)
+    by_request = group_by_key((stop.interval.fields.get("request"), stop) for stop in stops)
+    for request, deed in _DEEDS.items():
+        lines = {stop.guest: line for stop in by_request[request] for line in stop.interval.evidence[:1]}
+        if lines:
+            verb = "was" if len(lines) == 1 else "were"
+            yield Statement(NarrativeRole.MECHANISM, f"{list_guests(lines)} {verb} {deed}.", list(lines.values()))
