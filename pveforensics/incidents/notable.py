@@ -15,8 +15,6 @@ from pveforensics.timebase import DAY, HOUR, WEEK
 
 _MAINTENANCE_ROUND_US = 4 * HOUR
 """Planned shutdowns this close together are reported as one round."""
-_CHORES = ("backup", "migration", "reboot")
-"""The requests after which a guest starts again automatically."""
 
 
 def view_requested_stops(index: CaseIndex) -> list[IncidentView]:
@@ -89,10 +87,12 @@ def find_guest_stops_of_round(index: CaseIndex, shutdowns: Sequence[Finding]) ->
     ids = {shutdown.id for shutdown in shutdowns}
     first_us = min(map(start_us, shutdowns)) - HOUR
     last_us = max(map(end_us, shutdowns)) + HOUR
+    # These may be mistakes, and have entries of their own.
+    undone = {(guest, stop.end) for stop in filter(is_undone_stop, index.case.findings) for guest in stop.guests}
     for down in index.case.guest_outages:
-        is_chore = not down.incident and down.down_to is not None and down.interval.fields.get("request") in _CHORES
-        is_near = down.down_from is not None and first_us <= down.down_from.us <= last_us
-        if down.planned and ((is_chore and is_near) or not ids.isdisjoint(down.ended_by)):
+        is_unclaimed = not down.incident and (down.guest, down.interval.end) not in undone
+        is_near = all(edge and first_us <= edge.us <= last_us for edge in (down.down_from, down.down_to))
+        if down.planned and ((is_unclaimed and is_near) or not ids.isdisjoint(down.ended_by)):
             yield down
 
 

@@ -10,7 +10,13 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.notable import is_outdated, is_part_of_other_work
 from pveforensics.incidents.record import AssessedIncident, Tier
-from pveforensics.incidents.standing import IncidentStanding, counted_at_us, find_standing, is_of_unknown_age
+from pveforensics.incidents.standing import (
+    IncidentStanding,
+    counted_at_us,
+    find_standing,
+    is_mere_message,
+    is_of_unknown_age,
+)
 from pveforensics.model import Criticality
 from pveforensics.outages.known_problems import is_never_known
 from pveforensics.timebase import DAY, HOUR, WEEK
@@ -57,8 +63,10 @@ class _Order:
         self._is_excerpt = _is_excerpt(index)
         outages = (each for each in standings.values() if each.tier is Tier.RECENT_OUTAGE and each.age_us <= DAY)
         self._has_outage_of_an_hour = any(outage.length_us >= HOUR for outage in outages)
-        older = (each for each in standings.values() if each.tier is Tier.OLDER_FAILURE)
-        self._has_loss_of_last_week = any(failure.had_worked and failure.age_us <= WEEK for failure in older)
+        older = (each for each, standing in standings.items() if standing.tier is Tier.OLDER_FAILURE)
+        losses = [each for each in older if standings[each].had_worked and standings[each].age_us <= WEEK]
+        self._has_loss_of_last_week = bool(losses)
+        self._has_outage_of_last_week = any(loss.is_outage for loss in losses)
         self._is_uneventful = all(_yields_to_risk(each, standing) for each, standing in standings.items())
 
     def place_of(self, incident: AssessedIncident) -> _PlaceInOrder:
@@ -66,6 +74,8 @@ class _Order:
         standing, head = self._standings[incident], incident.view.head
         mildness = (incident.view.depth is None, -head.criticality.rank)
         place = _PlaceInOrder(standing.tier, False, (), standing.age_us, mildness)
+        if self._gives_way_to_last_week(incident, standing):
+            return place._replace(tier=Tier.OLDER_FAILURE, age_us=WEEK + 1, mildness=(standing.tier, standing.age_us))
         match standing.tier:
             case Tier.URGENT:
                 return place._replace(gives_way=not standing.endangers_data)
@@ -75,14 +85,17 @@ class _Order:
                 return place._replace(mildness_in_excerpt=mildness)
             case Tier.RECENT_FAILURE:
                 return place._replace(gives_way=is_of_unknown_age(incident))
-            case Tier.REQUESTED if self._has_loss_of_last_week and not standing.is_long:
-                return place._replace(tier=Tier.OLDER_FAILURE, age_us=WEEK + 1)
             case Tier.REQUESTED:
                 return place._replace(gives_way=not incident.is_requested_stop)
             case Tier.RISK:
                 is_pressing = self._is_uneventful and head.criticality.rank >= Criticality.HIGH.rank
                 return place._replace(tier=Tier.RECENT_FAILURE if is_pressing else Tier.RISK, age_us=0)
         return place
+
+    def _gives_way_to_last_week(self, incident: AssessedIncident, standing: IncidentStanding) -> bool:
+        if standing.tier is Tier.REQUESTED:
+            return self._has_loss_of_last_week and not standing.is_long
+        return standing.tier is Tier.RECENT_FAILURE and self._has_outage_of_last_week and is_mere_message(incident)
 
 
 def _is_excerpt(index: CaseIndex) -> bool:

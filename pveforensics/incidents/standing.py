@@ -74,6 +74,20 @@ def is_of_unknown_age(incident: AssessedIncident) -> bool:
     return not is_dated and head.course is Course.FAULT and head.class_ != "service_failure"
 
 
+def is_mere_message(incident: AssessedIncident) -> bool:
+    """Return whether a failure is not known to have stopped anything, or to have left data less protected."""
+    problems = incident.view.problems
+    if incident.rows or incident.view.depth is not None or incident.rating.level is ImpactLevel.MAJOR:
+        return False
+    has_failed_operation = any(is_failed_start(problem) or _has_cost_a_copy(problem) for problem in problems)
+    return not has_failed_operation and not any(map(_impairs_storage, incident.ongoing))
+
+
+def _impairs_storage(failure: Finding) -> bool:
+    is_of_storage = failure.class_ == "storage_failure" or bool(failure.storages)
+    return is_of_storage and failure.criticality.rank >= Criticality.MEDIUM.rank
+
+
 def _tier_of_failure(index: CaseIndex, incident: AssessedIncident, standing: IncidentStanding, now_us: int) -> Tier:
     if standing.endangers_data:
         return Tier.URGENT
@@ -169,8 +183,9 @@ def _is_trifle(incident: AssessedIncident, standing: IncidentStanding) -> bool:
     problems = incident.view.problems
     if incident.long_standing or any(map(_has_cost_a_copy, problems)):
         return False
-    is_minor = all(problem.criticality is Criticality.LOW for problem in problems)
-    if is_minor and not incident.rows and incident.view.depth is None and not any(map(is_failed_start, problems)):
+    # A task that failed has an effect, because what somebody asked for was not done.
+    is_minor = all(each.criticality is Criticality.LOW and each.class_ != "task_failure" for each in problems)
+    if is_minor and is_mere_message(incident):
         return True
     has_ended = incident.status is Status.RECOVERED and incident.view.head.course is not Course.EVENT
     return has_ended and incident.at is not None and standing.length_us <= MINUTE

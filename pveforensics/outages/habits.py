@@ -1,9 +1,10 @@
 """Finds the failures that come and go at the same hours on consecutive days, like a backup server that sleeps."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
+from typing import NamedTuple
 
-from pveforensics.common.span_index import Span, SpanIndex
-from pveforensics.model import Criticality, Finding
+from pveforensics.common.span_index import SpanIndex
+from pveforensics.model import Finding
 from pveforensics.timebase import DAY, HOUR, MINUTE
 
 _SAME_HOUR_US = HOUR + MINUTE
@@ -11,38 +12,52 @@ _SAME_HOUR_US = HOUR + MINUTE
 _LONG_US = 15 * MINUTE
 
 
-def find_habitual(failures: Sequence[Finding], spans: Sequence[Span], end_us: int) -> list[Finding]:
-    """Return the failures of one subject that lie within its usual hours. `spans` has the time of each, in order.
+class SeenPeriod(NamedTuple):
+    """The logged part of a failure. The edge of a log or of a boot can hide its start or its end."""
 
-    A reboot or the edge of a log can cut a period, so a part of those hours is enough.
-    """
-    usual = SpanIndex(_find_daily(spans, end_us), lambda span: span)
-    habitual = []
-    for failure, (first_us, last_us) in zip(failures, spans, strict=True):
-        is_serious = failure.criticality.rank >= Criticality.HIGH.rank
-        if failure.class_ == "storage_failure" and is_serious and last_us - first_us >= _LONG_US:
-            continue  # Guests depend on this storage, so it is an outage at any hour.
-        near = usual.touching(first_us - 3 * DAY, first_us + 3 * DAY)
-        if any(_is_within_hours((first_us, last_us), hours) for hours in near):
-            habitual.append(failure)
-    return habitual
+    failure: Finding
+    start_us: int
+    length_us: int
+    is_start_hidden: bool
+    is_end_hidden: bool
 
+    @property
+    def end_us(self) -> int:
+        """When it was last seen."""
+        return self.start_us + self.length_us
 
-def _find_daily(spans: Sequence[Span], end_us: int) -> Iterator[Span]:
-    """Yield the periods that were repeated on the next day. The repetition may still be in progress."""
-    by_time = SpanIndex(spans, lambda span: span)
-    for span in spans:
-        first_us, last_us = (edge_us + DAY for edge_us in span)
-        for later in by_time.touching(first_us - _SAME_HOUR_US, first_us + _SAME_HOUR_US):
-            starts_alike = abs(later[0] - first_us) <= _SAME_HOUR_US
-            ends_alike = abs(later[1] - min(last_us, end_us)) <= _SAME_HOUR_US
-            if starts_alike and ends_alike:
-                yield span
-                break
+    @property
+    def is_long(self) -> bool:
+        """Whether it lasted for 15 minutes."""
+        return self.length_us >= _LONG_US
 
 
-def _is_within_hours(span: Span, hours: Span) -> bool:
+def find_habitual(periods: Sequence[SeenPeriod]) -> list[Finding]:
+    """Return the failures of one subject that lie within its usual hours."""
+    by_time = SpanIndex(periods, lambda period: (period.start_us, period.end_us))
+    daily = []
+    for period in periods:
+        next_us = period.start_us + DAY
+        near = by_time.touching(next_us - _SAME_HOUR_US, next_us + _SAME_HOUR_US)
+        if repeat := next((later for later in near if _is_repeated_by(period, later)), None):
+            daily.append(repeat if period.is_start_hidden else period)
+    # Equal hours are kept once, because a long log of many nodes has thousands of periods.
+    usual = {(period.start_us % DAY // _LONG_US, period.length_us // _LONG_US): period for period in daily}
+    return [period.failure for period in periods if any(_is_within(period, hours) for hours in usual.values())]
+
+
+def _is_repeated_by(period: SeenPeriod, later: SeenPeriod) -> bool:
+    """Return whether the next day has the same edges. One of them may be hidden."""
+    start_shift_us = later.start_us - period.start_us - DAY
+    end_shift_us = later.end_us - period.end_us - DAY
+    ends_alike = abs(end_shift_us) <= _SAME_HOUR_US
+    if abs(start_shift_us) <= _SAME_HOUR_US:
+        return ends_alike or (later.is_end_hidden and end_shift_us < 0)
+    return ends_alike and period.is_start_hidden and not later.is_end_hidden
+
+
+def _is_within(period: SeenPeriod, hours: SeenPeriod) -> bool:
     """Return whether a period lies within the hours of one on any day, and is not clearly longer."""
-    length_us, usual_us = span[1] - span[0], hours[1] - hours[0]
-    offset_us = (span[0] - hours[0] + _SAME_HOUR_US) % DAY - _SAME_HOUR_US
-    return offset_us + length_us <= usual_us + _SAME_HOUR_US and length_us < 2 * usual_us + _LONG_US
+    offset_us = (period.start_us - hours.start_us + _SAME_HOUR_US) % DAY - _SAME_HOUR_US
+    ends_in_time = offset_us + period.length_us <= hours.length_us + _SAME_HOUR_US
+    return ends_in_time and period.length_us < 2 * hours.length_us + _LONG_US

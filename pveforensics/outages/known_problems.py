@@ -15,7 +15,7 @@ from pveforensics.common.span_index import Span, SpanIndex, span_of_times
 from pveforensics.model import Course, Criticality, Ending, FailureHarm, Finding, History, NodeState
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.outages import Aspect, Capability, Depth
-from pveforensics.outages.habits import find_habitual
+from pveforensics.outages.habits import SeenPeriod, find_habitual
 from pveforensics.timebase import DAY, HOUR, LONGEST_DAILY_PAUSE, MINUTE, WEEK, Meaning
 
 FAR_LONGER = 10
@@ -40,7 +40,7 @@ class KnownFailures(NamedTuple):
     is_unbroken: bool
     """Whether it never recovered. Otherwise, it comes and goes, and each of its periods can have effects of its own."""
     other_errors: Sequence[Finding] = ()
-    """The later failures of the same subject. They are news, unless something else that failed explains them."""
+    """The other failures of the same subject. They are news, unless something else that failed explains them."""
 
 
 class OldFailures(NamedTuple):
@@ -144,9 +144,21 @@ class _AgeJudge:
         recurring = self._find_recurring(failures)
         if recurring is None:
             return None
-        spans = [(_start_us(each), _start_us(each) + self._length_us(each)) for each in recurring.failures]
-        habitual = find_habitual(recurring.failures, spans, self._end_us)
-        return KnownFailures(habitual, is_unbroken=False) if habitual else None
+        periods = map(self._period_of, recurring.failures)
+        # A long loss of the storage of guests is an outage at any hour.
+        harmless = [period for period in periods if not (period.is_long and _is_of_guest_storage(period.failure))]
+        habitual = find_habitual(harmless)
+        if not habitual:
+            return None
+        ids = {failure.id for failure in habitual}
+        untimely = [period.failure for period in harmless if period.failure.id not in ids]
+        return KnownFailures(habitual, is_unbroken=False, other_errors=untimely)
+
+    def _period_of(self, failure: Finding) -> SeenPeriod:
+        is_start_hidden = self._is_as_old_as_its_log(failure)
+        return SeenPeriod(
+            failure, _start_us(failure), self._length_us(failure), is_start_hidden, not _has_gone(failure)
+        )
 
     def _find_unbroken(self, subject: _FailedSubject, failures: Sequence[Finding]) -> KnownFailures | None:
         """Return the failures that have had the same error for long, on the nodes on which that is so."""
@@ -309,6 +321,10 @@ def _recovery_us(failure: Finding) -> int | None:
         return None  # Its daemon works all along, so that proves nothing about this error.
     recovery = failure.end if is_logged else failure.recovered_by
     return recovery.us if recovery else None
+
+
+def _is_of_guest_storage(failure: Finding) -> bool:
+    return failure.class_ == "storage_failure" and failure.criticality.rank >= Criticality.HIGH.rank
 
 
 def _has_gone(failure: Finding) -> bool:

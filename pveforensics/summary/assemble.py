@@ -262,7 +262,9 @@ def _summarize(
     by_id = {entry.incident: entry for entry in described}
     findings = _findings_behind_headline(opening, lead)
     worst = most_severe(findings, lead.view.head if lead else findings[0]) if findings else None
-    rating = lead.rating if lead else _rate_without_incident(index, findings, status)
+    # Whatever is ongoing beside planned work belongs to another incident.
+    own_status = opening.status if opening.planned_work and status is Status.ONGOING else status
+    rating = lead.rating if lead else _rate_without_incident(index, findings, own_status)
     headline = finish_headline(index, lead, opening.headline) if lead else opening.headline
     is_all_clear = status is Status.NO_FAILURE and index.case.guest_story is None
     scope = describe_scope(index.case.history.scope) if is_all_clear else ()

@@ -354,7 +354,7 @@ def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
     others = [each for each in incidents if each.tier not in (Tier.REQUESTED, Tier.RISK)]
     statement = _state_planned_work(index, times, stops)
     if outdated := sum(incident.has_failed for incident in others):
-        remark = Phrase(f" The report also lists {count_words(outdated, 'earlier, unrelated failure')}.")
+        remark = Phrase(f" The report also lists {count_words(outdated, 'unrelated failure')}.")
         # The status is that of the planned work, so a node that is back leaves nothing unknown.
         status = Status.RECOVERED if all(stop.end for stop in stops) else Status.NO_FAILURE
         return Opening((*statement, remark), status, findings=stops, planned_work=work)
@@ -380,7 +380,7 @@ def _work_beside_known_problem(
     dated = preface + HeadlinePart(_state_planned_work(index, times, stops))
     undated = preface.followed_by(_name_planned_work(index, stops))
     problems = list(state_known_problem(index, worst))
-    options = [begin.followed_by(" ") + problem for begin in (dated, undated) for problem in problems]
+    options = [begin.followed_by(" ") + problem for problem in problems for begin in (dated, undated)]
     headline = first_that_fits([*options, dated, undated], MOST_WORDS)
     return Opening(headline.sentence, Status.NO_FAILURE, findings=stops, planned_work=work)
 

@@ -111,3 +111,97 @@ def test_a_share_that_is_offline_after_a_fence_belongs_to_it_only_if_it_worked_b
     incidents = [{rules[key] for key in incident.findings} for incident in case.incidents]
     (of_share,) = (incident for incident in incidents if "storage-offline" in incident)
     assert ("self-fence" in of_share) is not was_share_offline
+
+
+def offline(*periods):
+    """Return the polls of a storage. Each period has its number of hours before the end, and its minutes."""
+    error = "pvestatd[990]: storage 'vault' is not online"
+    return tuple((hours - poll / 120, error) for hours, minutes in periods for poll in range(2 * minutes + 1))
+
+
+def test_a_failure_of_the_weekend_is_known_only_beside_a_newer_one():
+    alone = analyze(*failed_backups(range(3)))
+    assert (leading_incident(alone).long_standing, alone.summary.news_status) == (False, None)
+    beside = analyze(*failed_backups(range(3)), *CRASH).summary.incidents
+    assert {incident.rank: incident.long_standing for incident in beside} == {1: False, 2: True}
+
+
+def test_a_failure_that_leads_as_news_can_still_be_accepted():
+    case = analyze((40, CRASH[0][1]), (40, CRASH[1][1]))
+    assert not leading_incident(case).long_standing
+    assert [incident.is_familiar for incident in case.incidents] == [True]
+
+
+def test_a_habit_does_not_lead_and_needs_no_repair():
+    case = analyze(*offline((49, 120), (25, 120), (1, 60)))
+    assert [incident.long_standing for incident in case.summary.incidents] == [True]
+    assert (case.summary.incident or None, case.summary.news_status) == (None, "no_failure")
+    assert not any(advice.immediate for advice in (*case.steps, *case.repairs))
+
+
+@pytest.mark.parametrize(
+    "periods",
+    [((54, 60), (6, 60)), ((36, 60), (6, 60)), ((54, 60), (30, 60), (6, 300))],
+    ids=["not on consecutive days", "at other hours", "beyond the usual hours"],
+)
+def test_any_other_repetition_is_news(periods):
+    leader = leading_incident(analyze(*offline(*periods)))
+    assert not leader.long_standing
+    assert leader.start.iso().startswith("2026-03-13T20:00")
+
+
+@pytest.mark.parametrize(
+    ("periods", "count"),
+    [(((8, 3), (6, 20)), 1), (((8, 3), (6, 50)), 2), (((6.2, 3), (6, 50)), 1), (((10, 20), (8, 3), (6, 50)), 1)],
+    ids=["somewhat longer", "ten times as long", "after a short pause", "not ten times each"],
+)
+def test_a_far_longer_relapse_is_an_incident_of_its_own(periods, count):
+    assert len(analyze(*offline(*periods)).summary.incidents) == count
+
+
+def boot(hours):
+    return hours, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.8.12-4"
+
+
+PANIC = (6.5, "kernel: Kernel panic - not syncing: Fatal exception")
+
+
+def test_another_outage_ends_a_series_of_relapses():
+    case = analyze(*offline((9, 20), (4, 20)), PANIC, boot(6.4))
+    assert len({row.incident for row in case.outages if row.kind == "storage"}) == 2
+
+
+@pytest.mark.parametrize(("second", "count"), [((), 2), (((3, PANIC[1]),), 1)], ids=["silent", "another panic"])
+def test_a_reset_does_not_borrow_the_cause_of_an_earlier_one(second, count):
+    case = analyze(boot(300), PANIC, boot(6.4), *second, boot(2.9))
+    assert len({row.incident for row in case.outages if row.kind == "node"}) == count
+
+
+def task(hours, kind, result="OK"):
+    upid = f"UPID:alpha:00001408:02FA9FE5:{int((END - timedelta(hours=hours)).timestamp()):08X}:{kind}:150:root@pam:"
+    prefix = "pvedaemon[31]: <root@pam>"
+    return (hours, f"{prefix} starting task {upid}"), (hours - 0.001, f"{prefix} end task {upid} {result}")
+
+
+REBOOT = (
+    (2.5, "systemd-logind[96]: System is rebooting."),
+    (2.49, "systemd[1]: Reached target reboot.target - System Reboot."),
+    (2.49, "systemd-journald[52]: Journal stopped"),
+    boot(2.47),
+)
+
+
+@pytest.mark.parametrize(("stopped", "is_planned"), [(100, True), (4.1, False)])
+def test_a_reboot_belongs_to_a_failed_start_only_if_the_guest_was_in_use(stopped, is_planned):
+    failed = task(4, "qmstart", "volume 'local:iso/tools.iso' does not exist")
+    case = analyze(*task(200, "qmstart"), *task(stopped, "qmstop"), *failed, *REBOOT)
+    assert [row.planned for row in case.outages if row.kind == "node"] == [is_planned]
+
+
+def test_maintenance_leads_over_a_known_problem_with_all_its_downtimes():
+    restart = (*task(2.3, "qmstart"), *task(2.2, "qmstop"), *task(2.19, "qmstart"))
+    case = analyze(*failed_backups(range(10)), *REBOOT, *restart)
+    assert (leading_incident(case).category, case.summary.news_status) == ("planned", "no_failure")
+    assert {row.subject for row in case.outages if row.incident == case.summary.incident} == {"node:alpha", "vm:150"}
+    assert "VM 140" in case.summary.headline
+    assert not any(advice.immediate for advice in (*case.steps, *case.repairs))

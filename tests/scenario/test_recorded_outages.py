@@ -50,7 +50,7 @@ def test_each_outage_has_its_own_findings_guests_and_first_error(case, minute, r
 
 
 def test_only_the_last_fault_is_not_recovered(case):
-    failures = (incident for incident in case.summary.incidents if incident.category != "risk")
+    failures = (incident for incident in case.summary.incidents if incident.category in ("outage", "warning"))
     assert [failure for failure in failures if failure.status != "recovered"] == [incident_at(case, "04:52")]
 
 

@@ -7,11 +7,16 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import NarrativeRole
+from pveforensics.model import GuestOutage, NarrativeRole
 from pveforensics.model.wording import list_guests
 from pveforensics.summary.stories.statements import Statement
 
-_DEEDS = {"migration": "restarted for migration", "reboot": "rebooted", "backup": "backed up in stop mode"}
+_DEEDS = {
+    "migration": "restarted for migration",
+    "reboot": "rebooted",
+    "backup": "backed up in stop mode",
+    "stop": "stopped and started again",
+}
 
 
 def tell_chores(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
@@ -19,9 +24,15 @@ def tell_chores(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statem
     if not is_orderly_shutdown(incident.view.head):
         return
     stops = find_guest_stops_of_round(index, incident.view.group)
-    by_request = group_by_key((stop.interval.fields.get("request"), stop) for stop in stops)
+    by_request = group_by_key((_purpose_of(stop), stop) for stop in stops if stop.down_to)
     for request, deed in _DEEDS.items():
         lines = {stop.guest: line for stop in by_request[request] for line in stop.interval.evidence[:1]}
         if lines:
             verb = "was" if len(lines) == 1 else "were"
             yield Statement(NarrativeRole.MECHANISM, f"{list_guests(lines)} {verb} {deed}.", list(lines.values()))
+
+
+def _purpose_of(stop: GuestOutage) -> str:
+    """Return what a guest was stopped for. HA migrates a container with a plain stop."""
+    fields = stop.interval.fields
+    return "migration" if fields.get("moved") == "migration" else fields.get("request", "")

@@ -44,7 +44,8 @@ HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("
 @pytest.mark.parametrize(
     ("leader", "other", "is_other_listed"),
     [
-        pytest.param(HUNG_GUEST, LAST_NIGHT, False, id="a guest that is out now"),
+        pytest.param(replace(HUNG_GUEST, start=at(NOW - 20 * HOUR_S)), LAST_NIGHT, False, id="a guest that is out now"),
+        pytest.param(LAST_NIGHT, HUNG_GUEST, True, id="a guest that has been out for days"),
         pytest.param(LAST_NIGHT, OLD_JOB, True, id="a failure of weeks hides no outage"),
         pytest.param(LAST_NIGHT, FAILED_BACKUP, False, id="a backup gives way to a node of the same day"),
         pytest.param(FAILED_BACKUP, LAST_WEEK, False, id="but not to one of an earlier day"),
@@ -55,7 +56,9 @@ HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("
         pytest.param(LAST_NIGHT, WRONG_CLOCK, True, id="a newer failure that touched no guest"),
         pytest.param(LAST_WEEK, WRONG_CLOCK, True, id="nor does it displace an outage of the last week"),
         pytest.param(failed_task(NOW - 6 * DAY_S), RISK, False, id="a risk displaces no recent failure"),
-        pytest.param(stop(NOW - HOUR_S), LAST_NIGHT, False, id="a stop after the last failure"),
+        pytest.param(stop(NOW - HOUR_S), LAST_WEEK, False, id="a stop after an outage of an earlier day"),
+        pytest.param(LAST_WEEK, stop(NOW - 300), True, id="unless that stop is short"),
+        pytest.param(LAST_NIGHT, stop(NOW - HOUR_S), True, id="a stop after an outage of the last day"),
         pytest.param(LAST_NIGHT, stop(NOW - 9 * HOUR_S), True, id="a stop before it"),
         pytest.param(NEW_JOB, stop(NOW - HOUR_S), True, id="a stop during an ongoing failure"),
         pytest.param(stop(NOW - HOUR_S), OLD_JOB, True, id="a stop during a known problem"),
@@ -68,10 +71,11 @@ def test_what_leads(leader, other, is_other_listed):
     assert [problem.findings for problem in summary.other_problems] == [(other.id,)] * is_other_listed
 
 
-@pytest.mark.parametrize(("delay_s", "leads"), [(180, True), (60, False), (-2 * DAY_S, False)])
+@pytest.mark.parametrize(("delay_s", "leads"), [(180, True), (60, False)])
 def test_an_ongoing_failure_counts_by_its_start_and_a_recovered_outage_by_its_end(delay_s, leads):
-    recovered = reset(start=NOW - 600, end=NOW - 480, criticality=Criticality.CATASTROPHIC)
-    ongoing = failure("beta", NOW - 600 + delay_s, None, "replication_failure", course=Course.FAULT, guests=("vm:101",))
+    start = NOW - 4 * DAY_S
+    recovered = reset(start=start, end=start + 120, criticality=Criticality.CATASTROPHIC)
+    ongoing = failure("beta", start + delay_s, None, "replication_failure", course=Course.FAULT, guests=("vm:101",))
     assert weeks(recovered, ongoing).summary.findings[0] == (ongoing if leads else recovered).id
 
 
@@ -152,8 +156,8 @@ def test_the_first_screen_names_the_newer_incident_that_gave_way():
     assert FAILED_BACKUP.headline.says in " ".join(screen.split())
 
 
-@pytest.mark.parametrize(("earlier_s", "gives_way"), [(900, False), (1000, True)])
-def test_an_outage_gives_way_to_ten_times_as_much_downtime(earlier_s, gives_way):
+@pytest.mark.parametrize(("earlier_s", "gives_way"), [(3500, False), (3700, True)])
+def test_a_short_outage_gives_way_to_one_of_an_hour(earlier_s, gives_way):
     start = NOW - 9 * HOUR_S
     earlier = reset("beta", start, start + earlier_s)
     guests = downtime("vm:101", start, start + earlier_s, node_before="beta")

@@ -60,9 +60,9 @@ def test_online_nodes_do_not_hide_an_ongoing_failure():
     assert FULL.now in at_end.statement
 
 
-def test_a_failure_that_persists_leads_over_one_that_recovered():
+def test_an_outage_that_persists_leads_over_one_that_recovered():
     headline = Headline(subject="Ceph", about="thing", says="blocked writes", since="has been blocking writes")
-    full = finding("beta", 3000, None, class_="storage_failure", headline=headline, criticality=Criticality.MEDIUM)
+    full = finding("beta", 3000, None, class_="storage_failure", headline=headline, criticality=Criticality.HIGH)
     case = account(reset(), full, nodes=[rebooted("alpha")])
     assert (case.summary.status, case.at_end.ongoing) == ("ongoing", (full.id,))
     assert (leading_incident(case).head, case.summary.at) == (full.id, at(3000))

@@ -80,7 +80,7 @@ def test_one_outage_or_two_views_of_one_have_no_overview():
 
 def test_what_is_ongoing_comes_first_and_keeps_the_headline():
     keys = {"class_": "network_failure", "guests": ("vm:100",), "impact": GuestEffect("unreachable")}
-    cut = finding("beta", 15 * DAY_S, None, criticality=Criticality.LOW, **keys)
+    cut = finding("beta", 20 * DAY_S + 3600, None, criticality=Criticality.LOW, **keys)
     summary = weeks(*resets(DAY_S, 20 * DAY_S), cut).summary
     assert [row.status for row in summary.overview.rows] == ["ongoing", "recovered"]
     assert summary.findings[0] == cut.id
@@ -95,13 +95,13 @@ def test_the_newest_outage_leads_over_a_heavier_one_whose_guests_leave_the_statu
 
 
 def test_a_later_warning_does_not_take_the_lead_from_an_outage():
-    assert weeks(reset(), finding("beta", DAY_S, DAY_S + 5)).summary.headline.startswith("alpha was reset")
+    assert weeks(reset(), finding("beta", DAY_S, DAY_S + 5)).summary.findings == (reset().id,)
 
 
 @pytest.mark.parametrize(
     ("failed_on", "headline"),
     [
-        (1, "beta was rebooted as planned on 3 Apr at 02:00. The report also lists 1 earlier, unrelated failure."),
+        (1, "beta was rebooted as planned on 3 Apr at 02:00. The report also lists 1 unrelated failure."),
         (19, "A backup failed on 2 Apr at 02:00."),
     ],
 )
@@ -125,8 +125,9 @@ def test_a_serious_risk_leads_only_over_a_minor_failure_that_is_old(day, is_risk
 
 
 def test_a_worse_outage_of_the_same_day_leads_and_the_newer_one_is_named():
-    guest = downtime("vm:104", 600, 4 * 3600, node_before="beta")
-    case = weeks(reset("beta", 600, 4 * 3600), *resets(6 * 3600), intervals=guest)
+    start = 20 * DAY_S
+    guest = downtime("vm:104", start, start + 4 * 3600, node_before="beta")
+    case = weeks(reset("beta", start, start + 4 * 3600), *resets(start + 6 * 3600), intervals=guest)
     assert case.summary.headline.startswith("beta was reset")
     assert "alpha was reset" in case.summary.worse_outage
 
