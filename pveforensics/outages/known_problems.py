@@ -15,6 +15,7 @@ from pveforensics.common.span_index import Span, SpanIndex, span_of_times
 from pveforensics.model import Course, Criticality, Ending, FailureHarm, Finding, History, NodeState
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.outages import Aspect, Capability, Depth
+from pveforensics.outages.fold import RELAPSE_WINDOW_US
 from pveforensics.outages.habits import SeenPeriod, find_habitual
 from pveforensics.timebase import DAY, HOUR, LONGEST_DAILY_PAUSE, MINUTE, WEEK, Meaning
 
@@ -309,7 +310,10 @@ def _since_last_recovery(failures: Sequence[Finding]) -> Sequence[Finding]:
         is_polled = earlier.course is Course.OUTAGE
         longest_pause_us = HOUR if is_polled else WEEK + DAY  # A job may be a weekly one.
         was_watched = earlier.ending is Ending.SILENCE if is_polled else not _lasts_until_repaired(earlier)
-        if has_recovered or (was_watched and _start_us(later) - _last_sign_us(earlier) > longest_pause_us):
+        pause_us = _start_us(later) - _last_sign_us(earlier)
+        # An incomplete log shows no recovery, but neither that the error went on.
+        has_lapsed = is_polled and earlier.ending is Ending.LAPSED and pause_us > RELAPSE_WINDOW_US
+        if has_recovered or has_lapsed or (was_watched and pause_us > longest_pause_us):
             first = position
     return failures[first:]
 
