@@ -5,14 +5,16 @@ import random
 import shutil
 
 import pytest
-from rewrites import REWRITES
+from rewrites import COMBINABLE, REWRITES
 from rewritten_outages import PAIRS, analyze_episode, facts_of, find_changes, find_recordings
 from text_episodes import read_episode
 
 SEED = 0
 RECORDINGS = ("fenced-after-corosync-stop", "nas-dies", "wrong-guest-destroyed")
 _CHANCE = random.Random(SEED)
-SAMPLE = sorted((_CHANCE.choice(RECORDINGS), names) for names in (*zip(REWRITES), *_CHANCE.sample(PAIRS, 2)))
+SAMPLE = sorted((_CHANCE.choice(RECORDINGS), names) for names in (*zip(COMBINABLE), *_CHANCE.sample(PAIRS, 2)))
+SAMPLE += (("nas-dies", (name,)) for name in REWRITES if name not in COMBINABLE)
+SAMPLE += (("fenced-after-corosync-stop", (name,)) for name in ("earlier", "unrelated"))
 
 pytestmark = pytest.mark.skipif(not shutil.which("journalctl"), reason="journalctl converts the recordings to text")
 
