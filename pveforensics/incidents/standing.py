@@ -54,7 +54,9 @@ def find_standing(index: CaseIndex, incident: AssessedIncident, now_us: int) -> 
     endangers_data = any(map(_endangers_data, incident.ongoing))
     standing = standing._replace(had_worked=_had_worked(index, incident), endangers_data=endangers_data)
     tier = _tier_of_failure(index, incident, standing, now_us)
-    has_shown_beginning = tier is not Tier.HABIT and (standing.had_worked or not incident.long_standing)
+    if tier is Tier.HABIT or _was_only_retried(incident):
+        return standing._replace(tier=tier)
+    has_shown_beginning = standing.had_worked or not incident.long_standing
     return standing._replace(tier=tier, is_news=tier is Tier.URGENT or (has_shown_beginning and age_us <= WEEK))
 
 
@@ -147,7 +149,7 @@ def _counts_as_outage(index: CaseIndex, incident: AssessedIncident, standing: In
         return True
     if any(row.kind in _VITAL for row in _rows_of_losses(incident)) or _has_left_guest_down(index, incident):
         return True
-    losses = [failure for failure in incident.view.problems if is_loss(failure)]
+    losses = list(filter(is_loss, incident.view.problems))
     if any(loss.is_node_end or loss.class_ == "quorum_loss" or runs_twice(loss) for loss in losses):
         return True
     has_lasted = standing.is_long or incident.status is not Status.RECOVERED

@@ -27,7 +27,7 @@ from pveforensics.incidents.incident_view import view_alone
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import is_followed_by_planned_work, sum_downtimes_of_round
 from pveforensics.incidents.rank import first_ranked
-from pveforensics.incidents.record import AssessedIncident, findings_of_known_problems
+from pveforensics.incidents.record import AssessedIncident, Tier, findings_of_known_problems
 from pveforensics.incidents.selection import find_requested, mark_background_errors
 from pveforensics.incidents.status import overall_status, rests_on_partial_export
 from pveforensics.model import (
@@ -78,6 +78,7 @@ from pveforensics.summary.without_failure import (
     is_nothing_new,
     open_with_known_problem,
     open_with_past_failure,
+    open_with_undone_stop,
     open_without_failure,
 )
 from pveforensics.timebase import Instant
@@ -209,11 +210,19 @@ def choose_opening(index: CaseIndex, times: TimePhrases, incidents: Sequence[Ass
         return Opening.about(requested, write_own_headline(index, requested, times))
     if lead is None or not (lead.has_failed or lead.is_requested_stop or lead.is_undone_stop):
         return open_without_failure(index, times, incidents)
+    if lead.is_undone_stop:
+        return open_with_undone_stop(index, times, lead, incidents)
+    return _open_with_leader(index, times, lead, incidents)
+
+
+def _open_with_leader(
+    index: CaseIndex, times: TimePhrases, lead: AssessedIncident, incidents: Sequence[AssessedIncident]
+) -> Opening:
     if lead.long_standing:
         return open_with_known_problem(index, times, lead, incidents)
     if is_followed_by_planned_work(index, lead):
         return open_without_failure(index, times, incidents)
-    if lead.has_failed and not lead.ongoing and is_nothing_new(index, incidents):
+    if lead.tier is Tier.OLDER_FAILURE and not lead.ongoing and is_nothing_new(index, incidents):
         return open_with_past_failure(index, times, lead)
     if counting := count_outages_in_headline(index, times, lead, incidents):
         return replace(Opening.about(lead, counting), counted=[each for each in incidents if each.is_outage])
@@ -262,9 +271,7 @@ def _summarize(
     by_id = {entry.incident: entry for entry in described}
     findings = _findings_behind_headline(opening, lead)
     worst = most_severe(findings, lead.view.head if lead else findings[0]) if findings else None
-    # Whatever is ongoing beside planned work belongs to another incident.
-    own_status = opening.status if opening.planned_work and status is Status.ONGOING else status
-    rating = lead.rating if lead else _rate_without_incident(index, findings, own_status)
+    rating = lead.rating if lead else _rate_without_incident(index, opening, status)
     headline = finish_headline(index, lead, opening.headline) if lead else opening.headline
     is_all_clear = status is Status.NO_FAILURE and index.case.guest_story is None
     scope = describe_scope(index.case.history.scope) if is_all_clear else ()
@@ -296,8 +303,11 @@ def _summarize(
     return replace(summary, root_cause=lead.cause.finding.id, impact=by_id[lead.id].impact)
 
 
-def _rate_without_incident(index: CaseIndex, findings: Sequence[Finding], status: Status) -> ImpactRating:
+def _rate_without_incident(index: CaseIndex, opening: Opening, status: Status) -> ImpactRating:
     """Rate a headline without an incident. Planned work that is over is rated alone, apart from earlier failed tasks."""
+    if opening.planned_work and status is Status.ONGOING:
+        status = opening.status  # Whatever is ongoing belongs to another incident.
+    findings = opening.findings
     planned = [finding for finding in findings if finding.class_ == "planned_shutdown"]
     if planned and status in (Status.RECOVERED, Status.NO_FAILURE):
         rating = rate_impact(index, planned, (), Status.NO_FAILURE)

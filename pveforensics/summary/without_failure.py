@@ -105,12 +105,17 @@ class Opening(Struct, frozen=True):
 def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
     """Return the most important thing to say if all incidents are risks, planned work or outdated."""
     at_requested_time = [error for error in index.case.unexplained if is_new_at_requested_time(index.case, error)]
-    return (
+    doubt = (
         _empty_window(index.case, times)
         or _unrecognized_error(index, times, at_requested_time)
         or _unreachable_nodes(index)
-        or _work_beside_known_problem(index, times, incidents)
-        or _failed_check(index)
+    )
+    return doubt or _work_beside_known_problem(index, times, incidents) or _most_notable(index, times, incidents)
+
+
+def _most_notable(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
+    return (
+        _failed_check(index)
         or _network_restart(index, times)
         or _unconfirmed_uplink(index)
         or _worst_risk(index, times, incidents)
@@ -147,6 +152,24 @@ def open_with_past_failure(index: CaseIndex, times: TimePhrases, failure: Assess
     spare_words = MOST_WORDS - count_headline_words(NOTHING_NEW.sentence)
     statement = write_headline(index, failure, times, most_words=spare_words)
     return Opening.about(failure, first_that_fits([NOTHING_NEW + statement, statement], MOST_WORDS))
+
+
+def open_with_undone_stop(
+    index: CaseIndex, times: TimePhrases, stop: AssessedIncident, incidents: Sequence[AssessedIncident]
+) -> Opening:
+    """Return the headline of a stop. Beside known problems, it says if nothing is new, and names the worst if that fits."""
+    statement = write_headline(index, stop, times)
+    worst = _find_worst_known(incidents)
+    if worst is None:
+        return Opening.about(stop, statement)
+    begin = NOTHING_NEW + statement if is_nothing_new(index, incidents) else statement
+    options = [begin.followed_by(" ") + problem for problem in state_known_problem(index, worst)]
+    return Opening.about(stop, first_that_fits([*options, begin, statement], MOST_WORDS))
+
+
+def _find_worst_known(incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
+    known = (incident for incident in incidents if incident.long_standing)
+    return max(known, key=lambda each: (each.has_diverged_replica, each.rating.level.rank, -each.rank), default=None)
 
 
 def is_nothing_new(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> bool:
@@ -369,12 +392,11 @@ def _work_beside_known_problem(
 ) -> Opening | None:
     """Return a headline about the shutdowns of the last day that also names the worst known problem."""
     work = first_ranked(incidents)
-    known = [incident for incident in incidents if incident.long_standing]
-    if work is None or not is_orderly_shutdown(work.view.head) or not known or _has_new_error(index):
+    worst = _find_worst_known(incidents)
+    if work is None or not is_orderly_shutdown(work.view.head) or worst is None or _has_new_error(index):
         return None
     if doubt := _network_restart(index, times) or _unconfirmed_uplink(index):
         return doubt
-    worst = max(known, key=lambda problem: (problem.has_diverged_replica, problem.rating.level.rank, -problem.rank))
     stops = work.view.group
     preface = NOTHING_NEW if is_nothing_new(index, incidents) else HeadlinePart(())
     dated = preface + HeadlinePart(_state_planned_work(index, times, stops))

@@ -205,3 +205,9 @@ def test_maintenance_leads_over_a_known_problem_with_all_its_downtimes():
     assert {row.subject for row in case.outages if row.incident == case.summary.incident} == {"node:alpha", "vm:150"}
     assert "VM 140" in case.summary.headline
     assert not any(advice.immediate for advice in (*case.steps, *case.repairs))
+
+
+def test_a_restart_of_a_guest_beside_a_known_problem_is_nothing_new():
+    case = analyze(*failed_backups(range(10)), *task(200, "qmstart"), *task(2.2, "qmstop"), *task(2.1, "qmstart"))
+    assert main_failure(case).guests == ("vm:150",)
+    assert case.summary.headline.startswith("Nothing new has failed.")

@@ -104,19 +104,24 @@ def _occurrences_in(
     if any(root.class_ == "planned_shutdown" and is_reboot(root) for root in roots):
         return  # Each reboot is work of its own.
     certain = frozenset((root.rule, frozenset(root.nodes)) for root in roots or main if _is_always_logged(root))
-    cause = _establish_cause(main, [root for root in roots if is_failure(root) and root.class_ != "quorum_loss"])
+    cause = _establish_cause(main, roots)
     traces = _traces_of_reset(main, roots)
     for failure in main:
         key = way_of_failing(failure, reported), certain, traces
         depth = reported.depth_of(failure)
         if failure.start is not None:
             period = _DatedMainFailure(start_us(failure), _over_us(failure), failure.id, cause, group[0].id)
-            # How long a job or a message lasts depends only on when it is tried again.
-            has_length = depth is not Depth.JOB and (depth is not None or failure.course is Course.OUTAGE)
-            length_us = min(period.end_us, collected_us or FOREVER_US) - period.start_us if has_length else 0
+            length_us = _length_us(failure, depth, collected_us)
             yield key, period._replace(longest_us=length_us, is_outage=depth in _OF_OUTAGES)
         elif failure.end is None and collected_us is not None and depth is not None:
             yield key, _DatedMainFailure(collected_us, collected_us, failure.id, cause, group[0].id)
+
+
+def _length_us(failure: Finding, depth: Depth | None, collected_us: int | None) -> int:
+    """Return how long a failure lasted, or 0 for a job or a message, which lasts until it is tried again."""
+    if depth is Depth.JOB or (depth is None and failure.course is not Course.OUTAGE):
+        return 0
+    return min(_over_us(failure), collected_us or FOREVER_US) - start_us(failure)
 
 
 def _traces_of_reset(main: Sequence[Finding], roots: Sequence[Finding]) -> frozenset[str]:
@@ -149,7 +154,8 @@ def _main_failures(group: Sequence[Finding], reported: ReportedOutages) -> list[
     return [failure for failure in by_depth[None] if worst and failure.rule == worst.rule]
 
 
-def _establish_cause(main: Sequence[Finding], roots: Sequence[Finding]) -> _EstablishedCause:
+def _establish_cause(main: Sequence[Finding], origins: Sequence[Finding]) -> _EstablishedCause:
+    roots = [origin for origin in origins if is_failure(origin) and origin.class_ != "quorum_loss"]
     weighed = {cause.cause for failure in main for cause in failure.causes if cause.confidence >= LIKELY}
     return _EstablishedCause(
         errors=set(filter(None, map(error_of, main))),
