@@ -73,24 +73,24 @@ class _Order:
         """Return the sort key of an incident."""
         standing, head = self._standings[incident], incident.view.head
         mildness = (incident.view.depth is None, -head.criticality.rank)
-        place = _PlaceInOrder(standing.tier, False, (), standing.age_us, mildness)
+        key = _PlaceInOrder(standing.tier, False, (), standing.age_us, mildness)
         if self._gives_way_to_last_week(incident, standing):
-            return place._replace(tier=Tier.OLDER_FAILURE, age_us=WEEK + 1, mildness=(standing.tier, standing.age_us))
+            return key._replace(tier=Tier.OLDER_FAILURE, age_us=WEEK + 1, mildness=(standing.tier, standing.age_us))
         match standing.tier:
             case Tier.URGENT:
-                return place._replace(gives_way=not standing.endangers_data)
+                return key._replace(gives_way=not standing.endangers_data)
             case Tier.RECENT_OUTAGE:
-                return place._replace(gives_way=self._has_outage_of_an_hour and not standing.is_long)
+                return key._replace(gives_way=self._has_outage_of_an_hour and not standing.is_long)
             case Tier.RECENT_FAILURE | Tier.TRIFLE if self._is_excerpt:
-                return place._replace(mildness_in_excerpt=mildness)
+                return key._replace(mildness_in_excerpt=mildness)
             case Tier.RECENT_FAILURE:
-                return place._replace(gives_way=is_of_unknown_age(incident))
+                return key._replace(gives_way=is_of_unknown_age(incident))
             case Tier.REQUESTED:
-                return place._replace(gives_way=not incident.is_requested_stop)
+                return key._replace(gives_way=not incident.is_requested_stop)
             case Tier.RISK:
                 is_pressing = self._is_uneventful and head.criticality.rank >= Criticality.HIGH.rank
-                return place._replace(tier=Tier.RECENT_FAILURE if is_pressing else Tier.RISK, age_us=0)
-        return place
+                return key._replace(tier=Tier.RECENT_FAILURE if is_pressing else Tier.RISK, age_us=0)
+        return key
 
     def _gives_way_to_last_week(self, incident: AssessedIncident, standing: IncidentStanding) -> bool:
         if standing.tier is Tier.REQUESTED:

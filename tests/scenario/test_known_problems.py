@@ -207,7 +207,8 @@ def test_maintenance_leads_over_a_known_problem_with_all_its_downtimes():
     assert not any(advice.immediate for advice in (*case.steps, *case.repairs))
 
 
-def test_a_restart_of_a_guest_beside_a_known_problem_is_nothing_new():
-    case = analyze(*failed_backups(range(10)), *task(200, "qmstart"), *task(2.2, "qmstop"), *task(2.1, "qmstart"))
+def test_a_restart_of_a_guest_beside_a_known_problem_is_nothing_new(tmp_path):
+    logs = files_with(*failed_backups(range(10)), *task(200, "qmstart"), *task(2.2, "qmstop"), *task(2.1, "qmstart"))
+    case = case_on_disk(tmp_path, logs | {"alpha/etc/pve/nodes/alpha/qemu-server/150.conf": "memory: 512\nonboot: 1\n"})
     assert main_failure(case).guests == ("vm:150",)
     assert case.summary.headline.startswith("Nothing new has failed.")
