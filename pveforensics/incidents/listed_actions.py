@@ -14,7 +14,7 @@ from pveforensics.model import Finding
 from pveforensics.model.actions import START_AT_BOOT, Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import LONGEST_RETRY_US, Aspect
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
 
 _START_REPORT_US = 5 * SECOND
 """A daemon can be at work before systemd reports its start."""
@@ -177,7 +177,11 @@ class ActionSelection:
         if disruption.aspect is not Aspect.STORAGE or disruption.end is None:
             return FOREVER_US
         boot = self._index.returns_of(disruption.resource.node).after(disruption.last_failure_us)
-        return boot.us if boot else FOREVER_US
+        if boot is None:
+            return FOREVER_US
+        # Errors that merely fell silent do not keep an incident open while its node is switched off for a night.
+        is_much_later = not disruption.is_lasting and boot.us - disruption.last_failure_us > HOUR
+        return disruption.last_failure_us + HOUR if is_much_later else boot.us
 
 
 def _is_same_reboot(action: Action, reboot: Finding) -> bool:

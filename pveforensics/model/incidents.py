@@ -77,9 +77,14 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
     """True if the guest or its node was stopped on request during the failure in `caused_by`."""
 
     @property
+    def is_forgotten(self) -> bool:
+        """Whether a reboot during an outage has left the guest off, because it is not set to start at boot."""
+        return self.is_repair and self.stays_down == "no_onboot"
+
+    @property
     def is_left_off(self) -> bool:
         """Whether the guest was stopped during an outage, and nothing has tried to start it since."""
-        return self.is_repair and self.stays_down in ("no_onboot", "stopped_on_request")
+        return self.is_forgotten or (self.is_repair and self.stays_down == "stopped_on_request")
 
     @property
     def may_have_been_off(self) -> bool:

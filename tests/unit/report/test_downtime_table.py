@@ -77,7 +77,7 @@ def test_a_late_detection_stays_a_bound():
 
 def test_a_hang_does_not_count_the_downtime_within_it():
     hang = finding("alpha", 500, 1500, class_="storage_failure", guests=("vm:105",), impact=GuestEffect("hung"))
-    stop = downtime("vm:105", 1000, 1100, state="stopped", planned="yes")
+    stop = downtime("vm:105", 1000, 1100, state="stopped", planned="yes", node_after="alpha")
     assert table(account(hang, intervals=stop), "effect", "start", "duration_s") == [
         ("hung", at(500).iso(), "500.0"),
         ("down", at(1000).iso(), "100.0"),

@@ -7,7 +7,7 @@ from invariants import SUMMARY_CHECKS
 from msgspec.structs import replace
 from small_cases import NIC_HANG, NO_QUORUM, NODES, account, chain, downtime, fact, finding, line, node, rebooted, reset
 
-from pveforensics.incidents.impact.downtime_rows import add_downtimes
+from pveforensics.incidents.assess import assess_case
 from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline, Reason
 from pveforensics.summary.quotes import quote_error
 from pveforensics.timebase import Meaning
@@ -98,7 +98,7 @@ def test_a_quotation_is_shortened_to_fit_thirty_words():
     ("intervals", "expected"),
     [
         (downtime("vm:105", 600, 681), "VM 105 was down for 81 s."),
-        (downtime("vm:105", 600, 681) + downtime("ct:9", 600, 700), "CT 9 and VM 105 were down for up to 100 s."),
+        (downtime("vm:105", 600, 681) + downtime("ct:9", 600, 700), "CT 9 and VM 105 were down for 1 to 2 min."),
         (downtime("vm:105", 600, 681, meaning=Meaning.DETECTED), "VM 105 was down for at least 81 s."),
         (downtime("vm:105", 600, None), "The logs show no restart of VM 105."),
         (downtime("vm:105", 600, None, state="error"), "VM 105 is still down."),
@@ -117,7 +117,9 @@ def test_the_second_sentence_states_the_impact(intervals, expected):
 def test_every_combination_is_well_formed_and_agrees_in_number(size, span, has_cause, guests):
     findings = [nic_hang()] * has_cause + [finding(name, *span) for name in NODES[:size]]
     intervals = [each for number in range(guests) for each in downtime(f"vm:{100 + number}", 600, 681)]
-    case = add_downtimes(account(*findings, intervals=intervals))
+    case = account(*findings, intervals=intervals)
+    table = assess_case(case).table
+    case = replace(case, downtimes=table.downtimes, outages=table.rows)
     assert [fault for check in SUMMARY_CHECKS for fault in check(case)] == []
     if span == (600, None):
         assert (" have had " if size > 1 else " has had ") in case.summary.headline
