@@ -51,6 +51,9 @@ def find_standing(index: CaseIndex, incident: AssessedIncident, now_us: int) -> 
     standing = IncidentStanding(_tier_without_failure(incident), age_us, _length_us(incident, now_us))
     if not incident.has_failed:
         return standing
+    if incident.at and _has_left_guest_down(index, incident):
+        # Without a list of the guests, its row has no end and thus no duration.
+        standing = standing._replace(length_us=max(standing.length_us, now_us - incident.at.us))
     endangers_data = any(map(_endangers_data, incident.ongoing))
     standing = standing._replace(had_worked=_had_worked(index, incident), endangers_data=endangers_data)
     tier = _tier_of_failure(index, incident, standing, now_us)
@@ -153,7 +156,15 @@ def _counts_as_outage(index: CaseIndex, incident: AssessedIncident, standing: In
     if any(loss.is_node_end or loss.class_ == "quorum_loss" or runs_twice(loss) for loss in losses):
         return True
     has_lasted = standing.is_long or incident.status is not Status.RECOVERED
-    return (bool(losses) and has_lasted) or _was_worked_on(incident)
+    return (bool(losses) and has_lasted) or _has_continuing_loss(incident) or _was_worked_on(incident)
+
+
+def _has_continuing_loss(incident: AssessedIncident) -> bool:
+    """Return whether services that the node needs are still down, or a storage with the disks of guests still hangs."""
+    if any(failure.is_about("service") and failure.impact.effect == "down" for failure in incident.ongoing):
+        return True
+    does_storage_hang = any(row.ongoing and (row.kind, row.effect) == ("storage", "hung") for row in incident.rows)
+    return does_storage_hang and any(row.observed == "on_storage" for row in incident.impact)
 
 
 def _was_worked_on(incident: AssessedIncident) -> bool:
