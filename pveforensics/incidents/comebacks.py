@@ -84,6 +84,7 @@ def find_comebacks(
 def _of_rows(rows: Sequence[OutageRow], known: Sequence[Comeback]) -> Iterator[Comeback]:
     """Yield the returns that only the table has: of free space, and of the uplink behind which a share had hung."""
     kinds = {back.kind for back in known}
+    last_return_us = _last_return_of_guests_us(rows)
     for row in {row.subject: row for row in rows}.values():
         end = row.end
         if end is None or row.end_bound == "earliest" or end.meaning is Meaning.OUTPUT:
@@ -93,9 +94,14 @@ def _of_rows(rows: Sequence[OutageRow], known: Sequence[Comeback]) -> Iterator[C
         if is_of_uplink and kinds.intersection(_OF_CONNECTIONS) == {ComebackKind.SERVER}:
             lost = Disruption(Resource(ResourceKind.NODE, name), Aspect.REACHABLE, row.start_us, row.start_us, end)
             yield Comeback(ComebackKind.UPLINK, name, end, row.evidence[-1:], lost)
-        elif (row.kind, row.condition) == ("storage", "full") and not kinds:
+        elif (row.kind, row.condition) == ("storage", "full") and not kinds and end.us <= last_return_us:
             full = Disruption(Resource(ResourceKind.STORAGE, name, node), Aspect.SPACE, row.start_us, row.start_us, end)
             yield Comeback(ComebackKind.SPACE, name, end, row.evidence[-1:], full)
+
+
+def _last_return_of_guests_us(rows: Sequence[OutageRow]) -> int:
+    """Return when all guests were back. A later sample of free space does not date what let them continue."""
+    return max((row.end_us for row in rows if row.kind == "guest"), default=0)
 
 
 def _was_behind(links: Sequence[Disruption], back: Comeback) -> bool:

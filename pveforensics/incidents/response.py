@@ -25,7 +25,7 @@ from pveforensics.model.actions import (
     Verb,
 )
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.model.outages import Aspect, Outage
+from pveforensics.model.outages import Outage
 from pveforensics.model.response import ActionResult, ResponseMilestones
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
@@ -150,8 +150,6 @@ def _is_response_of_person(known: ActionIndex, judged: JudgedAction) -> bool:
 def _is_worth_listing(judged: JudgedAction) -> bool:
     """Return False for what may be no action at all. Proxmox VE saves the configuration of a guest by itself."""
     action = judged.action
-    if judged.disruption.is_side_effect and judged.disruption.aspect is Aspect.JOB and action.verb is Verb.START:
-        return False  # It only brings the next retry forward.
     is_doubtful = action.is_harmless or (action.guest and action.trace is ActionTrace.FILE_TIME and not action.actor)
     return judged.is_final_change or judged.result.is_credited or not is_doubtful
 

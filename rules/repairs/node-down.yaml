@@ -138,7 +138,7 @@ examples:
       alpha/etc/pve/.members: |
         {"nodename": "alpha", "version": 0}
     expect: {commands: [systemctl is-active], never: [pvesr, corosync, another node]}
-  - name: a guest of a standalone node that is off does not wait for quorum
+  - name: a standalone node that is off does not wait for quorum
     lines:
       alpha: |
         Mar 14 02:00:01 alpha CRON[2302]: (root) CMD (true)
@@ -153,4 +153,4 @@ examples:
     files:
       alpha/etc/pve/.members: |
         {"nodename": "alpha", "version": 0}
-    expect: {commands: [qm start 103], never: [pvecm]}
+    expect: {commands: [systemctl is-active pve-cluster], never: [pvecm]}

@@ -7,6 +7,8 @@ from repair_logs import RepairLog
 
 from pveforensics.summary.impact import NO_DOWNTIME
 
+NODE = "  node {{\n    name: {1}\n    nodeid: {0}\n    ring0_addr: 192.0.2.{0}\n  }}\n"
+
 
 def crashed_daemon():
     log = RepairLog()
@@ -20,7 +22,7 @@ def crashed_daemon():
 
 
 def denies_downtime(log, nodes=("alpha",)):
-    entries = (f"  node {{\n    name: {name}\n    nodeid: {number}\n  }}\n" for number, name in enumerate(nodes, 1))
+    entries = (NODE.format(number, name) for number, name in enumerate(nodes, 1))
     cluster = f"nodelist {{\n{''.join(entries)}}}\ntotem {{\n  cluster_name: lab\n  version: 2\n}}\n"
     report = case(log.files() | {"alpha/etc/pve/corosync.conf": cluster})
     return NO_DOWNTIME in leading_incident(report).impact

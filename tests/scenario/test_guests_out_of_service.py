@@ -117,7 +117,8 @@ def test_service_is_not_restored_before_the_start_that_ended_the_outage(tmp_path
 @pytest.mark.parametrize("collected", [[], collection(-400), collection(0), collection(400)])
 def test_an_undone_stop_displaces_no_outage_whenever_bundles_were_collected(tmp_path, collected):
     case = analyzed(tmp_path, sorted([*OUTAGE, *collected, *STOP_AND_START], key=lambda line: line[0]))
-    assert [incident.kind for incident in case.summary.incidents] == ["guest-start-failed"]
+    kinds = {incident.rank: incident.kind for incident in case.summary.incidents}
+    assert kinds == {1: "guest-start-failed", 2: "guest-started-again"}
     assert "ci@pve" not in screen_of(case)
 
 

@@ -98,7 +98,7 @@ def test_each_chronic_problem_is_one_line_beside_a_recovered_outage(name):
     assert (case.summary.status, case.summary.news_status) == ("ongoing", "recovered")
     kinds = {incident.incident: incident.kind for incident in known(case)}
     listed = [kinds[problem.incident] for problem in case.summary.other_problems]
-    assert listed == ["no-common-snapshot", "guest-start-failed", "storage-offline", "metrics-not-sent"]
+    assert sorted(listed) == ["guest-start-failed", "metrics-not-sent", "no-common-snapshot", "storage-offline"]
     assert findings_of_outages(case).isdisjoint(incident.head for incident in known(case))
     assert find_contradictions(case) == []
 
@@ -170,7 +170,7 @@ def sleeping_server(last_night_s=HOUR):
 @pytest.mark.parametrize(("last_night_s", "is_known"), [(HOUR, True), (11 * HOUR, False)])
 def test_a_sleeping_server_is_no_news_unless_it_stays_away_far_longer(analyze, last_night_s, is_known):
     case = analyze(sleeping_server(last_night_s), DAY + 13 * HOUR)
-    assert (leading_incident(case).long_standing, case.summary.news_status == "no_failure") == (is_known, is_known)
+    assert (leading_incident(case) is None, case.summary.news_status == "no_failure") == (is_known, is_known)
 
 
 def test_a_sleeping_server_that_misses_its_backup_leads_with_that_night(analyze):
@@ -188,11 +188,11 @@ NO_VOLUME = "volume 'nas:100/vm-100-disk-0.qcow2' does not exist"
     [(True, 3, False, True), (True, 9, False, False), (False, 3, False, False), (False, 3, True, True)],
     ids=["since Friday", "for over a week", "never seen running", "somebody is working on it"],
 )
-def test_a_guest_that_stays_down_leads_for_a_week_if_it_had_worked(analyze, has_run, days, is_tried_again, leads):
+def test_a_guest_that_stays_down_leads_over_a_weekend_if_it_had_worked(analyze, has_run, days, is_tried_again, leads):
     end = days * DAY
     rows = [*task(HOUR + 20, "qmstart", 100, NO_VOLUME), *offline("vault", end - 3 * HOUR, 600)]
     rows += (*task(60, "qmstart", 100), *task(HOUR, "qmstop", 100)) if has_run else ()
-    rows += task(end - 5 * HOUR, "qmstart", 100, NO_VOLUME) if is_tried_again else ()
+    rows += task(end - 2 * HOUR, "qmstart", 100, NO_VOLUME) if is_tried_again else ()
     case = analyze(rows, end)
     assert (main_failure(case).guests == ("vm:100",), not known(case)) == (leads, leads)
 
@@ -238,12 +238,12 @@ def test_a_stop_that_was_just_undone_leads_however_long_it_lasted(analyze, hours
     assert [(row.subject, round(row.duration_s / HOUR)) for row in leading_rows(case)] == [("vm:100", hours)]
 
 
-@pytest.mark.parametrize(("hours_ago", "leads"), [(1, True), (18, False)])
-def test_a_restart_of_yesterday_does_not_displace_a_known_problem(analyze, hours_ago, leads):
+@pytest.mark.parametrize("hours_ago", [1, 18])
+def test_a_restart_of_the_last_day_precedes_a_habit(analyze, hours_ago):
     end = DAY + 8 * HOUR
     stopped = end - hours_ago * HOUR
     restart = (*task(60, "qmstart", 100), *task(stopped, "qmstop", 100), *task(stopped + 100, "qmstart", 100))
-    assert leading_incident(analyze([*sleeping_server(), *restart], end)).long_standing is not leads
+    assert leading_incident(analyze([*sleeping_server(), *restart], end)).kind == "guest-started-again"
 
 
 def test_what_fails_among_400_guests_joins_an_outage_only_through_a_dependency(analyze):

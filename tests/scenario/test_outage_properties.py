@@ -41,6 +41,8 @@ KNOWN_LOSSES = {
     "ceph-full-after-outage.tar.xz": ["the start"],
     # Without a causal link, the failure of /etc/pve leads, and not the full disk before it.
     "root-full-of-backups.tar.xz": ["the start"],
+    # Only a rule sees that the guests were not attached to the repaired bridge.
+    "nic-renamed.tar.xz": ["the status"],
     # These incidents of clusters still depend on their rules.
     "guests-run-twice.tar.xz": ["the start"],
     "nas-frozen-wrong-node-rebooted.tar.xz": ["the guests"],

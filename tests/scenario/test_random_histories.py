@@ -110,7 +110,7 @@ def test_an_incident_on_another_day_changes_no_other(past):
         assert after == before, (fault, past.history.unrelated)
 
 
-def test_a_recovered_warning_displaces_no_outage(past):
+def test_a_warning_that_passed_without_a_repair_displaces_no_outage(past):
     longer = case_of(past.write(past.history.warning))
     assert leading_incident(past.case).category == "outage"
     assert decisions(longer, leading_incident(longer)) == decisions(past.case, leading_incident(past.case)), (

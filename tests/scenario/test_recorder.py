@@ -233,6 +233,7 @@ def test_a_fault_is_not_known_to_last_beyond_the_stop_of_the_recorder(tmp_path):
 
 BRIEFLY = START + timedelta(seconds=8)
 PAUSE_TASK = "pvedaemon[7]: <ops@pve> starting task UPID:alpha:00000001:00000001:69B4C42C:qmpause:100:ops@pve:"
+PAUSE_END = f"{PAUSE_TASK.replace('starting', 'end')} OK"
 HARMLESS = {
     "targets that never answered": lambda node: node.lose(BOOT - timedelta(1), LAST).lines(BOOT, LAST),
     "only the gateway": lambda node: node.lose(START, END, [GATEWAY]).lines(BOOT, LAST),
@@ -245,7 +246,7 @@ HARMLESS = {
     "a migration": lambda node: node.during(START, END, "guest", "vm:100", "paused", lock="migrate").lines(BOOT, LAST),
     "the arrival of a VM": lambda node: node.during(START, END, "guest", "vm:101", "paused").lines(BOOT, LAST),
     "a requested pause": lambda node: (
-        FAULTS["recorded-guest-pause"](node).lines(BOOT, LAST) + logged(START, PAUSE_TASK)
+        FAULTS["recorded-guest-pause"](node).lines(BOOT, LAST) + logged(START, PAUSE_TASK) + logged(START, PAUSE_END)
     ),
     "a stray line": lambda node: (
         node.lines(BOOT, LAST)

@@ -6,6 +6,8 @@ summary: "{away.fields.guest} was started on its replica on {away.fields.node_af
 headline:
   subject: "{away.fields.guest}"
   says: "ran on an old replica on {away.fields.node_after}"
+  since: "has been running on an old replica on {away.fields.node_after}"
+  now: "is running on an old replica on {away.fields.node_after}"
   recovered: "ran on its original disks again"
 check: "Return from an old replica"
 component: replication

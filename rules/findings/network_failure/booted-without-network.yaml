@@ -11,7 +11,7 @@ headline:
   now: "has no network connection"
   now_many: "have no network connection"
   recovered: "had a network connection again"
-  because: "its boot did not create bridge {loss.fields.bridge}"
+  because: "the boot did not create bridge {loss.fields.bridge}"
   lead: "networking.service did not run at boot."
   reason: "the boot[[ of {elsewhere}]] did not create bridge {loss.fields.bridge}"
 criticality: high

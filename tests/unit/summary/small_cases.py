@@ -94,12 +94,13 @@ def interval(subject, state, start, end, node="alpha", /, meaning=Meaning.ITSELF
 
 
 def downtime(guest, start, end, **fields):
-    """The downtime of a guest of alpha, and its time running on beta if it was started there."""
+    """The downtime of a guest of alpha, and its time running if it was started again, by default on beta."""
     fields = {"node_before": "alpha", "planned": "no"} | fields
     if end is None:
         return [interval(f"guest:{guest}", "down", start, None, **fields)]
-    down = interval(f"guest:{guest}", "down", start, end, node_after="beta", closed_by="started", **fields)
-    return [down, Interval(f"guest:{guest}", "running", at(end), None, {"node": "beta"}, (line("beta", end),))]
+    host = fields.setdefault("node_after", "beta")
+    down = interval(f"guest:{guest}", "down", start, end, closed_by="started", **fields)
+    return [down, Interval(f"guest:{guest}", "running", at(end), None, {"node": host}, (line(host, end),))]
 
 
 def node(name, log_end=END, boots=None, **keys):

@@ -17,12 +17,15 @@ TASK = {
 }
 
 
-def test_a_finished_reboot_states_its_downtime_and_is_not_unknown_because_of_an_old_task():
+def test_a_finished_maintenance_states_its_downtimes_and_is_not_unknown_because_of_an_old_task():
     keys = {"class_": "planned_shutdown", "criticality": Criticality.INFO, "course": Course.EVENT}
     reboot = finding("alpha", 3000, 3100, headline=Headline(says="was rebooted as planned"), **keys)
     stops = [*downtime("vm:101", 3020, 3110, planned="yes"), *downtime("vm:102", 900, 950, planned="yes")]
     summary = weeks(finding("beta", 100, 110, **TASK), reboot, intervals=stops).summary
-    assert (summary.status, summary.impact_reason) == ("recovered", "VM 101 was down for 90 s as planned.")
+    assert (summary.status, summary.impact_reason) == (
+        "recovered",
+        "VM 101 and VM 102 were down for up to 90 s as planned.",
+    )
     assert "checks" not in " ".join(fact.answer for fact in summary.facts)
 
 
