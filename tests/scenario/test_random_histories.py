@@ -110,12 +110,12 @@ def test_an_incident_on_another_day_changes_no_other(past):
         assert after == before, (fault, past.history.unrelated)
 
 
-def test_a_warning_that_passed_without_a_repair_displaces_no_outage(past):
-    longer = case_of(past.write(past.history.warning))
-    assert leading_incident(past.case).category == "outage"
-    assert decisions(longer, leading_incident(longer)) == decisions(past.case, leading_incident(past.case)), (
-        past.history.warning
-    )
+def test_a_warning_that_passed_without_a_repair_displaces_no_outage_of_the_last_day(past):
+    warning = past.history.warning
+    until = warning.at + HOUR
+    without, longer = case_of(past.write(until=until)), case_of(past.write(warning, until=until))
+    assert leading_incident(without).category == "outage"
+    assert decisions(longer, leading_incident(longer)) == decisions(without, leading_incident(without)), warning
 
 
 def test_every_outage_has_a_headline_a_cause_and_its_own_steps(past):

@@ -95,6 +95,12 @@ def _as_other_failure(statement: Statement) -> Statement:
     return replace(statement, topic=NarrativeTopic.BY_ROLE) if statement.topic is NarrativeTopic.FAILURE else statement
 
 
+def _precedes_trigger(stops: Sequence[Statement], incident: AssessedIncident) -> bool:
+    """Return whether a guest had been stopped before the trigger, as by a backup that somebody then killed."""
+    trigger = incident.trigger
+    return trigger is not None and any(stop.at and stop.at < trigger.action.at for stop in stops)
+
+
 class _Narration:
     """Writes one narrative, and records what has been said so that nothing is said twice."""
 
@@ -154,6 +160,8 @@ class _Narration:
         events = [*tell_failure_under_repair(index, incident), *background.tell_trigger(incident)]
         setbacks = [*tell_relapses(incident), *tell_shutdowns(incident, self._covered)]
         stops = list(tell_first_stop(incident))
+        if _precedes_trigger(stops, incident):
+            events, stops = [*stops, *events], []
         events += merge_by_time([stops, *chain, effects, *consequences, setbacks, self._tell_recovery(), restarts])
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
