@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from operator import attrgetter
 from typing import NamedTuple, TypeVar
 
 from pveforensics.case import schema
@@ -317,7 +316,7 @@ def name_subjects(kind: str, outages: Sequence[_AnyRow]) -> str:
 def _cells(kind: str, outages: _Outages, intent: str) -> UnavailableCells:
     first = min(outages, key=lambda outage: time_us(outage.start) or FOREVER_US)
     last = max(outages, key=lambda outage: time_us(outage.end) or 0)
-    periods = Counter(map(attrgetter("subject"), outages))
+    periods = Counter(outage.subject for outage in outages)
     duration = joint_duration(list(map(_length_of, outages))) or _range_of_estimates(outages)
     return UnavailableCells(
         what=name_subjects(kind, outages),
