@@ -340,8 +340,11 @@ def postmortem_template(report: ReportContent) -> Fold:
 def _response_rows(incident: schema.IncidentSummary) -> list[Row]:
     repair = [step.text for step in incident.response if is_credited(step)]
     resolution = incident.resolution or ("" if repair else "To be completed.")
+    attempts = list(dict.fromkeys(step.attempt for step in incident.response if step.attempt))
+    without_effect = [Row("Without effect:", "", items=attempts)] if attempts else []
     return [
         Row("Detection:", incident.detection or "To be completed."),
+        *without_effect,
         Row("Resolution:", resolution, items=repair, near=time_us(incident.milestones.restored or incident.start)),
     ]
 
