@@ -63,11 +63,11 @@ class _Order:
         self._is_excerpt = _is_excerpt(index)
         outages = (each for each in standings.values() if each.tier is Tier.RECENT_OUTAGE and each.age_us <= DAY)
         self._has_outage_of_an_hour = any(outage.length_us >= HOUR for outage in outages)
-        older = (each for each, standing in standings.items() if standing.tier is Tier.OLDER_FAILURE)
+        older = (incident for incident, standing in standings.items() if standing.tier is Tier.OLDER_FAILURE)
         losses = [each for each in older if standings[each].had_worked and standings[each].age_us <= WEEK]
         self._has_loss_of_last_week = bool(losses)
         self._has_outage_of_last_week = any(loss.is_outage for loss in losses)
-        self._is_uneventful = all(_yields_to_risk(each, standing) for each, standing in standings.items())
+        self._is_uneventful = all(_yields_to_risk(incident, standing) for incident, standing in standings.items())
 
     def place_of(self, incident: AssessedIncident) -> _PlaceInOrder:
         """Return the sort key of an incident."""

@@ -147,7 +147,7 @@ def _length_us(incident: AssessedIncident, now_us: int) -> int:
 
 
 def _counts_as_outage(index: CaseIndex, incident: AssessedIncident, standing: IncidentStanding) -> bool:
-    """Return whether guests, a node, quorum or data were hit, a lesser loss lasted, or somebody had to repair it."""
+    """Return whether guests, a node, quorum or data were affected, a lesser loss lasted, or somebody repaired it."""
     if incident.rating.level is ImpactLevel.CRITICAL or any(row.has_known_effect for row in incident.impact):
         return True
     if any(row.kind in _VITAL for row in _rows_of_losses(incident)) or _has_left_guest_down(index, incident):
@@ -205,7 +205,7 @@ def _is_trifle(incident: AssessedIncident, standing: IncidentStanding) -> bool:
 
 
 def _has_cost_a_copy(failure: Finding) -> bool:
-    """Return whether a backup or a replication was missed. A backup server that is away shows neither."""
+    """Return whether a backup or a replication was missed. An offline backup server shows neither."""
     return failure.class_ in _OF_REPLICATION or (interrupts_backups(failure) and not failure.is_about("storage"))
 
 

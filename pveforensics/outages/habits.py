@@ -1,4 +1,4 @@
-"""Finds the failures that come and go at the same hours on consecutive days, like a backup server that sleeps."""
+"""Finds the failures that recur at the same hours on consecutive days, like a backup server that sleeps."""
 
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -45,7 +45,7 @@ class KnownFailures(NamedTuple):
 
 
 class OldFailures(NamedTuple):
-    """The known problems, and the wider choice of familiar ones, which may also come and go at any hour."""
+    """The known problems, and the wider choice of familiar ones, which may also recur at any hour."""
 
     known: Sequence[KnownFailures] = ()
     familiar: Sequence[KnownFailures] = ()

@@ -145,7 +145,7 @@ def _reminders(view: TimelineIndex, node: str, mount: MountChange) -> list[Event
 
 
 def _reminders_of_start(view: TimelineIndex, node: str, mount: MountChange) -> list[Event]:
-    """Return the reminders of all volumes that a mount cannot be told apart from."""
+    """Return the reminders of all volumes that are indistinguishable from a mount."""
     return [event for each in mount_history(view, node).of_same_start(mount) for event in _reminders(view, node, each)]
 
 
