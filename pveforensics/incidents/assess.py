@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from itertools import chain
+from operator import attrgetter
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -21,6 +22,7 @@ from pveforensics.incidents.causes.root_cause import (
     find_risks,
 )
 from pveforensics.incidents.causes.triggers import Trigger, find_origin
+from pveforensics.incidents.failure_rows import list_main_rows
 from pveforensics.incidents.failures import (
     failure_time,
     is_failure,
@@ -57,15 +59,13 @@ from pveforensics.incidents.outages import (
     is_management_outage,
     is_outage,
     outages_of_incident,
-    period_of_failure,
 )
-from pveforensics.incidents.periods import find_relapses
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
 from pveforensics.incidents.status import status_of_incident
-from pveforensics.incidents.totals import Totals, sum_rows
+from pveforensics.incidents.totals import sum_periods, sum_rows
 from pveforensics.model import (
     Case,
     Criticality,
@@ -74,7 +74,6 @@ from pveforensics.model import (
     FindingRole,
     ImpactRow,
     IncidentCategory,
-    OutageRow,
     Status,
 )
 from pveforensics.model.changes import ChangeRole
@@ -113,7 +112,7 @@ def assess_case(case: Case) -> Assessment:
 
 def _with_rows_of_work(index: CaseIndex, table: OutageTable, incidents: Sequence[AssessedIncident]) -> OutageTable:
     """Return the table in which planned work owns its rows. Such work is an incident only if it has a rank."""
-    work = sorted((each for each in incidents if each.is_routine_work), key=lambda each: each.is_undone_stop)
+    work = sorted(filter(attrgetter("is_routine_work"), incidents), key=attrgetter("is_undone_stop"))
     claimed = {(row.guest, row.start): incident.id for incident in work for row in _stops_in(index, incident)}
     downtimes = (replace(row, incident=claimed.get((row.guest, row.start), row.incident)) for row in table.downtimes)
     return tabulate_outages(index, [incident.view for incident in incidents], tuple(downtimes))
@@ -176,9 +175,10 @@ def assess_incident(
     holdup = find_holdup(index, view)
     risks = with_risks_of_holdup(index, holdup, find_risks(index, view))
     rows = table.rows_of(view.incident.id)
-    period = period_of_failure(index, view, rows)
+    main = sum_periods(list_main_rows(index, view, rows))
+    totals = sum_rows(rows, end_of_main_failure(view, outages, main))
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
-    failed_at = period.start if period and period.is_of_one_outage else first_sign
+    failed_at = main.first.start if main.seconds else first_sign
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
     response = find_response(index, view, outages, rows, status)
     candidates = index.changes.candidates_for(
@@ -196,11 +196,11 @@ def assess_incident(
         is_without_downtime=not outage_rows(impact) and rules_out_downtime(index, view.findings, status, table),
         impact=impact,
         rows=rows,
-        totals=_sum_incident(rows, status, end_of_main_failure(view, outages, period), response),
+        totals=totals if status is Status.RECOVERED else totals._replace(end=None),
         rating=rate_impact(index, view.findings, impact, status),
         at=failed_at or view.start or view.end,
         end=_last_sign(view, impact),
-        period=period,
+        main=main,
         is_main_failure_over=has_recovered(index, view.head),
         is_unconfirmed=view.head.id in index.case.at_end.unconfirmed,
         ongoing=ongoing,
@@ -226,20 +226,8 @@ def assess_incident(
         holdup=holdup,
         aggravations=find_aggravations(index, view, impact),
         recurrence=find_recurrence(index, view.findings),
-        relapses=find_relapses(index, view),
         long_standing=view.incident.long_standing,
     )
-
-
-def _sum_incident(
-    rows: Sequence[OutageRow], status: Status, main_end: Instant | None, response: IncidentResponse | None
-) -> Totals:
-    """Return the totals of an incident, which have an end only if it has recovered."""
-    if status is not Status.RECOVERED:
-        return sum_rows(rows)._replace(end=None)
-    if main_end and response:
-        main_end = max([main_end, *response.starts_without_row(main_end)])
-    return sum_rows(rows, main_end)
 
 
 def _after_trigger(

@@ -11,6 +11,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.totals import sum_by_subject
 from pveforensics.model import Ending, Finding, OutageRow
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Outage, SeenIn
@@ -107,8 +108,8 @@ def _with_downtimes(reported: Iterable[Disruption], rows: Sequence[OutageRow], f
     by_resource = group_by_key((found.resource, found) for found in reported)
     of_guests = (row for row in rows if row.kind == "guest" and row.effect in _ASPECTS_OF_EFFECTS and not row.planned)
     downtimes: list[Disruption] = []
-    for own in group_by_key((row.subject, _of_row(row, first_sign)) for row in of_guests).values():
-        first, *later = _join_successive(own)
+    for guest in sum_by_subject(of_guests):
+        first, *later = (_of_period(period, first_sign) for period in guest.periods)
         start_us = min(part.start_us for part in (first, *by_resource.pop(first.resource, ())))
         last_failure_us = start_us if first.is_lasting else first.last_failure_us
         downtimes += (replace(first, start_us=start_us, last_failure_us=last_failure_us), *later)
@@ -125,27 +126,15 @@ def _without_lost_data(outages: Sequence[Outage], failures: Sequence[Finding]) -
     ]
 
 
-def _of_row(row: OutageRow, first_sign: Instant) -> Disruption:
-    guest, start_us = Resource(ResourceKind.GUEST, row.subject), (row.start or first_sign).us
-    has_fallen_silent = row.effect != "down" and row.end_bound == "earliest"
+def _of_period(rows: Sequence[OutageRow], first_sign: Instant) -> Disruption:
+    """Return one disruption for a guest that went from one state directly into the next. A stop is no recovery."""
+    last, start_us = rows[-1], (rows[0].start or first_sign).us
+    guest, aspect = Resource(ResourceKind.GUEST, last.subject), _ASPECTS_OF_EFFECTS[last.effect]
+    has_fallen_silent = last.effect != "down" and last.end_bound == "earliest"
     if has_fallen_silent:
-        return Disruption(guest, _ASPECTS_OF_EFFECTS[row.effect], start_us, row.end_us, None, down_from_us=start_us)
-    is_watched = row.end is not None and row.end_bound != "latest"
-    aspect = _ASPECTS_OF_EFFECTS[row.effect]
-    return Disruption(guest, aspect, start_us, start_us, row.end, is_watched, down_from_us=start_us, is_lasting=True)
-
-
-def _join_successive(periods: Sequence[Disruption]) -> Iterator[Disruption]:
-    """Yield one disruption for a guest that went from one state directly into another. A stop is no recovery."""
-    current, *later = periods
-    for following in later:
-        if current.end and following.start_us - current.end.us <= SECOND:
-            since_us = current.start_us
-            current = replace(following, start_us=since_us, last_failure_us=since_us, down_from_us=since_us)
-        else:
-            yield current
-            current = following
-    yield current
+        return Disruption(guest, aspect, start_us, last.end_us, None, down_from_us=start_us)
+    is_watched = last.end is not None and last.end_bound != "latest"
+    return Disruption(guest, aspect, start_us, start_us, last.end, is_watched, down_from_us=start_us, is_lasting=True)
 
 
 def _follows_node(disruption: Disruption, losses: SpanIndex[Disruption]) -> bool:

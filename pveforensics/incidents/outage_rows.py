@@ -50,8 +50,13 @@ _SUBJECTS = {
     Aspect.UNLOCKED: "lock:{name}",
 }
 _CONDITIONS = {(Aspect.SPACE, Effect.FAILING): "full", (Aspect.PRESENT, Effect.UNREACHABLE): "left_cluster"}
-_OF_GUESTS = (Aspect.RUNNING, Aspect.UNPAUSED, Aspect.REACHABLE, Aspect.WRITABLE)
-"""The downtime table has these outages of guests, so that both tables agree."""
+_OF_GUESTS = {
+    Aspect.RUNNING: (Effect.DOWN,),
+    Aspect.UNPAUSED: (Effect.PAUSED, Effect.HUNG),
+    Aspect.REACHABLE: (Effect.UNREACHABLE,),
+    Aspect.WRITABLE: (Effect.HUNG,),
+}
+"""The downtime table has these outages of guests, with these effects, so that both tables agree."""
 _WITH_ONE_STATE = ("node", "quorum", "storage")
 _AS_LOGGED = (Meaning.ITSELF, Meaning.DETECTED)
 _RESTART_S = 5  # Corosync restarts within this time, which nothing notices.
@@ -108,6 +113,20 @@ def list_outages(
     rows = [part for own in by_subject.values() for part in _one_state_at_a_time(index, own)]
     rows += (_row_of_guest(index, row, owners) for row in downtimes if row.effect != "unknown")
     return tuple(sorted(_mark_close_bounds(rows), key=lambda row: row.start.us if row.start else FOREVER_US))
+
+
+def find_rows_of_outages(index: CaseIndex, outages: Iterable[Outage], table: Sequence[OutageRow]) -> list[OutageRow]:
+    """Return the row of each outage in order of time. One that the table lacks or has split gets an unpublished row."""
+    by_subject = group_by_key((row.subject, row) for row in table if row.start and not row.planned)
+    by_time = {subject: SpanIndex(own, lambda row: (row.start_us, row.end_us)) for subject, own in by_subject.items()}
+    rows = []
+    for outage in outages:
+        subject = _subject_of(outage.capability) or outage.resource.name
+        near = by_time[subject].touching(outage.start_us, outage.last_sign_us) if subject in by_time else ()
+        effects = _OF_GUESTS.get(outage.capability.aspect, (Effect.FAILING,))
+        own = [row for row in near if row.kind != "guest" or row.effect in effects]
+        rows.append(own[0] if len(own) == 1 else _row_of_outage(index, outage, subject, is_ongoing=outage.is_open))
+    return sorted(dict.fromkeys(rows), key=lambda row: row.start_us)
 
 
 def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, str]) -> Iterator[OutageRow]:

@@ -13,16 +13,15 @@ from pveforensics.incidents.causes.fences import FenceFacts
 from pveforensics.incidents.causes.holdups import Holdup
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.incidents.causes.triggers import Trigger
+from pveforensics.incidents.failure_rows import SAME_SPAN_US
 from pveforensics.incidents.failures import is_lasting_stop, is_orderly_shutdown, is_risk, is_undone_stop
 from pveforensics.incidents.impact.impact_level import ImpactRating
 from pveforensics.incidents.impact.lost_uplinks import LostUplink
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.milestones import Milestone
-from pveforensics.incidents.outages import OutagePeriod
-from pveforensics.incidents.periods import FailurePeriod
 from pveforensics.incidents.response import IncidentResponse
-from pveforensics.incidents.totals import Totals
+from pveforensics.incidents.totals import SubjectTotal, Totals
 from pveforensics.model import (
     Finding,
     FindingRole,
@@ -34,7 +33,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.actions import Action
 from pveforensics.model.outages import Outage
-from pveforensics.timebase import Instant
+from pveforensics.timebase import SECOND, Instant
 
 
 class Tier(enum.IntEnum):
@@ -69,8 +68,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The time of the main failure. Its cause may have begun much earlier."""
     end: Instant | None
     """The time of its last finding or of the last restart of a guest. An ongoing incident outlasts it."""
-    period: OutagePeriod | None
-    """When the main failure began and ended, if it is over."""
+    main: SubjectTotal
+    """The sum of the rows of its main failure, with a period for each time that this occurred."""
     is_main_failure_over: bool
     ongoing: Sequence[Finding]
     graver_effects: Sequence[Finding]
@@ -112,8 +111,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     lost_uplinks: Sequence[LostUplink] = ()
     planned_downtimes: Sequence[ImpactRow] = ()
     """The downtimes of the other guests that a planned shutdown in it stopped."""
-    relapses: Sequence[FailurePeriod] = ()
-    """All periods of its main failure, if that came back."""
     long_standing: bool = False
     """Whether it is a known problem."""
     is_news: bool = False
@@ -155,6 +152,32 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         """The failures that keep it ongoing. There are none while its main failure persists."""
         main = {failure.id for failure in self.view.group}
         return () if any(failure.id in main for failure in self.ongoing) else self.ongoing
+
+    @property
+    def has_relapsed(self) -> bool:
+        """Whether its main failure came back."""
+        return len(self.main.periods) > 1
+
+    @property
+    def relapses(self) -> list[Instant]:
+        """When its main failure came back."""
+        return [row.start for row in self.main.rows[1:] if row.start]
+
+    @property
+    def guests_of_main_rows(self) -> set[str]:
+        """The guests that the main failure is about, and that were out for just as long as it lasted."""
+        seconds = self.main.seconds
+        if not seconds or self.view.head.headline.about != "guests" or self.view.head.impact.effect == "unknown":
+            return set()
+        named = {guest for failure in self.view.group for guest in failure.guests}
+        alike = (guest for guest in self.totals.guests if abs((guest.seconds or 0) - seconds) <= SAME_SPAN_US / SECOND)
+        return named.intersection(guest.first.subject for guest in alike)
+
+    @property
+    def are_nodes_back(self) -> bool:
+        """Whether its main failure took nodes down, and all of them have returned."""
+        of_nodes = [row for row in self.rows if row.kind == "node"]
+        return self.view.head.is_node_end and bool(of_nodes) and all(row.end for row in of_nodes)
 
     @property
     def has_diverged_replica(self) -> bool:

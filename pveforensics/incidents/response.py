@@ -1,6 +1,6 @@
 """The response to an incident: its notification, its actions with their results, and its milestones."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -58,15 +58,6 @@ class IncidentResponse(Struct, frozen=True):
         futile = (judged for judged in self.actions if judged.result is ActionResult.NO_EFFECT)
         was_refused = self.was_start_refused or any(tries_again(step.action, step.disruption) for step in futile)
         return ActionResult.ENDED in results and not was_refused
-
-    def starts_without_row(self, after: Instant) -> Iterator[Instant]:
-        """Yield when each guest was started again whose downtime the table lacks, such as one that was off unnoticed."""
-        for judged in self.actions:
-            action, disruption = judged.action, judged.disruption
-            is_start = action.verb is Verb.START and action.has_succeeded and action.at > after
-            is_of_its_guest = bool(action.guest) and action.guest == disruption.guest
-            if is_start and is_of_its_guest and disruption.end and not disruption.is_downtime:
-                yield max(action.at, disruption.end)
 
 
 def find_response(

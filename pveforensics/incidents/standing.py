@@ -66,7 +66,7 @@ def find_standing(index: CaseIndex, incident: AssessedIncident, now_us: int) -> 
 def counted_at_us(incident: AssessedIncident, now_us: int) -> int:
     """Return the end of an incident, or its start while it lasts. A state without a start is as new as the bundle."""
     if incident.ongoing:
-        return max(incident.start_us, *(period.start.us for period in incident.relapses), 0) or now_us
+        return max(incident.start_us, *(relapse.us for relapse in incident.relapses), 0) or now_us
     restored = incident.totals.end
     ends = (incident.end, restored if restored and restored.meaning is not Meaning.OUTPUT else None)
     return max((end.us for end in ends if end), default=incident.start_us or now_us)

@@ -11,6 +11,23 @@ from pveforensics.incidents.durations import bound_of_edges
 from pveforensics.model import OutageRow
 from pveforensics.timebase import SECOND, Instant, Meaning
 
+KINDS = (
+    "guest",
+    "node",
+    "quorum",
+    "qdevice",
+    "web",
+    "storage",
+    "filesystem",
+    "service",
+    "replication",
+    "backup",
+    "lock",
+)
+"""The kinds of subjects, beginning with what users notice most."""
+INTERMITTENT = "intermittent"
+"""The condition of an unpublished row whose subject may have worked at times."""
+
 _SAME_MOMENT_US = 3 * SECOND
 """Two programs log one change of state up to this far apart."""
 _CLOSE_BOUNDS = ("exact", "about", "detected")
@@ -40,6 +57,11 @@ class SubjectTotal(NamedTuple):
         return self.periods[-1][-1]
 
     @property
+    def has_onset(self) -> bool:
+        """Whether a log dates the start of its last row. Command output shows only a state."""
+        return self.last.start is not None and self.last.start.meaning is not Meaning.OUTPUT
+
+    @property
     def is_bystander(self) -> bool:
         """Whether it was out only because of what people did during the outage, and is back."""
         return all(row.during_repair and not row.ongoing for row in self.rows)
@@ -62,6 +84,15 @@ def sum_rows(rows: Sequence[OutageRow], main_end: Instant | None = None) -> Tota
     return Totals(sorted(victims, key=lambda guest: -(guest.seconds or 0)), _find_end(failures or rows, main_end))
 
 
+def sum_most_noticeable(rows: Sequence[OutageRow]) -> Sequence[SubjectTotal]:
+    """Return the totals that give an incident its length: those of its guests, or else of the next kind that was out."""
+    if guests := sum_rows(rows).guests:
+        return guests
+    failures = [row for row in rows if not row.planned] or rows
+    by_kind = group_by_key((total.first.kind, total) for total in sum_by_subject(failures))
+    return next((by_kind[kind] for kind in KINDS if kind in by_kind), [])
+
+
 def sum_by_subject(rows: Iterable[OutageRow]) -> list[SubjectTotal]:
     """Return the total of each subject. The rows are in order of time."""
     return [_sum_subject(own) for own in group_by_key((row.subject, row) for row in rows).values()]
@@ -74,6 +105,16 @@ def _sum_subject(rows: Sequence[OutageRow]) -> SubjectTotal:
             periods[-1].append(later)
         else:
             periods.append([later])
+    return _sum(periods)
+
+
+def sum_periods(rows: Iterable[OutageRow]) -> SubjectTotal:
+    """Return the total of rows of which each is a period of its own."""
+    return _sum([[row] for row in rows])
+
+
+def _sum(periods: Sequence[Sequence[OutageRow]]) -> SubjectTotal:
+    rows = [row for period in periods for row in period]
     bounds = set(map(_bound_of_period, periods)) - {"exact"} or {"exact"}
     lengths = [row.duration_s for row in rows if row.duration_s is not None]
     # A lower bound and an upper bound add up to no estimate.

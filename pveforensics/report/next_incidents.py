@@ -1,17 +1,14 @@
 """The other incidents on the first screen. No order is always right, so the reader gets the next few to choose from."""
 
-from collections.abc import Sequence
 from operator import attrgetter
 
 from pveforensics.case import schema
-from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.totals import SubjectTotal, sum_by_subject, sum_rows
-from pveforensics.model import ImpactLevel, IncidentCategory, OutageRow, Status
+from pveforensics.incidents.totals import sum_most_noticeable
+from pveforensics.model import ImpactLevel, IncidentCategory, Status
 from pveforensics.model.wording import list_guests
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.overview import when_words
-from pveforensics.report.unavailable import KINDS
 from pveforensics.summary.rounding import round_durations
 from pveforensics.summary.total_words import describe_length
 
@@ -78,7 +75,7 @@ def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -
     """Return for how long the guests of an incident were out, or else the first other subjects of its table."""
     if incident.status == Status.ONGOING:
         return "ongoing"
-    totals = _main_totals(report.rows_of(incident.incident))
+    totals = sum_most_noticeable(report.rows_of(incident.incident))
     length = describe_length(totals) if totals else ""
     if not length:
         # A warning can be a single message, which has no duration.
@@ -90,11 +87,3 @@ def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -
     if totals[0].first.kind != "guest" or totals[0].first.effect == "failing":
         return f"for {length}"
     return f"{list_guests((guest.first.subject for guest in totals), 1)} unavailable for {length}"
-
-
-def _main_totals(rows: Sequence[OutageRow]) -> Sequence[SubjectTotal]:
-    if guests := sum_rows(rows).guests:
-        return guests
-    failures = [row for row in rows if not row.planned] or rows
-    by_kind = group_by_key((total.first.kind, total) for total in sum_by_subject(failures))
-    return next((by_kind[kind] for kind in KINDS if kind in by_kind), [])

@@ -226,7 +226,7 @@ def _open_with_leader(
         return open_with_past_failure(index, times, lead)
     if counting := count_outages_in_headline(index, times, lead, incidents):
         return replace(Opening.about(lead, counting), counted=[each for each in incidents if each.is_outage])
-    repeats = "" if lead.relapses else count_times(_repeats_of(lead, incidents))
+    repeats = "" if lead.has_relapsed else count_times(_repeats_of(lead, incidents))
     return Opening.about(lead, write_headline(index, lead, times, repeats))
 
 

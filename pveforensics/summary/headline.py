@@ -3,6 +3,7 @@
 Each part is selected together with the facts that it states. The fullest combination of at most 30 words is used.
 """
 
+import math
 import re
 from collections.abc import Sequence
 
@@ -27,7 +28,7 @@ from pveforensics.model.wording import (
     zone_words,
 )
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
-from pveforensics.summary.failure_clause import date_failure, state_failure, state_main_failure
+from pveforensics.summary.failure_clause import state_failure, state_main_failure
 from pveforensics.summary.headline_parts import (
     MOST_WORDS,
     HeadlinePart,
@@ -50,10 +51,11 @@ from pveforensics.summary.remarks import (
 )
 from pveforensics.summary.rounding import round_durations
 from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.summary.total_words import describe_guests, describe_length
+from pveforensics.summary.total_words import date_past_failure, describe_guests
 from pveforensics.summary.triggers import deed_as_reason, suspected_deed
 from pveforensics.timebase import MINUTE
 
+_SAME_LENGTH = 0.1
 # Code, quotations and parentheses come first, so that a guest inside them stays as it is.
 _GUEST = re.compile(r"`[^`]*`|“[^”]*”|\([^()]*\)|\b(?P<type>VM|CT) (?P<vmid>\d+)(?![\w'-])(?P<remark> \()?")
 
@@ -92,11 +94,11 @@ def write_headline(
 
 
 def _do_guests_give_duration(incident: AssessedIncident) -> bool:
-    """Return whether the sentence on the guests has the duration of the outage."""
-    guests, period = incident.totals.guests, incident.period
-    if not guests or period is None or period.start.meaning.is_latest:
+    """Return whether the guests were out for about as long as the main failure lasted, so that one duration is enough."""
+    guests, main = incident.totals.guests, incident.main
+    if not guests or not main.seconds or main.first.start_bound == "latest":
         return False  # The first sentence then has the edges of the outage instead of its duration.
-    return period.text == describe_length(guests)
+    return math.isclose(guests[0].seconds or 0, main.seconds, rel_tol=_SAME_LENGTH)
 
 
 def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart | None:
@@ -104,7 +106,7 @@ def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: T
     view = incident.view
     repaired = view.failures_under_repair
     since = repaired[0].start if repaired else None
-    if since is None or incident.ongoing or incident.relapses or doubt_about(view.head):
+    if since is None or incident.ongoing or incident.has_relapsed or doubt_about(view.head):
         return None
     first = Phrase(without_parentheses(describe(repaired, logs)), strong=True)
     second = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
@@ -126,7 +128,7 @@ def _after_interrupted_fault(logs: LogContext, incident: AssessedIncident, times
     beginnings = [first.followed_by(f" {as_sentence(consequence)}"), first] if consequence else [first]
     node_end = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
     second = HeadlinePart(
-        (Phrase(f" Then {node_end}", strong=True), *date_failure(logs, view.group, times), Phrase("."))
+        (Phrase(f" Then {node_end}", strong=True), *date_past_failure(incident.main, times), Phrase("."))
     )
     on_guests = [*remarks_on_guests(logs, incident), *downtime_in_brief(incident)]
     endings = [second + remark for remark in on_guests] or [second]
@@ -179,7 +181,7 @@ def _conjunction(explanation: Explanation, qualifier: str) -> str:
 def finish_headline(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
     """Return the headline with the names of its guests, and without seconds if the outage was a long one."""
     lengths_s = [row.affected_s for row in incident.impact if not row.ongoing]
-    is_long = max([incident.period.seconds if incident.period else 0, *lengths_s]) >= LONG_OUTAGE_S
+    is_long = max([incident.main.seconds or 0, *lengths_s]) >= LONG_OUTAGE_S
     rounded = tuple(replace(phrase, text=round_durations(phrase.text)) for phrase in headline) if is_long else headline
     return _add_guest_names(logs, incident, rounded if count_headline_words(rounded) <= MOST_WORDS else headline)
 
@@ -190,24 +192,12 @@ def write_opening(logs: LogContext, incident: AssessedIncident, headline: Headli
     if not guests or not _needs_opening(incident, headline):
         return ""
     opening = [phrase for phrase in headline.sentence if phrase not in headline.on_guests]
-    stated = frozenset() if headline.on_guests else headline.stated.guests | _guests_with_stated_duration(incident)
+    stated = frozenset() if headline.on_guests else headline.stated.guests | incident.guests_of_main_rows
     lasting = [guest for guest in guests if guest.last.ongoing]
     restored = [guest for guest in guests if guest.last.end]
     news = (alike for alike in (lasting, restored) if not stated.issuperset(guest.first.subject for guest in alike))
     opening += (Phrase(f" {describe_guests(alike, 3)}{_earlier_start(incident, alike)}.") for alike in news)
     return plain_text(_insert_names(logs, incident, tuple(opening)))
-
-
-def _guests_with_stated_duration(incident: AssessedIncident) -> set[str]:
-    """Return the guests whose own outage is the main failure, so that the first sentence has its length."""
-    head = incident.view.head
-    is_their_outage = head.headline.about == "guests" and head.impact.effect in ("down", "hung")
-    has_length = incident.period is not None and incident.period.is_of_one_outage and not incident.relapses
-    return (
-        {guest for failure in incident.view.group for guest in failure.guests}
-        if is_their_outage and has_length
-        else set()
-    )
 
 
 def _needs_opening(incident: AssessedIncident, headline: HeadlinePart) -> bool:

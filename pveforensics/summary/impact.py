@@ -4,10 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import is_age_of_last_start, joint_data_age, joint_duration
-from pveforensics.incidents.failures import interrupts_web_interface, nodes_of
+from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.totals import sum_by_subject
 from pveforensics.model import ImpactLevel, ImpactRow
 from pveforensics.model.wording import count_words, list_guests, list_nodes
+from pveforensics.summary.total_words import describe_length
 
 _MOST_NAMES = 3
 NO_DOWNTIME = "No guest was down in that time."
@@ -212,10 +214,11 @@ def _unproven_outcome(row: ImpactRow) -> str:
 
 def describe_web_outage(incident: AssessedIncident) -> Iterator[str]:
     """Yield for how long the web interface was unavailable, if that is the main failure and it is over."""
-    view = incident.view
-    nodes = nodes_of(view.group)
-    if incident.is_outage and incident.period and len(nodes) == 1 and interrupts_web_interface(view.head):
-        yield f"The web interface on {nodes[0]} was unavailable for {incident.period.text}."
+    if not incident.is_outage or not interrupts_web_interface(incident.view.head):
+        return
+    totals = sum_by_subject(row for row in incident.rows if row.kind == "web")
+    if len(totals) == 1 and totals[0].last.end and (length := describe_length(totals)):
+        yield f"The web interface on {totals[0].first.subject.removeprefix('web:')} was unavailable for {length}."
 
 
 def describe_without_guests(incident: AssessedIncident) -> str:

@@ -6,6 +6,7 @@ from pveforensics.incidents.failures import is_orderly_shutdown, nodes_of
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.totals import sum_by_subject
 from pveforensics.model import Finding, ImpactLevel, IncidentCause, IncidentSummary, NarrativeSentence, Status
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.cause import summarize_cause
@@ -25,6 +26,7 @@ from pveforensics.summary.impact import (
 from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.response import add_response
 from pveforensics.summary.times import TimePhrases
+from pveforensics.summary.total_words import describe_length
 
 _LABELS = {
     "fencing": "Fenced",
@@ -81,10 +83,10 @@ def _chart_label(incident: AssessedIncident) -> str:
         return "Ongoing failure" if is_ongoing and not incident.long_standing else ""
     label = _LABELS.get(incident.view.head.class_, "Guest outage" if incident.impact else "Service outage")
     if is_ongoing:
-        are_nodes_back = incident.view.head.is_node_end and incident.period is not None
-        return f"{label}, partly recovered" if are_nodes_back else f"{label}, ongoing"
-    period = incident.period
-    return f"{label}, {period.text}" if period and period.seconds >= LONG_OUTAGE_S else label
+        return f"{label}, partly recovered" if incident.are_nodes_back else f"{label}, ongoing"
+    of_nodes = sum_by_subject(row for row in incident.rows if row.kind == "node")
+    longest = max(of_nodes if incident.are_nodes_back else [incident.main], key=lambda total: total.seconds or 0)
+    return f"{label}, {describe_length([longest])}" if (longest.seconds or 0) >= LONG_OUTAGE_S else label
 
 
 def _with_ongoing_failure(logs: LogContext, incident: AssessedIncident, title: str) -> str:

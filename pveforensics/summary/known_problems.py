@@ -28,7 +28,8 @@ def write_own_headline(logs: LogContext, incident: AssessedIncident, times: Time
 
 def state_known_problem(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
     """Yield one sentence with the start of a known problem and its harm, and then one without the harm."""
-    is_over = incident.is_main_failure_over or incident.period is not None
+    has_ended = incident.main.seconds is not None and not incident.main.last.ongoing
+    is_over = incident.is_main_failure_over or incident.are_nodes_back or has_ended
     if is_over and incident.ongoing and incident.category is IncidentCategory.OUTAGE:
         # Only something that the outage left behind persists, such as a guest that nobody started.
         yield write_headline(logs, incident, TimePhrases(logs.clock, logs.start, logs.end))
@@ -48,7 +49,9 @@ def _date_problem(logs: LogContext, incident: AssessedIncident, start: Instant) 
     group = incident.view.group
     date = date_words(start, logs.clock)
     since = f"since at least {date}" if start.meaning.is_latest else f"since {date}"
-    starts = [period.start for period in incident.relapses] or _starts_of_events(group)
+    starts = (
+        [row.start for row in incident.main.rows if row.start] if incident.has_relapsed else _starts_of_events(group)
+    )
     days = len({local_time(moment, logs.clock).date() for moment in starts})
     if days > 1:
         return f"{describe(group, logs)} on {days} different days, starting on {date}"

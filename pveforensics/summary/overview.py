@@ -11,12 +11,12 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
-from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.impact.impact_level import outage_rows
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, Tier, findings_of_known_problems
 from pveforensics.incidents.standing import counted_at_us
+from pveforensics.incidents.totals import as_estimate, sum_most_noticeable
 from pveforensics.model import Finding, ImpactLevel, IncidentCategory, Overview, OverviewRow, Phrase, Status, Summary
 from pveforensics.model.wording import WEEKDAYS, count_words, date_words, local_time, time_words
 from pveforensics.summary.cause import word_cause
@@ -25,6 +25,7 @@ from pveforensics.summary.headline import write_headline
 from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, count_headline_words
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.times import TimePhrases
+from pveforensics.summary.total_words import describe_length
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, Instant
 
 _LEAST_REPEATS = 3
@@ -184,11 +185,10 @@ def _remaining_failure(index: CaseIndex, incident: AssessedIncident) -> str:
 
 
 def _length(incident: AssessedIncident) -> _Length | None:
-    """Return how long the main failure or the downtime of a guest lasted, whichever is longer; None if unknown."""
-    lengths = [_Length(row.affected_s, duration_of(row)) for row in incident.impact if row.duration_s]
-    if period := incident.period:
-        lengths.append(_Length(period.seconds, period.text))
-    return max(lengths, default=None)
+    """Return for how long an incident was noticeable, as the list on the first screen has it; None if unknown."""
+    totals = sum_most_noticeable(list(map(as_estimate, incident.rows))) or [incident.main]
+    text = describe_length(totals)
+    return _Length(max(total.seconds or 0 for total in totals), text) if text else None
 
 
 def _describe_duration(group: Sequence[AssessedIncident]) -> str:
@@ -261,7 +261,7 @@ def _is_most_recent(lead: AssessedIncident, outages: Sequence[AssessedIncident])
 
 def count_times(repeats: Sequence[AssessedIncident]) -> str:
     """Return how often an incident happened, such as `3 times`, or nothing if it happened once."""
-    starts = (period.start for incident in repeats for period in incident.relapses[1:])
+    starts = (relapse for incident in repeats for relapse in incident.relapses)
     count = len({*(incident.at for incident in repeats), *starts})
     if count < 2:
         return ""

@@ -25,7 +25,6 @@ from pveforensics.model.wording import (
     name_guests,
 )
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
-from pveforensics.summary.failure_clause import is_one_outage
 from pveforensics.summary.headline_parts import (
     HeadlinePart,
     StatedFacts,
@@ -37,7 +36,6 @@ from pveforensics.summary.headline_parts import (
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
 from pveforensics.summary.quotes import quote_log
 from pveforensics.summary.total_words import describe_guests, describe_length
-from pveforensics.timebase import SECOND, Instant
 
 _NOTICEABLE_SHARE = 0.25
 _OLD_DATA_S = 3600
@@ -52,7 +50,7 @@ def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[Headlin
     if find_threats_to_data(incident.ongoing) and not _has_old_data(impact):
         urgent += _remaining_failure(logs, incident)
     elif urgent:
-        urgent += _slight_loss_in_brief(_rows_that_add_news(incident.view, impact))
+        urgent += _slight_loss_in_brief(_rows_that_add_news(incident))
     return urgent
 
 
@@ -123,7 +121,7 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
 
 def _impact_options(incident: AssessedIncident) -> Iterator[HeadlinePart]:
     """Yield the sentence on guests, then without their names, and without the age of their data."""
-    rows = _rows_that_add_news(incident.view, incident.impact)
+    rows = _rows_that_add_news(incident)
     # The story says why a guest stays down.
     described = [replace(row, stays_down="") if row.ongoing else row for row in rows]
     stated = stated_by_rows(next(iter(group_by_outcome(rows)), ()))
@@ -258,11 +256,12 @@ def _reasons_to_stay_down(incident: AssessedIncident, down: set[str]) -> Iterato
             yield "and locked"
 
 
-def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequence[ImpactRow]:
+def _rows_that_add_news(incident: AssessedIncident) -> Sequence[ImpactRow]:
     """Return the impact rows that the second sentence of the headline can mention without repeating the first.
 
     A guest that the first sentence already names is left out, unless its row adds a downtime that has ended.
     """
+    view, rows = incident.view, incident.impact
     about = view.head.headline.about
     named = {guest for finding in view.group for guest in finding.guests}
     # A sentence about nodes, a disk, or a thing that several guests share is taken to name no guest.
@@ -271,23 +270,16 @@ def _rows_that_add_news(view: IncidentView, rows: Sequence[ImpactRow]) -> Sequen
         return rows
     if view.head.impact.effect == "data_lost":  # The first sentence has the age of the data.
         return [row for row in rows if row.guest not in named or not row.data_age_s]
-    return [row for row in rows if row.guest not in named or _adds_to_name(row, view.group)]
+    dated = incident.guests_of_main_rows
+    return [row for row in rows if row.guest not in named or _adds_to_name(row, is_dated=row.guest in dated)]
 
 
-def _adds_to_name(row: ImpactRow, group: Sequence[Finding]) -> bool:
-    """Return whether a row has lost data, a disk that was lost with a storage, or a downtime that no finding states."""
+def _adds_to_name(row: ImpactRow, *, is_dated: bool) -> bool:
+    """Return whether a row has lost data, a disk that was lost with a storage, or a downtime that is not yet dated."""
     if row.disk_access or row.effect == "data_lost":
         return True
-    return row.end is not None and (bool(row.data_age_s) or _has_other_times(row, row.end, group))
-
-
-def _has_other_times(row: ImpactRow, end: Instant, group: Sequence[Finding]) -> bool:
-    first = group[0]
-    has_same_end = first.end is not None and abs(end.us - first.end.us) <= SECOND
-    if row.effect == "hung":
-        return len(first.guests) == 1 and first.end is not None and end > first.end and not has_same_end
-    has_same_start = bool(row.start and first.start and abs(row.start.us - first.start.us) <= SECOND)
-    return row.effect == "down" and not (has_same_start and has_same_end and is_one_outage(group))
+    has_length = row.effect == "down" or (row.effect in ("hung", "unreachable") and row.end_bound == "exact")
+    return row.end is not None and (bool(row.data_age_s) or (has_length and not is_dated))
 
 
 def is_grave(row: ImpactRow) -> bool:

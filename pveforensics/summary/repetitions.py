@@ -1,34 +1,13 @@
-"""Words how often something failed: the relapses within an incident, and the earlier incidents of its kind."""
+"""Words how often the same kind of incident had happened before."""
 
 from collections.abc import Iterator, Sequence
 from operator import attrgetter
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import bound_of_span, bounded_duration
 from pveforensics.incidents.log_context import LogContext
-from pveforensics.incidents.periods import FailurePeriod
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.wording import date_words
-
-_TIMES = {1: "once", 2: "twice", 3: "three times", 4: "four times", 5: "five times"}
-
-
-def times_words(count: int) -> str:
-    """Return `twice`, `three times` or `12 times`."""
-    return _TIMES.get(count, f"{count:,} times")
-
-
-def total_duration(periods: Sequence[FailurePeriod]) -> str:
-    """Return the sum of the rows of these periods with its bound, or nothing unless each has a duration."""
-    spans = [(period.start, period.end) for period in periods if period.is_row and period.end]
-    seconds = [end.seconds_since(start) for start, end in spans]
-    if len(spans) < len(periods) or min(seconds) < 1:
-        return ""
-    bounds = {bound_of_span(start, end) for start, end in spans} - {"exact"} or {"exact"}
-    # A period that was only last seen can have been far longer, so a sum with upper bounds would be no estimate.
-    if len(bounds) > 1 and any(end.meaning.is_earliest for _, end in spans):
-        return ""
-    return bounded_duration(sum(seconds), bounds.pop() if len(bounds) == 1 else "about")
+from pveforensics.summary.total_words import times_words
 
 
 def count_earlier_incidents(logs: LogContext, incidents: Sequence[AssessedIncident]) -> Iterator[tuple[str, str]]:

@@ -3,13 +3,54 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.durations import bounded_duration
-from pveforensics.incidents.totals import SubjectTotal
+from pveforensics.incidents.totals import INTERMITTENT, SubjectTotal
+from pveforensics.model import Phrase
 from pveforensics.model.wording import list_guests
-from pveforensics.timebase import duration_words
+from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.timebase import MINUTE, Meaning, duration_words, ordinal_word
 
 _STATES = ("down", "paused", "unreachable")
 _ALIKE_S = 15
 _ALIKE_SHARE = 0.03
+_TIMES = {1: "once", 2: "twice", 3: "three times", 4: "four times", 5: "five times"}
+
+
+def times_words(count: int) -> str:
+    """Return `twice`, `three times` or `12 times`."""
+    return _TIMES.get(count, f"{count:,} times")
+
+
+def date_past_failure(total: SubjectTotal, times: TimePhrases, *, with_duration: bool = True) -> Sentence:
+    """Return words such as ` at 02:16 for 3 min` or ` twice between 02:16 and 02:40`, or nothing if it is undated."""
+    start, end = total.first.start, total.last.end
+    if start is None:
+        return times.before(end) if end else ()
+    length = describe_length([total]) if with_duration and end else ""
+    if len(total.periods) > 1:
+        count = Phrase(f" {times_words(len(total.periods))}", strong=True)
+        when = (count, *times.between(start, end or total.last.start or start))
+        return (*when, Phrase(f" for {length}", strong=True)) if length else when
+    if end is None and start.meaning is Meaning.TASK_START:
+        return (Phrase(" in a task that began"), *times.at("at", start))
+    if total.seconds and (not with_duration or _is_measured(total)):
+        return times.lasting(start, length)
+    return times.when(start) if end is None or start.meaning is Meaning.LOG_START else times.between(start, end)
+
+
+def _is_measured(total: SubjectTotal) -> bool:
+    """Return whether a duration says more than the two edges. Those of less than a minute look the same."""
+    row = total.first
+    is_vague = row.start_bound == "latest" or total.bound == "about"
+    return row.condition != INTERMITTENT and (not is_vague or row.end_us - row.start_us < MINUTE)
+
+
+def date_lasting_failure(total: SubjectTotal, times: TimePhrases) -> Sentence:
+    """Return words such as ` since 02:16 for the second time` or ` as of 02:16`, or nothing if it is undated."""
+    start, count = total.last.start, len(total.periods)
+    if start is None:
+        return ()
+    when = times.since(start) if total.has_onset else times.as_of(start)
+    return (*when, Phrase(f" for the {ordinal_word(count)} time")) if count > 1 else when
 
 
 def describe_guests(guests: Sequence[SubjectTotal], most_names: int) -> str:

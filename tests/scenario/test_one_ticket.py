@@ -119,7 +119,7 @@ def test_a_reboot_is_part_of_the_repair_only_during_the_outage():
 def test_three_fences_are_one_incident_with_the_restart_between_them():
     case = recorded("fenced-three-times")
     (incident,) = (incident for incident in assess_case(case).incidents if incident.rank == 1)
-    assert [time_of_day(period.start) for period in incident.relapses] == ["23:23:34", "23:31:11", "23:37:22"]
+    assert [time_of_day(row.start) for row in incident.main.rows] == ["23:23:34", "23:31:11", "23:37:22"]
     assert [step.result for step in leading_incident(case).response if time_of_day(step.at) == "23:34:56"] == [
         "unknown"
     ]

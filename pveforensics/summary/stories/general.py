@@ -14,10 +14,19 @@ from pveforensics.incidents.causes.root_cause import find_ancestors
 from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failed_start, is_risk
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.milestones import Milestone
-from pveforensics.incidents.outages import OutagePeriod
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen_in
-from pveforensics.model import CONFIRMED, LIKELY, STEADY_FROM, Course, Ending, Finding, NarrativeRole, NarrativeTopic
+from pveforensics.model import (
+    CONFIRMED,
+    LIKELY,
+    STEADY_FROM,
+    Course,
+    Ending,
+    Finding,
+    NarrativeRole,
+    NarrativeTopic,
+    OutageRow,
+)
 from pveforensics.model.wording import list_nodes, name_guests, repeats_error, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.quotes import quote_error
@@ -241,17 +250,17 @@ def describe_return(logs: LogContext, milestones: Sequence[Milestone]) -> Statem
     return Statement(NarrativeRole.RECOVERY, text, (last.line,), pattern.partition("{} ")[2], at)
 
 
-def describe_end(logs: LogContext, group: Sequence[Finding], period: OutagePeriod | None = None) -> Statement | None:
+def describe_end(logs: LogContext, group: Sequence[Finding], row: OutageRow | None = None) -> Statement | None:
     """Return the recovery from a failure, if a line or later command output shows it for all its findings.
 
-    The `period` of its outage replaces the time of the output, which is only a bound.
+    The end of its `row` replaces the time of the output, which is only a bound.
     """
     ends = [(at, finding) for finding in group if (at := _time_of_recovery(finding))]
     if len(ends) < len(group):
         return None
     at, last = max(ends, key=lambda end: end[0])
-    if at.meaning is Meaning.OUTPUT and period and period.is_of_one_outage and period.end.meaning is Meaning.ITSELF:
-        at = period.end
+    if at.meaning is Meaning.OUTPUT and row and row.duration_s and row.end and row.end.meaning is Meaning.ITSELF:
+        at = row.end
     elif len(last.nodes) > 1 or len({moment.us // SECOND for moment, _ in ends}) > 1:
         at = at.meant_as(Meaning.DETECTED)
     clause = write_clause(group, "recovered", logs) or "The problem had ended"

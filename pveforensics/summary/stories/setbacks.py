@@ -36,13 +36,11 @@ def tell_shutdowns(incident: AssessedIncident, covered: Collection[str]) -> Iter
 
 def tell_relapses(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield when the main failure came back."""
-    later = incident.relapses[1:]
+    later = incident.relapses
     if not later or incident.long_standing:
         return
-    when = join_names([sentence_time(period.start) for period in later[:_MOST_LISTED]], _MOST_LISTED)
+    when = join_names([sentence_time(relapse) for relapse in later[:_MOST_LISTED]], _MOST_LISTED)
     if len(later) > _MOST_LISTED:
-        when = f"{len(later):,} more times, last {sentence_time(later[-1].start)}"
-    lines = [line for period in reversed(later) for line in period.evidence[:1]]
-    yield Statement(
-        NarrativeRole.EFFECT, f"The same failure occurred again {when}.", lines, at=later[0].start
-    ).as_detail()
+        when = f"{len(later):,} more times, last {sentence_time(later[-1])}"
+    lines = [line for row in reversed(incident.main.rows[1:]) for line in row.evidence[:1]]
+    yield Statement(NarrativeRole.EFFECT, f"The same failure occurred again {when}.", lines, at=later[0]).as_detail()

@@ -239,7 +239,7 @@ class _Narration:
             return []
         view = self._incident.view
         pending = self._covered.keys() - self._with_recovery
-        end = describe_end(self._index, view.group, self._incident.period) if view.head.id in pending else None
+        end = describe_end(self._index, view.group, self._incident.main.last) if view.head.id in pending else None
         returns = self._find_returns(pending)
         # A node that was shut down as planned may come back long after the outage has ended.
         are_of_other_work = all(

@@ -1,0 +1,202 @@
+"""Gives a failure one row for each time that it occurred, so that a sentence about it chooses no time of its own.
+
+An outage has its rows in the table. An event, or a finding that no observer saw, gets an unpublished row from its own
+edges. Such a row has a duration only if the failure lasted from one edge to the other.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.findings.time_order import time_order
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import bound_of, bound_of_edges
+from pveforensics.incidents.failures import failure_time, interrupts_web_interface, is_failed_start, is_failure
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.linking.relapses import way_of_failing
+from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.outage_rows import find_rows_of_outages
+from pveforensics.incidents.start_times import first_seen
+from pveforensics.incidents.totals import INTERMITTENT
+from pveforensics.model import Course, Ending, Finding, OutageRow
+from pveforensics.model.outages import Depth, Effect
+from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
+
+SAME_SPAN_US = 15 * SECOND
+"""Nodes poll in rounds of their own, so they log the edges of one outage up to this far apart."""
+
+
+def list_main_rows(index: CaseIndex, view: IncidentView, table: Sequence[OutageRow]) -> list[OutageRow]:
+    """Return the rows of the main failure of an incident in order of time. `table` has all rows of that incident."""
+    periods = _list_periods(index, view, table) if is_failure(view.head) else []
+    if len(periods) > 1:
+        return periods
+    if view.first_report and view.first_report.start and view.head.headline.since:
+        return [replace(_unpublished(view.head, view.first_report.start, None), ongoing=True)]
+    row = _row_from_table(index, view, table) or row_of_failures(index, view.group)
+    if is_failed_start(view.head) and _has_one_finished_downtime(view):
+        return [_unpublished(view.head, row.start, row.start)]  # The span of the attempts would read as the downtime.
+    return [row]
+
+
+def _has_one_finished_downtime(view: IncidentView) -> bool:
+    is_of_one_guest = len(view.guests) == len({failure.guests for failure in view.group}) == 1
+    return is_of_one_guest and view.guests[0].down_to is not None
+
+
+def row_of_failures(logs: LogContext, group: Sequence[Finding]) -> OutageRow:
+    """Return the unpublished row of findings that one sentence states together."""
+    if lasting := _row_of_open_state(logs, group):
+        return lasting
+    dated = list(filter(failure_time, group))
+    if not dated:
+        boots = (failure.end for failure in group if failure.is_node_end and failure.end)
+        return _unpublished(group[0], None, min(boots, default=None))
+    if group[0].is_node_end and group[0].course is Course.EVENT:
+        return _row_of_node_ends(logs, dated)
+    has_last_sign = any(failure.intermittent or _has_fallen_silent(failure) for failure in group)
+    joined = _join([_row_of_failure(failure) for failure in dated])
+    if joined.duration_s or has_last_sign:
+        return joined
+    last_start = max(filter(None, map(failure_time, dated)))
+    return _unpublished(group[0], joined.start, last_start if joined.end else None)
+
+
+def _row_from_table(index: CaseIndex, view: IncidentView, table: Sequence[OutageRow]) -> OutageRow | None:
+    """Return the row of a main failure that is an outage with a dated end. An event only occurs in an outage."""
+    head = view.head
+    is_repeated_start = head.intermittent and head.class_ == "service_failure"
+    is_event = is_failed_start(head) or (head.course is Course.EVENT and not is_repeated_start)
+    if is_event or _has_own_times(view) or any(failure.id in index.ongoing for failure in view.group):
+        return None
+    outages = index.reported.main_outages_of(view.group)
+    if not outages or not all(outage.worked_again for outage in outages):
+        return None
+    row = _join(find_rows_of_outages(index, outages, table))
+    # Output shows only that an outage was over, which may have been long before.
+    if row.end is None or row.end.meaning is Meaning.OUTPUT or row.end_us - row.start_us < SECOND:
+        return None
+    is_continuous = not head.intermittent or (interrupts_web_interface(head) and head.course is Course.FAULT)
+    return row if is_continuous else replace(row, condition=INTERMITTENT)
+
+
+def _has_own_times(view: IncidentView) -> bool:
+    """Return whether the main failure has other edges than its outage, as a reset or a second instance does."""
+    return view.head.is_node_end or view.depth is Depth.DATA
+
+
+def _list_periods(index: CaseIndex, view: IncidentView, table: Sequence[OutageRow]) -> list[OutageRow]:
+    """Return a row for each time that the subject of the main failure failed in that way."""
+    head, reported = view.head, index.reported
+    way = way_of_failing(head, reported)
+    alike = (failure for failure in view.own_problems if way_of_failing(failure, reported) == way)
+    failures = sorted(alike, key=time_order)
+    main = [] if _has_own_times(view) else reported.main_outages_of([head]) or reported.of_finding(head)
+    if not main or main[0].capability not in reported.named_by(head):
+        return list(_rows_of_repeats(index, [failure for failure in failures if failure.rule == head.rule]))
+    outages = (outage for failure in failures for outage in reported.of_finding(failure))
+    own = dict.fromkeys(outage for outage in outages if outage.capability == main[0].capability)
+    rows = find_rows_of_outages(index, own, table)
+    if head.course is not Course.EVENT:
+        return rows
+    return [replace(row, end=row.start, duration_s=None) for row in rows]
+
+
+def _rows_of_repeats(logs: LogContext, failures: Sequence[Finding]) -> Iterator[OutageRow]:
+    """Yield a row for each finding, unless their number says nothing: one has several, or none ever recovered."""
+    if any(failure.intermittent for failure in failures) or not all(map(_was_over, failures[:-1])):
+        return
+    previous = None
+    for failure in failures:
+        start = failure_time(failure)
+        if start and (previous is None or start.seconds_since(previous) >= 1):
+            # A node can go down long after its last line.
+            row = _unpublished(failure, start, failure.end if start.meaning.is_earliest else start)
+            is_open = failure.course is not Course.EVENT and failure.end is None
+            yield replace(row, ongoing=is_open and failure.id in logs.ongoing)
+            previous = start
+
+
+def _was_over(failure: Finding) -> bool:
+    return failure.course is Course.EVENT or failure.ending in (Ending.RECOVERY, Ending.SILENCE)
+
+
+def _row_of_open_state(logs: LogContext, group: Sequence[Finding]) -> OutageRow | None:
+    """Return the row of a state that is shown to last. One from command output begins with that output."""
+    first = group[0]
+    if first.course is Course.EVENT or any(failure.end or failure.recovered_by for failure in group):
+        return None
+    if not any(map(logs.is_from_logs, group)):
+        seen = first_seen(logs, first) if is_failure(first) else None
+        row = _unpublished(first, seen if seen and seen.meaning is Meaning.OUTPUT else None, None)
+        return replace(row, ongoing=True) if first.headline.now else None
+    start = min(filter(None, (failure.start for failure in group)), default=None)
+    is_ongoing = all(failure.id in logs.ongoing or failure.class_ == "guest_stopped" for failure in group)
+    if start is None or not is_ongoing or not first.headline.since:
+        return None
+    if logs.end is not None and abs(logs.end.seconds_since(start)) < 1:
+        return None  # The logs end with the failure, so they show nothing about the time after it.
+    return replace(_unpublished(first, start, None), ongoing=True)
+
+
+def _row_of_failure(failure: Finding) -> OutageRow:
+    end = failure.end or (failure.logged_end if is_failed_start(failure) else None)
+    row = _unpublished(failure, failure_time(failure), end)
+    is_continuous = failure.course is not Course.EVENT and not failure.intermittent
+    has_logged_end = failure.end is not None and failure.ending is Ending.RECOVERY and not failure.recovered_by
+    return _with_duration(row) if is_continuous and has_logged_end else row
+
+
+def _has_fallen_silent(finding: Finding) -> bool:
+    """Return whether an outage is known to be over, and only its last message dates its end."""
+    has_stopped = finding.ending in (Ending.SILENCE, Ending.LAPSED)
+    return finding.course is Course.OUTAGE and has_stopped and finding.recovered_by is not None
+
+
+def _row_of_node_ends(logs: LogContext, group: Sequence[Finding]) -> OutageRow:
+    """Return the row from the earliest to the latest time at which these nodes can have gone down."""
+    starts = sorted(filter(None, map(failure_time, group)))
+    first = starts[0]
+    confirmations = [at for fence in group if (at := logs.fence_confirmed_at(fence))]
+    if len(confirmations) == len(group):
+        fenced = max(confirmations).meant_as(Meaning.DETECTED)
+        # HA's order to fence came after the loss, so it is no lower bound.
+        return _unpublished(group[0], fenced if first.meaning is Meaning.FENCE_ORDER else first, fenced)
+    unnoticed = (failure for failure in group if failure.start and failure.start.meaning is Meaning.LAST_LINE)
+    boots = list(filter(None, (failure.end or failure.logged_end for failure in unnoticed)))
+    last = max([*starts, *boots])
+    if last.us - first.us >= MINUTE:
+        return _unpublished(group[0], first, last)
+    return _unpublished(group[0], first.meant_as(Meaning.LAST_LINE_BEFORE_LOSS) if boots else first, first)
+
+
+def _join(rows: Sequence[OutageRow]) -> OutageRow:
+    """Return one row that spans those of several subjects. It has a duration only if that holds for each."""
+    first = min(rows, key=lambda row: row.start_us)
+    last = max(rows, key=lambda row: row.end_us if row.end else row.start_us)
+    end = last.end or (None if last is first else last.start)
+    span = replace(first, end=end, end_bound=last.end_bound, duration_s=None)
+    lags_us = (max(row.start_us - span.start_us, span.end_us - row.end_us) for row in rows)
+    are_alike = all(row.duration_s is not None for row in rows) and max(lags_us) <= SAME_SPAN_US
+    if not are_alike or span.end_us - span.start_us < SECOND:
+        return span
+    longest = max(rows, key=lambda row: row.duration_s or 0)
+    return replace(span, duration_s=longest.duration_s, bound=longest.bound)
+
+
+def _with_duration(row: OutageRow) -> OutageRow:
+    seconds = (row.end_us - row.start_us) / SECOND
+    return replace(row, duration_s=seconds, bound=bound_of_edges(row.start_bound, row.end_bound))
+
+
+def _unpublished(failure: Finding, start: Instant | None, end: Instant | None) -> OutageRow:
+    return OutageRow(
+        f"finding:{failure.id}",
+        Effect.FAILING.value,
+        start,
+        end,
+        start_bound=bound_of(start.meaning) if start else "exact",
+        end_bound=bound_of(end.meaning) if end else "exact",
+        basis="logged",
+        evidence=failure.proof or failure.evidence[:1],
+    )
