@@ -68,7 +68,7 @@ from pveforensics.summary.overview import add_overview, count_outages_in_headlin
 from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes, mark_relevant_changes
 from pveforensics.summary.repetitions import count_earlier_incidents
 from pveforensics.summary.requested_time import describe_requested_time
-from pveforensics.summary.status_line import write_brief_status, write_status_line
+from pveforensics.summary.status_line import write_status
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.timeline_rows import write_timeline
 from pveforensics.summary.times import TimePhrases
@@ -153,16 +153,16 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     leading = list(lead.view.findings if lead else opening.findings)
     concurrent = find_concurrent_faults(lead, incidents, index.end)
     case = replace(case, repairs=select_repairs(case.repairs, {finding.id for finding in leading}, concurrent))
-    statement, detail = write_status_line(index, status, leading)
-    detail = f"{detail} {describe_ongoing_accepted(case)}".strip()
+    accepted = describe_ongoing_accepted(case)
+    statement, *details = write_status(index, status, leading, case.impact)
+    detail = " ".join((*details, accepted)).strip()
     summary = _summarize(index, opening, status, incidents, case.summary.incidents)
     summary = add_overview(index, summary, incidents, opening.counted)
     old = findings_of_known_problems(incident for incident in incidents if incident is not lead)
     news = index.without_ongoing(old)
     news_status = _status_of_lead(index, lead, status) or _status_of_news(news, opening, incidents)
     stated = _stated_above_status(opening, summary, incidents)
-    brief = write_brief_status(news, news_status or status, leading, stated, case.impact)
-    brief = f"{brief} {describe_ongoing_accepted(case)}".strip()
+    brief = " ".join((*write_status(news, news_status or status, leading, case.impact, stated), accepted)).strip()
     lead_status = lead.status if lead else opening.status
     steps = arrange_steps(case, leading, status if is_stop_over else lead_status, lead)
     steps = (*opening.steps, *choose_prevention(steps, lead, case.prevention_done))

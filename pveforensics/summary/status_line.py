@@ -88,23 +88,19 @@ _MOST_LISTED_UNITS = 8
 _FEWEST_COUNTED_GUESTS = 3
 
 
-def write_status_line(index: CaseIndex, status: Status, leading: Sequence[Finding]) -> tuple[str, str]:
-    """Return the main statement and the detail below it. Nodes that are online never hide an ongoing failure."""
-    bad, at_end = _describe_problems(index, leading, StatedFacts())
-    good = _describe_working(index, at_end)
-    unknown = _describe_unknown(index, at_end)
-    if at_end.at is None and not good and not bad:
-        unknown = [_UNDATED]
-    bad += _describe_doubt(index, status, leading, has_known_effect=bool(bad))
-    statement, *rest = [part for part in (bad, good, unknown) if part] or [[_NO_STATE]]
-    return " ".join(statement), " ".join(sentence for part in rest for sentence in part)
+def write_status(
+    index: CaseIndex,
+    status: Status,
+    leading: Sequence[Finding],
+    impact: Sequence[ImpactRow],
+    stated: StatedFacts | None = None,
+) -> list[str]:
+    """Return a text each on what is wrong, what works and what is unknown, as far as there is any.
 
-
-def write_brief_status(
-    index: CaseIndex, status: Status, leading: Sequence[Finding], stated: StatedFacts, impact: Sequence[ImpactRow]
-) -> str:
-    """Return the status for a reader who has just read the `stated` facts, with totals where these are known."""
-    bad, at_end = _describe_problems(index, leading, stated)
+    Below a headline that has `stated` some facts, it leaves those out, and counts the guests that are running.
+    """
+    known = stated or StatedFacts()
+    bad, at_end = _describe_problems(index, leading, known)
     undecided = [row for row in impact if row.undecided and row.observed == "stopped"]
     good = _describe_good_news(index, at_end, status, leading, stated, has_undecided=bool(undecided))
     unknown = _describe_unknown(index, _with_guests_in_doubt(at_end, impact))
@@ -112,12 +108,12 @@ def write_brief_status(
         unknown += describe_unproven_effects(undecided)
     if at_end.at is None and not good and not bad:
         unknown = [_UNDATED]
-    doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or stated.guests or stated.nodes))
-    # The heading of the status already says that the recovery is not confirmed.
-    doubt = [sentence for sentence in doubt if sentence not in (_NO_RECOVERY, _NO_FULL_RECOVERY)]
+    doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or known.guests or known.nodes))
+    # Below a headline, the heading of the status already says that the recovery is not confirmed.
+    bad += (sentence for sentence in doubt if stated is None or sentence not in (_NO_RECOVERY, _NO_FULL_RECOVERY))
+    parts = (bad, [*good, *_describe_leftovers(index, status, known)], unknown)
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
-    leftovers = _describe_leftovers(index, status, stated)
-    return " ".join((*bad, *doubt, *good, *leftovers, *unknown)) or otherwise
+    return [" ".join(part) for part in parts if part] or [otherwise]
 
 
 def _describe_good_news(
@@ -125,7 +121,7 @@ def _describe_good_news(
     at_end: AtEnd,
     status: Status,
     leading: Sequence[Finding],
-    stated: StatedFacts,
+    stated: StatedFacts | None,
     *,
     has_undecided: bool,
 ) -> Sequence[str]:
@@ -133,6 +129,8 @@ def _describe_good_news(
     unrecovered = [failure for failure in leading if _has_only_fallen_silent(index, failure)]
     if unrecovered and status is not Status.RECOVERED:
         return [*_describe_last_sign(unrecovered), *_node_sentences(at_end, _GOOD_NODES, index.count_nodes())]
+    if stated is None:
+        return _describe_working(index, at_end)
     totals = _describe_totals(index, at_end, leading, stated, has_undecided=has_undecided)
     return totals or _describe_working_briefly(index, _without_stated(at_end, stated), status)
 
