@@ -52,7 +52,8 @@ from pveforensics.report.repairs import (
 from pveforensics.report.response import describe_note, quote_note, with_notes
 from pveforensics.report.simultaneous import SimultaneousOutages
 from pveforensics.report.statements import close_questions, close_repairs, find_statements
-from pveforensics.report.unavailable import UnavailableCells, is_relevant_to_guest, list_unavailable
+from pveforensics.report.subject_names import is_relevant_to_guest
+from pveforensics.report.unavailable import UnavailableCells, list_unavailable
 from pveforensics.report.what_to_do import (
     ActionGroup,
     AdvisedAction,

@@ -7,7 +7,7 @@ from pveforensics.case import schema
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.model import IncidentCategory, Status
 from pveforensics.report.phrases import known_times
-from pveforensics.report.unavailable import kind_of
+from pveforensics.report.subject_names import kind_of
 from pveforensics.timebase import FOREVER_US
 
 _BACKGROUND_KINDS = ("replication", "backup", "lock", "qdevice")

@@ -1,15 +1,15 @@
-"""The one table of an incident: its guests with what they lost, and then everything else that was unavailable."""
+"""The one writer of the table of an incident. The full report passes each period, and the brief the sum of each subject."""
 
-from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Sequence
-from typing import NamedTuple, TypeVar
+from collections.abc import Hashable, Iterable, Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.case.restore import restore_rows
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.storage.storage_signs import REFUSALS
-from pveforensics.incidents.durations import joint_duration
-from pveforensics.model import ImpactRow, OutageRow, join_names
-from pveforensics.model.wording import count_words, guest_label, sort_names
+from pveforensics.incidents.totals import KINDS, SubjectTotal, sum_by_subject, sum_periods
+from pveforensics.model import OutageRow
+from pveforensics.model.wording import count_words, guest_label
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.impact_table import (
     ONGOING,
@@ -20,52 +20,21 @@ from pveforensics.report.impact_table import (
     time_cell,
     worst_first,
 )
-from pveforensics.report.phrases import as_sentence, known_times, time_us
+from pveforensics.report.phrases import as_sentence, known_times
+from pveforensics.report.subject_names import name_effect, name_subjects, with_same_nodes
 from pveforensics.summary.rounding import with_minutes
-from pveforensics.summary.total_words import describe_range
+from pveforensics.summary.total_words import describe_length
 from pveforensics.timebase import FOREVER_US, MINUTE
 
-_MOST_NAMED = 4
-_MOST_GUEST_ROWS = 8
-_MOST_ROWS = 24
-_GUESTS = ("vm", "ct")
-_INTENTS = {False: "planned", True: "requested"}
-_JOBS = ("replication", "backup")
-_LABELS = {
-    "node": ("Node {names}", "Nodes {names}"),
-    "quorum": ("Quorum on {names}",) * 2,
-    "qdevice": ("QDevice for {names}",) * 2,
-    "web": ("Web interface of {names}",) * 2,
-    "storage": ("Storage {names} on {nodes}", "Storages {names} on {nodes}"),
-    "filesystem": ("File system {names} on {nodes}", "File systems {names} on {nodes}"),
-    "service": ("Service {names} on {nodes}", "Services {names} on {nodes}"),
-    "replication": ("Replication job {names}", "Replication jobs {names}"),
-    "backup": ("Backup of {names}", "Backups of {names}"),
-    "lock": ("Management of {names}",) * 2,
-}
-"""The label of each kind of subject for one name and for several. The table has the kinds in this order."""
-KINDS = ("guest", *_LABELS)
-_EFFECTS = {"quorum": "Lost", "lock": "Locked", "backup": "Failed", "replication": "Failed"}
-_CONDITIONS = {
-    "blocked": "I/O blocked",
-    "damaged": "Damaged",
-    "full": "Full",
-    "hung": "Hung",
-    "left_cluster": "Cut off from the cluster",
-    "metadata": "Metadata full",
-    "missed": "Did not run",
-    "missing": "Missing",
-    "process_killed": "Process killed",
-    "read_only": "Read-only",
-    "suspended": "Suspended",
-    **dict.fromkeys(REFUSALS, "Access refused"),
-}
 COLUMNS = ("labels", "start", "until", "duration", "data_loss", "last_backup")
 """The cells after the effect. Each has its column only if some row has a value."""
 
-_AnyRow = schema.OutageRow | OutageRow
-_Row = TypeVar("_Row", schema.OutageRow, OutageRow)
-_Outages = Sequence[schema.OutageRow]
+_MOST_PERIODS = 24
+_MOST_ROWS_OF_KIND = 8
+_MOST_STATES = 3
+_JOBS = ("replication", "backup")
+
+_Group = list[SubjectTotal]
 
 
 class UnavailableCells(NamedTuple):
@@ -78,7 +47,8 @@ class UnavailableCells(NamedTuple):
     duration: str
     subjects: tuple[str, ...]
     times: tuple[int, ...]
-    outages: _Outages = ()
+    totals: Sequence[SubjectTotal] = ()
+    """What it sums up. A guest on which the effect is unknown has nothing."""
     labels: str = ""
     data_loss: str = ""
     last_backup: str = ""
@@ -86,17 +56,27 @@ class UnavailableCells(NamedTuple):
     @property
     def is_of_guests(self) -> bool:
         """Whether the row is about guests themselves, as opposed to their backups or something that they need."""
-        return self.subjects[0].partition(":")[0] in _GUESTS
+        return all(total.first.kind == "guest" for total in self.totals)
 
     @property
     def is_planned(self) -> bool:
         """Whether this was planned work, or its certain effect."""
-        return any(outage.planned for outage in self.outages)
+        return any(total.first.planned for total in self.totals)
+
+    @property
+    def is_requested(self) -> bool:
+        """Whether people brought it about, as planned or during the outage."""
+        return self.is_planned or any(total.first.during_repair for total in self.totals)
+
+    @property
+    def is_ongoing(self) -> bool:
+        """Whether it lasts at the end of the logs."""
+        return any(total.last.ongoing for total in self.totals)
 
     @property
     def is_inferred(self) -> bool:
         """Whether no line states the outage."""
-        return any(outage.basis == "inferred" for outage in self.outages)
+        return any(row.basis == "inferred" for total in self.totals for row in total.rows)
 
     @property
     def sentence(self) -> str:
@@ -107,16 +87,32 @@ class UnavailableCells(NamedTuple):
         return " ".join((f"{self.what}: {as_sentence(effect)}", *parts))
 
 
+def write_rows(totals: Iterable[SubjectTotal], *, may_be_mistake: bool) -> list[UnavailableCells]:
+    """Return a row for the totals that are alike, with the guests first. A stop that `may_be_mistake` is not called planned."""
+    intent = "requested" if may_be_mistake else "planned"
+    by_kind = group_by_key((total.first.kind, total) for total in totals)
+    rows = []
+    are_worse_unnamed = False
+    for group in _group_alike(_worst_guests_first(by_kind.pop("guest", []))):
+        # A name would single out a guest although others fared worse.
+        are_worse_unnamed = are_worse_unnamed or len(group) > MOST_UNGROUPED
+        row = _write_row(group, intent)
+        rows.append(row._replace(what=count_words(len(group), "guest")) if are_worse_unnamed else row)
+    return rows + [_write_row(group, intent) for kind in KINDS for group in _group_alike(by_kind[kind])]
+
+
 def list_unavailable(
-    outages: _Outages, impact: Sequence[schema.ImpactRow] = (), *, may_be_mistake: bool = False
+    outages: Sequence[schema.OutageRow], impact: Sequence[schema.ImpactRow] = (), *, may_be_mistake: bool = False
 ) -> list[UnavailableCells]:
-    """Return the rows of each guest in `impact`, the worst first, and then those of all other outages."""
-    by_subject = group_by_key(((outage.incident or "", outage.subject), outage) for outage in outages)
+    """Return the table of the full report: the periods of each guest in `impact`, the worst first, and then all others."""
+    periods = _without_lost_quorum(restore_rows(outages))
+    by_subject = group_by_key(((period.incident or "", period.subject), period) for period in periods)
     rows: list[UnavailableCells] = []
     for guest in worst_first(impact):
-        rows += _rows_of_guest(guest, by_subject.pop((guest.incident, guest.guest), []), _INTENTS[may_be_mistake])
-    others = (outage for outage in outages if (outage.incident or "", outage.subject) in by_subject)
-    rows += group_outages(others, may_be_mistake=may_be_mistake)
+        own = by_subject.pop((guest.incident, guest.guest), [])
+        rows += _add_impact(write_rows(_keep_periods(own), may_be_mistake=may_be_mistake), guest)
+    others = [period for period in periods if (period.incident or "", period.subject) in by_subject]
+    rows += write_rows(_keep_periods(others), may_be_mistake=may_be_mistake)
     if not any(" min" in row.duration + row.data_loss for row in rows):
         return rows
     return [row._replace(duration=with_minutes(row.duration), data_loss=with_minutes(row.data_loss)) for row in rows]
@@ -127,248 +123,125 @@ def impact_sentence(impact: schema.ImpactRow) -> str:
     return list_unavailable((), [impact])[0].sentence
 
 
-def _rows_of_guest(impact: schema.ImpactRow, outages: _Outages, intent: str) -> list[UnavailableCells]:
-    """Return a row for each period of one guest. Its last failure has the data that it lost, and its last backup."""
-    cells = impact_cells(impact)
-    label, times = guest_label(impact.guest, impact.name), tuple(known_times(impact.start, impact.end))
-    whole = UnavailableCells(label, cells.effect, cells.start, cells.until, cells.duration, (impact.guest,), times)
-    groups = _by_manner(outages) if len(outages) > _MOST_ROWS else [[outage] for outage in outages]
-    rows = [_cells("guest", group, intent) for group in groups]
-    failures = [outage for outage in outages if not outage.planned]
-    if _has_own_row(impact, failures):
-        rows.append(whole)
-    elif len(failures) == 1 and not (failures[0].during_repair or failures[0].condition):
-        # The impact also says how a single outage ended, and includes a planned stop that it prolonged.
-        effect = f"{whole.effect} (inferred)" if failures[0].basis == "inferred" else whole.effect
-        rows = [row for row in rows if row.is_planned and not _is_part_of(row, impact)]
-        rows.append(whole._replace(effect=effect, outages=failures))
-    main = _last_failure(rows)
-    rows[main] = rows[main]._replace(labels=cells.labels, data_loss=cells.data_loss, last_backup=cells.last_backup)
+def _keep_periods(periods: Sequence[OutageRow]) -> Iterator[SubjectTotal]:
+    """Yield a total for each period, or for each subject of a kind that has too many periods to list."""
+    for alike in group_by_key(((period.kind, period.planned), period) for period in periods).values():
+        are_too_many = len(alike) > _MOST_PERIODS
+        yield from sum_by_subject(alike) if are_too_many else (sum_periods([period]) for period in alike)
+
+
+def _add_impact(periods: Sequence[UnavailableCells], impact: schema.ImpactRow) -> list[UnavailableCells]:
+    """Return the rows of a guest with what only its impact has: its restart, its lost data and its last backup."""
+    cells, rows = impact_cells(impact), list(periods)
+    failures = [outage for row in rows if not row.is_planned for outage in row.totals[0].rows]
+    has_condition = any(failure.condition for failure in failures)
+    if not failures or (impact.effect in ("data_lost", "unknown") and not has_condition):
+        # A failed task or a second instance is not an outage.
+        label, times = guest_label(impact.guest, impact.name), tuple(known_times(impact.start, impact.end))
+        rows.append(
+            UnavailableCells(label, cells.effect, cells.start, cells.until, cells.duration, (impact.guest,), times)
+        )
+    last = max((position for position, row in enumerate(rows) if not row.is_requested), default=-1)
+    main = rows[last]._replace(labels=cells.labels, data_loss=cells.data_loss, last_backup=cells.last_backup)
+    if len(failures) == 1 and not (main.is_requested or has_condition):
+        main = main._replace(effect=f"{cells.effect} (inferred)" if main.is_inferred else cells.effect)
+    rows[last] = main
     return rows
 
 
-def _last_failure(rows: Sequence[UnavailableCells]) -> int:
-    """Return the position of the last row that people did not bring about, or else that of the last one."""
-    are_requested = (any(outage.planned or outage.during_repair for outage in row.outages) for row in rows)
-    return max((position for position, is_requested in enumerate(are_requested) if not is_requested), default=-1)
-
-
-def _has_own_row(impact: schema.ImpactRow, failures: _Outages) -> bool:
-    """Return whether an impact is something other than these outages, such as a failed task or a second instance."""
-    is_no_outage = impact.effect in ("data_lost", "unknown")
-    return not failures or (is_no_outage and not any(failure.condition for failure in failures))
-
-
-def _is_part_of(row: UnavailableCells, impact: schema.ImpactRow) -> bool:
-    return bool(row.times) and (time_us(impact.start) or 0) <= row.times[0] < (time_us(impact.end) or FOREVER_US)
-
-
-def group_outages(outages: Iterable[schema.OutageRow], *, may_be_mistake: bool = False) -> list[UnavailableCells]:
-    """Return one row for equal outages, with the guests first. A stop that `may_be_mistake` is not called planned."""
-    intent = _INTENTS[may_be_mistake]
-    by_kind = group_by_key((kind_of(outage), outage) for outage in outages)
-    by_kind["node"] = _without_lost_quorum(by_kind["node"], by_kind["quorum"])
-    rows = [_cells(kind, group, intent) for kind in _LABELS for group in _periods(kind, by_kind[kind])]
-    return [*_rows_of_guests(by_kind["guest"], intent), *rows[:_MOST_ROWS]]
-
-
-def _periods(kind: str, outages: _Outages) -> list[list[schema.OutageRow]]:
-    """Return the outages of each row. A subject that flapped very often has one row for all."""
-    counts = Counter(outage.subject for outage in outages)
-    flaps = [outage for outage in outages if counts[outage.subject] > _MOST_ROWS]
-    others = [outage for outage in outages if counts[outage.subject] <= _MOST_ROWS]
-    return [*(part for group in _by_manner(flaps) for part in with_same_nodes(group)), *_alike(kind, others)]
-
-
-def _without_lost_quorum(of_nodes: _Outages, of_quorum: _Outages) -> list[schema.OutageRow]:
+def _without_lost_quorum(periods: Sequence[OutageRow]) -> list[OutageRow]:
     """Leave out that a node was cut off from the cluster where the row of its quorum says the same."""
-    losses = group_by_key((_name_of(loss), loss) for loss in of_quorum)
-    return [
-        outage
-        for outage in of_nodes
-        if outage.condition != "left_cluster" or not any(overlaps(outage, loss) for loss in losses[_name_of(outage)])
-    ]
+    by_subject = group_by_key((period.subject, period) for period in periods)
+
+    def is_repeat(absence: OutageRow) -> bool:
+        losses = by_subject[absence.subject.replace("node:", "quorum:")]
+        return any(loss.start_us <= absence.end_us and absence.start_us <= loss.end_us for loss in losses)
+
+    return [period for period in periods if period.condition != "left_cluster" or not is_repeat(period)]
 
 
-def overlaps(*outages: schema.OutageRow) -> bool:
-    """Return whether outages can have been in progress at the same time."""
-    last_start_us = max(time_us(outage.start) or 0 for outage in outages)
-    return last_start_us <= min(time_us(outage.end) or FOREVER_US for outage in outages)
+def _worst_guests_first(totals: Sequence[SubjectTotal]) -> list[SubjectTotal]:
+    """Return the totals of the guest that fared worst first. Those of one guest are in order of time."""
+    by_guest = group_by_key((total.first.subject, total) for total in totals)
+    in_order = sorted(by_guest.values(), key=lambda own: max(map(_seriousness, own)), reverse=True)
+    return [total for own in in_order for total in sorted(own, key=lambda total: total.first.start_us or FOREVER_US)]
 
 
-def _rows_of_guests(outages: _Outages, intent: str) -> Iterator[UnavailableCells]:
-    """Yield the guests that suffered most first, with their periods in order of time. Many guests are only counted."""
-    groups = _alike("guest", outages)
-    if len(groups) > _MOST_GUEST_ROWS:
-        groups = _by_manner(outages)
-    by_guest = group_by_key((outage.subject, _seriousness(outage)) for outage in outages)
-    worst = {guest: max(periods) for guest, periods in by_guest.items()}
-    groups.sort(key=lambda group: (not group[0].planned, max(worst[outage.subject] for outage in group)), reverse=True)
-    most_named = _MOST_NAMED if len(worst) > MOST_UNGROUPED else MOST_UNGROUPED
-    are_worse_unnamed = False
-    for group in groups:
-        row = _cells("guest", group, intent)
-        # A name would single out a guest although others fared worse.
-        are_worse_unnamed = are_worse_unnamed or len(row.subjects) > most_named
-        yield row._replace(what=count_words(len(row.subjects), "guest")) if are_worse_unnamed else row
+def _seriousness(total: SubjectTotal) -> tuple[bool, bool, float]:
+    return not total.first.planned, total.last.ongoing, total.seconds or 0
 
 
-def _by_manner(outages: _Outages) -> list[list[schema.OutageRow]]:
-    return list(group_by_key((_manner(outage), outage) for outage in outages).values())
-
-
-def _seriousness(outage: schema.OutageRow) -> tuple[bool, bool, float]:
-    """Return how bad an outage was. Planned ones are equal, so that they stay in order of time."""
-    return not outage.planned, outage.ongoing, 0 if outage.planned else outage.duration_s or 0
-
-
-def is_relevant_to_guest(outage: schema.OutageRow, guest: str) -> bool:
-    """Return whether an outage is about a guest, its backup, lock or replication, or something that all guests share."""
-    kind, _, name = outage.subject.partition(":")
-    if kind == "replication":
-        return name.partition("-")[0] == guest.partition(":")[2]
-    return guest in (outage.subject, name) or kind not in (*_GUESTS, "backup", "lock")
-
-
-def is_of_guest(outage: schema.OutageRow) -> bool:
-    """Return whether a guest itself was out."""
-    return kind_of(outage) == "guest"
-
-
-def kind_of(outage: _AnyRow) -> str:
-    """Return the kind of the subject, which is `guest` for both VMs and containers."""
-    kind = outage.subject.partition(":")[0]
-    return "guest" if kind in _GUESTS else kind
-
-
-def _manner(outage: schema.OutageRow) -> tuple[object, ...]:
-    return outage.effect, outage.condition, outage.planned, outage.during_repair, outage.basis, outage.ongoing
-
-
-def _alike(kind: str, outages: _Outages) -> list[list[schema.OutageRow]]:
-    """Return the groups of outages that one row describes truthfully, in order of time."""
-    groups: list[list[schema.OutageRow]] = []
-    for outage in outages:
-        group = next((group for group in groups[-_MOST_ROWS:] if _fits_group(outage, group)), None)
-        if group is None:
-            groups.append([outage])
+def _group_alike(totals: Sequence[SubjectTotal]) -> Iterator[_Group]:
+    """Yield the subjects of one kind that share a row. If there would be too many rows, their times may differ."""
+    groups: list[tuple[Hashable, _Group]] = []
+    for total in totals:
+        manner = _describe_effect(total, ""), total.last.ongoing
+        alike = (group for other, group in groups[-_MOST_PERIODS:] if other == manner and _fits(total, group))
+        if group := next(alike, None):
+            group.append(total)
         else:
-            group.append(outage)
-    return [part for group in groups for part in with_same_nodes(group)] if kind in ("storage", "service") else groups
+            groups.append((manner, [total]))
+    has_each_once = len({total.first.subject for total in totals}) == len(totals)
+    if len(groups) > _MOST_ROWS_OF_KIND and has_each_once:
+        groups = list(group_by_key((manner, total) for manner, group in groups for total in group).items())
+    for _, group in groups:
+        by_subject = {total.first.subject: total for total in group}
+        for rows in with_same_nodes([total.first for total in group]):
+            yield [by_subject[row.subject] for row in rows]
 
 
-def _fits_group(outage: schema.OutageRow, group: _Outages) -> bool:
-    """Return whether one row is true of an outage and a group. Each guest that it names must be close to the others."""
-    compared = MOST_UNGROUPED if is_of_guest(outage) else 1
-    return all(_fits(outage, member) for member in group[:compared])
-
-
-def _fits(outage: schema.OutageRow, first: schema.OutageRow) -> bool:
-    edges = zip((outage.start, outage.end), (first.start, first.end), strict=True)
-    are_close = all(abs((time_us(own) or 0) - (time_us(other) or 0)) <= MINUTE for own, other in edges)
-    if not are_close:
+def _fits(total: SubjectTotal, group: _Group) -> bool:
+    """Return whether one row is true of a subject and a group."""
+    if any(member.first.subject == total.first.subject for member in group[:_MOST_PERIODS]):
         return False
-    start_us, first_end_us = time_us(outage.start), time_us(first.end)
-    # Short outages can be close and still follow each other. A common row would cover the time between them.
-    is_later = start_us is not None and first_end_us is not None and start_us > first_end_us
-    # A node runs its jobs in turn, so one fault fails them one after another.
-    is_next_job = kind_of(outage) in _JOBS and outage.subject != first.subject
-    return _manner(outage) == _manner(first) and (first.planned or is_next_job or not is_later)
+    starts_us = total.first.start_us, group[0].first.start_us
+    ends_us = total.last.end_us, group[0].last.end_us
+    are_close = max(max(starts_us) - min(starts_us), max(ends_us) - min(ends_us)) <= MINUTE
+    # A node runs its jobs in turn. For other outages that follow each other, a row would cover the time between them.
+    may_follow = total.first.planned or total.first.kind in _JOBS
+    return are_close and (may_follow or max(starts_us) <= min(ends_us))
 
 
-def with_same_nodes(outages: Sequence[_Row]) -> Iterator[list[_Row]]:
-    """Split a group so that each of its storages or services was out on each of its nodes."""
-    by_name = group_by_key((_name_of(outage), outage) for outage in outages).values()
-    for alike in group_by_key((frozenset(map(_node_of, own)), own) for own in by_name).values():
-        yield [outage for own in alike for outage in own]
-
-
-def _split_at_node(outage: _AnyRow) -> tuple[str, str]:
-    """Return the subject without its node, and the node. The name of a unit can have an `@` of its own."""
-    thing, separator, node = outage.subject.rpartition("@")
-    return (thing, node) if separator else (outage.subject, "")
-
-
-def _node_of(outage: _AnyRow) -> str:
-    return _split_at_node(outage)[1]
-
-
-def _name_of(outage: _AnyRow) -> str:
-    name = _split_at_node(outage)[0]
-    if kind_of(outage) != "guest":
-        name = name.partition(":")[2]
-    kind, _, node = name.partition(":")
-    if kind == "node":
-        return f"the guests of {node}"
-    return guest_label(name, outage.name) if kind in _GUESTS else name
-
-
-def name_subjects(kind: str, outages: Sequence[_AnyRow]) -> str:
-    """Return the label of a row for these outages of one kind."""
-    names = sort_names({_name_of(outage) for outage in outages})
-    if kind == "guest":
-        return join_names(names, None)
-    nodes = sort_names({_node_of(outage) for outage in outages})
-    pattern = _LABELS[kind][len(names) > 1]
-    return pattern.format(names=join_names(names, _MOST_NAMED), nodes=join_names(nodes, _MOST_NAMED))
-
-
-def _cells(kind: str, outages: _Outages, intent: str) -> UnavailableCells:
-    first = min(outages, key=lambda outage: time_us(outage.start) or FOREVER_US)
-    last = max(outages, key=lambda outage: time_us(outage.end) or 0)
-    periods = Counter(outage.subject for outage in outages)
-    duration = joint_duration(list(map(_length_of, outages))) or _range_of_estimates(outages)
+def _write_row(group: _Group, intent: str) -> UnavailableCells:
+    first = min((total.first for total in group), key=lambda row: row.start_us or FOREVER_US)
+    last = max((total.last for total in group), key=lambda row: row.end_us)
     return UnavailableCells(
-        what=name_subjects(kind, outages),
-        effect=_describe_effect(first, intent) + _count_periods(periods.values()),
-        start=time_cell(first.start, first.start_bound),
-        until=ONGOING if first.ongoing else time_cell(last.end, last.end_bound),
-        duration=f"{duration} each time" if duration and len(outages) > len(periods) else duration or UNKNOWN,
-        subjects=tuple(periods),
-        times=tuple(known_times(first.start, last.end)),
-        outages=outages,
+        what=name_subjects(first.kind, [total.first for total in group]),
+        effect=_describe_effect(group[0], intent),
+        start=time_cell(first.start.iso() if first.start else None, first.start_bound),
+        until=ONGOING if last.ongoing else time_cell(last.end.iso() if last.end else None, last.end_bound),
+        duration=_describe_duration(group),
+        subjects=tuple(total.first.subject for total in group),
+        times=tuple(edge.us for edge in (first.start, last.end) if edge),
+        totals=group,
     )
 
 
-def _range_of_estimates(outages: _Outages) -> str:
-    """Return the range of some durations that are too different for one estimate, unless any can be much longer."""
-    if any(outage.duration_s is None or outage.bound == "at_least" for outage in outages):
-        return ""
-    seconds = [outage.duration_s or 0 for outage in outages]
-    return describe_range(min(seconds), max(seconds), is_exact=False)
+def _describe_duration(group: _Group) -> str:
+    length = describe_length(group)
+    is_growing = all(total.last.ongoing and total.bound != "at_least" and len(total.periods) == 1 for total in group)
+    return f"{length} so far" if length and is_growing else length or UNKNOWN
 
 
-def name_effect(outage: _AnyRow) -> str:
-    """Return the most exact word for how something was out."""
-    return _CONDITIONS.get(outage.condition) or _EFFECTS.get(kind_of(outage)) or outage.effect.capitalize()
+def _describe_effect(total: SubjectTotal, intent: str) -> str:
+    """Return words such as `Hung (inferred), then stopped` or `Down 3 times`."""
+    first = total.first
+    was_impaired = first.kind == "guest" and first.effect != "down"
+    of_rows = ([_name_state(row, was_impaired=was_impaired) for row in period] for period in total.periods)
+    states = [state for of_period in of_rows for state, _ in groupby(of_period)]
+    runs = [state + _count_times(len(list(run))) for state, run in groupby(states)]
+    effect = ", then ".join((runs[0], *map(lower_first, runs[1:])))
+    if len(runs) > _MOST_STATES:
+        effect = f"Unavailable{_count_times(len(total.periods))}"
+    if first.planned:
+        return f"{effect} ({intent if first.effect in ('down', 'paused') else 'expected'})"
+    return f"{effect} during the outage" if all(row.during_repair for row in total.rows) else effect
 
 
-def _describe_effect(outage: schema.OutageRow, intent: str) -> str:
-    effect = name_effect(outage)
-    remarks = []
-    if outage.during_repair:
-        effect += " during the outage"
-    elif outage.planned:
-        remarks.append(intent if outage.effect in ("down", "paused") else "expected")
-    if outage.basis == "inferred":
-        remarks.append("inferred")
-    return f"{effect} ({', '.join(remarks)})" if remarks else effect
+def _count_times(count: int) -> str:
+    return {1: "", 2: " twice"}.get(count, f" {count:,} times")
 
 
-def _count_periods(counts: Collection[int]) -> str:
-    """Return the words which show that the subjects of a row were not out for all of its span."""
-    if max(counts) == 1:
-        return ""
-    return f", {max(counts):,} times" if min(counts) == max(counts) else f", up to {max(counts):,} times"
-
-
-def _length_of(outage: schema.OutageRow) -> ImpactRow:
-    return ImpactRow(
-        outage.subject,
-        "",
-        duration_s=outage.duration_s,
-        bound=outage.bound,
-        start_bound=outage.start_bound,
-        end_bound=outage.end_bound,
-        ongoing=outage.ongoing,
-    )
+def _name_state(row: OutageRow, *, was_impaired: bool) -> str:
+    name = "Stopped" if was_impaired and row.effect == "down" and row.during_repair else name_effect(row)
+    return f"{name} (inferred)" if row.basis == "inferred" else name

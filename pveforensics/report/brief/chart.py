@@ -3,15 +3,16 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from pveforensics.report.brief.content import BriefStep
-from pveforensics.report.brief.rows import BAR_STYLES, BriefRow
+from pveforensics.report.brief.content import Brief, BriefStep
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.drawing.action_marks import ActionMark, spread_marks
 from pveforensics.report.drawing.canvas import NARROW, Canvas, plan_axis
 from pveforensics.report.phrases import time_us
+from pveforensics.report.unavailable import UnavailableCells
 from pveforensics.timebase import FOREVER_US
 
 _THINNEST_BAR = 0.6
+_LEGEND = {"down": "Guest outage", "supporting": "Other outage", "planned": "Planned or requested"}
 
 
 class BriefChart(NamedTuple):
@@ -22,20 +23,22 @@ class BriefChart(NamedTuple):
     marks: dict[int, tuple[float, float]]
     """The time of each step, and where its number is. Close numbers are moved apart."""
     ticks: list[tuple[float, str]]
+    styles: dict[int, str]
+    """The CSS class of the bars of each row."""
     legend: dict[str, str]
     """The meaning of each style of bar that the chart has."""
 
 
-def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: ReportClock) -> BriefChart | None:
+def draw_brief(brief: Brief, steps: Sequence[BriefStep], clock: ReportClock) -> BriefChart | None:
     """Return the chart, or None if no row has a start and an end."""
-    spans = {number: row.spans for number, row in enumerate(rows, 1) if row.spans}
+    spans = {number: bars for number, bars in enumerate(brief.bars, 1) if bars}
     if not spans:
         return None
     dated = ((number, time_us(step.at)) for number, step in enumerate(steps, 1))
     marks = [ActionMark(us, number, "") for number, us in dated if us is not None]
     # The ticks of a short axis are less than a minute apart.
     exact_clock = clock.with_rounding(is_rounded=False)
-    canvas = Canvas(NARROW, (row.what for row in rows), _window(rows, marks), exact_clock)
+    canvas = Canvas(NARROW, (row.what for row in brief.rows), _window(brief, marks), exact_clock)
 
     def percent(x: float) -> float:
         return round(100 * (x - canvas.margin) / (canvas.width - canvas.margin), 1)
@@ -45,20 +48,24 @@ def draw_brief(rows: Sequence[BriefRow], steps: Sequence[BriefStep], clock: Repo
         return start, round(max(end - start, _THINNEST_BAR), 1)
 
     positions = spread_marks(canvas, marks) if marks else []
+    styles = {number: _style_of(brief.rows[number - 1]) for number in spans}
     return BriefChart(
         bars={number: list(map(stretch, own)) for number, own in spans.items()},
         marks={mark.number: (percent(canvas.x(mark.us)), percent(x)) for mark, x in zip(marks, positions, strict=True)},
         ticks=[(percent(tick.x), tick.label) for tick in canvas.ticks() if tick.label],
-        legend=_legend(rows),
+        styles=styles,
+        legend={style: _LEGEND[style] for style in styles.values()},
     )
 
 
-def _legend(rows: Sequence[BriefRow]) -> dict[str, str]:
-    return {row.style: BAR_STYLES[row.style] for row in rows if row.spans}
+def _style_of(row: UnavailableCells) -> str:
+    if row.is_planned:
+        return "planned"
+    return "down" if row.is_of_guests else "supporting"
 
 
-def _window(rows: Sequence[BriefRow], marks: Sequence[ActionMark]) -> tuple[int, int]:
+def _window(brief: Brief, marks: Sequence[ActionMark]) -> tuple[int, int]:
     """Return the period of the axis, all of which is to scale. A bar that has not ended reaches its edge."""
-    times = [*(edge for row in rows for edge in row.times), *(mark.us for mark in marks)]
-    is_ongoing = any(row.is_ongoing and row.spans for row in rows)
+    times = [*brief.edges, *(mark.us for mark in marks)]
+    is_ongoing = any(row.is_ongoing and bars for row, bars in zip(brief.rows, brief.bars, strict=True))
     return plan_axis(times, max(times) if is_ongoing else FOREVER_US).window

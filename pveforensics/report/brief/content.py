@@ -10,7 +10,7 @@ from pveforensics.model.wording import count_words, guest_label
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
 from pveforensics.report.brief.log_lines import find_proofs, select_lines
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
-from pveforensics.report.brief.rows import BriefRow, select_rows
+from pveforensics.report.brief.rows import select_bars, select_rows
 from pveforensics.report.brief.story import RepeatFilter, select_causes, select_events, select_questions
 from pveforensics.report.clock import timestamp
 from pveforensics.report.completeness import may_lack_logs
@@ -22,6 +22,7 @@ from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.next_incidents import describe_duration, describe_incident
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.response import is_credited, quote_note, response_section, select_steps
+from pveforensics.report.unavailable import UnavailableCells
 from pveforensics.timebase import SECOND
 
 _SHORT_OUTAGE_S = 120
@@ -67,6 +68,8 @@ class Brief:
         self._simultaneous = [] if self._guest else report.simultaneous.during(incident)
         self.status = incident.status if self._has_own_opening else report.summary.status
         self.rows, self.omitted_rows = self._write_table()
+        self.bars = [select_bars(row, report.end_of_logs) for row in self.rows]
+        self.edges = [edge for of_row in self.bars for bar in of_row for edge in bar]
         clock = report.clock if self._is_lead or self.near is None else report.clock.for_day(self.near)
         self.clock = clock.with_rounding(is_rounded=not self._do_seconds_matter())
         self._recovery = report.recovery_of(incident) if self.status == Status.RECOVERED else None
@@ -74,16 +77,16 @@ class Brief:
         self._narrative = self._select_narrative()
         self._tell()
 
-    def _write_table(self) -> tuple[list[BriefRow], int]:
+    def _write_table(self) -> tuple[list[UnavailableCells], int]:
         """Return the rows, and how many did not fit."""
         outages = [] if self._is_old_news else self._report.rows_of(self._id)
         is_planned_work = not self._is_failure and not self._report.may_be_mistake(self._id)
-        rows, omitted = select_rows(outages, self._report.end_of_logs, is_planned_work=is_planned_work)
+        rows, omitted = select_rows(outages, is_planned_work=is_planned_work)
         return [row._replace(what=self._private.label(row.what)) for row in rows], omitted
 
     def _do_seconds_matter(self) -> bool:
         """Return whether all of the incident was so short that minutes would not tell its times apart."""
-        edges = [edge for row in self.rows for edge in row.times]
+        edges = self.edges
         data_age_s = max((row.data_age_s or 0 for row in self._impact), default=0)
         return bool(edges) and max((max(edges) - min(edges)) / SECOND, data_age_s) < _SHORT_OUTAGE_S
 

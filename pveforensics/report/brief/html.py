@@ -52,7 +52,7 @@ def _render_frame(title: str, body: Markup) -> str:
 
 def _render_body(report: ReportContent, brief: Brief, *, is_draft: bool = False) -> Markup:
     steps = brief.steps
-    times = [*(edge for row in brief.rows for edge in row.times), *(time_us(step.at) for step in steps)]
+    times = [*brief.edges, *(time_us(step.at) for step in steps)]
     list_clock = brief.clock.for_list(times)
     story_clock = brief.clock.for_list(time for text in brief.story for time in times_in(text, brief.clock))
     body = template_environment().get_template("brief/body.html.j2")
@@ -62,7 +62,7 @@ def _render_body(report: ReportContent, brief: Brief, *, is_draft: bool = False)
             brief=brief,
             steps=steps,
             is_draft=is_draft,
-            chart=draw_brief(brief.rows, steps, list_clock),
+            chart=draw_brief(brief, steps, list_clock),
             prose=functools.partial(_local_prose, brief.clock, near=brief.near),
             story_prose=functools.partial(_local_prose, story_clock, near=brief.near),
             cell=functools.partial(_local_prose, list_clock, near=brief.near),

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.totals import KINDS
 from pveforensics.model import IncidentCategory, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.report.content import ReportContent
@@ -16,7 +17,7 @@ from pveforensics.report.next_incidents import describe_duration, describe_incid
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.simultaneous import join_spans, known_span
-from pveforensics.report.unavailable import KINDS, kind_of, name_subjects, with_same_nodes
+from pveforensics.report.subject_names import kind_of, name_subjects, with_same_nodes
 from pveforensics.timebase import FOREVER_US, MINUTE
 
 MOST_LANES = 12

@@ -14,7 +14,7 @@ from pveforensics.model import NotRead, WallClock
 from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.brief.rows import select_rows
+from pveforensics.report.brief.rows import select_bars, select_rows
 from pveforensics.report.brief.story import RepeatFilter
 from pveforensics.report.clock import ReportClock, date_recovery
 from pveforensics.report.completeness import may_hide_something
@@ -86,7 +86,7 @@ def test_only_a_bound_within_a_poll_is_about(is_close, duration):
     lost = outage(
         "storage:nas@oak", at("02:00"), at("02:30"), start_bound="latest", bound="at_least", start_close=is_close
     )
-    (row,), _ = select_rows([lost], None)
+    (row,), _ = select_rows([lost])
     assert row.duration == duration
 
 
@@ -100,8 +100,8 @@ def test_only_a_bound_within_a_poll_is_about(is_close, duration):
 )
 def test_a_guest_has_one_row_with_a_bar_for_each_period(first, again, cells, bars):
     earlier = outage("vm:100", at("02:00"), at("02:30"), effect=first)
-    (row,), _ = select_rows([earlier, outage("vm:100", at(again), at("02:34"), effect="down")], None)
-    assert ((row.effect, row.duration), len(row.spans)) == (cells, bars)
+    (row,), _ = select_rows([earlier, outage("vm:100", at(again), at("02:34"), effect="down")])
+    assert ((row.effect, row.duration), len(select_bars(row, None))) == (cells, bars)
 
 
 @pytest.mark.slow

@@ -28,7 +28,7 @@ def test_different_jobs_that_fail_in_turn_share_a_row(second, rows):
     assert len(list_unavailable(outages)) == rows
 
 
-@pytest.mark.parametrize(("still_down", "is_named"), [(2, True), (6, False)])
+@pytest.mark.parametrize(("still_down", "is_named"), [(2, True), (9, False)])
 def test_of_many_guests_the_worst_come_first_and_no_lesser_one_is_singled_out(still_down, is_named):
     brief = [outage(f"vm:{vmid}", "10:00", "11:00", duration_s=60) for vmid in range(100, 110)]
     longer = outage("vm:200", "10:00", "15:00", duration_s=300)
@@ -74,7 +74,7 @@ def test_the_effect_is_the_most_exact_one(subject, fields, effect):
 def test_a_row_of_many_periods_does_not_read_as_one(subject):
     flaps = [outage(subject, f"{minute}:00", f"{minute}:30", duration_s=30) for minute in range(10, 50)]
     (row,) = list_unavailable(flaps)
-    assert (row.effect, row.duration) == ("Failing, 40 times", "30 s each time")
+    assert (row.effect, row.duration) == ("Failing 40 times", "20 min in all")
 
 
 def test_the_durations_of_a_table_have_the_same_units():
