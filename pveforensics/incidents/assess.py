@@ -65,7 +65,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
 from pveforensics.incidents.status import status_of_incident
-from pveforensics.incidents.totals import sum_periods, sum_rows
+from pveforensics.incidents.totals import sum_periods, sum_rows, with_times_of_rows
 from pveforensics.model import (
     Case,
     Criticality,
@@ -96,6 +96,7 @@ def assess_case(case: Case) -> Assessment:
     views = [*view_incidents(index), *view_requested_stops(index)]
     impacts = {view: find_impact(index, view) for view in views}
     table = tabulate_outages(index, views, list_downtimes(index, chain.from_iterable(impacts.values())))
+    impacts = {view: with_times_of_rows(impacts[view], table.rows_of(view.incident.id)) for view in views}
     views += view_undone_stops(index)
     incidents = [assess_incident(index, view, table, impact=impacts.get(view)) for view in views]
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)

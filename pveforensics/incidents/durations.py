@@ -9,9 +9,6 @@ from pveforensics.timebase import Instant, Meaning, duration_words, lower_bound_
 _DETECTION_S = 15
 """Peers form a new membership within this time after a node has gone down."""
 
-_ABOUT_S = 60
-"""Durations that differ by no more than this are about the same, because a watchdog takes that long to expire."""
-
 
 def bound_of(meaning: Meaning) -> str:
     """Return how a table qualifies a time: `exact`, `earliest`, `latest` or `detected`."""
@@ -89,35 +86,6 @@ def _is_estimate(row: ImpactRow) -> bool:
         return row.start_bound == "detected" and row.end_bound != "latest"
     # A second instance may have outlived the last line of its node.
     return row.bound == "about" or row.restart == "doubled"
-
-
-def joint_duration(rows: Sequence[ImpactRow]) -> str:
-    """Return one duration that is true of all rows, such as `81 s`.
-
-    Different durations give `up to` the longest, or `at least` the shortest if one is a lower bound. The result is
-    empty if a duration is unknown, or if no row gives a bound that holds for all of them.
-    """
-    if not rows or not _are_comparable(rows):
-        return ""
-    if len({duration_of(row) for row in rows}) == 1:
-        return duration_of(rows[0])
-    seconds = [row.affected_s for row in rows]
-    bounds = {row.bound for row in rows}
-    has_estimate = any(map(_is_estimate, rows))
-    if has_estimate and max(seconds) - min(seconds) <= _ABOUT_S:
-        return f"about {duration_words(max(seconds))}"
-    if "at_least" not in bounds:
-        # An estimate can be too low by the time that peers need to notice a loss.
-        is_bound = all(row.affected_s + _DETECTION_S <= max(seconds) for row in rows if _is_estimate(row))
-        return bounded_duration(max(seconds), "at_most") if is_bound else ""
-    if has_estimate or "at_most" in bounds:
-        return ""
-    return bounded_duration(min(seconds), "at_least")
-
-
-def _are_comparable(rows: Sequence[ImpactRow]) -> bool:
-    """Return whether all rows have a duration, and either all or none of them leave out a planned stop."""
-    return all(row.duration_s is not None for row in rows) and len({row.omits_planned_stop for row in rows}) <= 1
 
 
 def is_age_of_last_start(row: ImpactRow) -> bool:

@@ -7,8 +7,8 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import bound_of_edges
-from pveforensics.model import OutageRow
+from pveforensics.incidents.durations import bound_of_duration, bound_of_edges
+from pveforensics.model import ImpactRow, OutageRow
 from pveforensics.timebase import SECOND, Instant, Meaning
 
 KINDS = (
@@ -121,6 +121,41 @@ def _sum(periods: Sequence[Sequence[OutageRow]]) -> SubjectTotal:
     is_known = len(lengths) == len(rows) and not bounds >= {"at_least", "at_most"}
     bound = next(bound for bound in ("at_least", "at_most", "about", "exact") if bound in bounds)
     return SubjectTotal(periods, sum(lengths) if is_known else None, bound)
+
+
+def with_times_of_rows(impact: Sequence[ImpactRow], rows: Sequence[OutageRow]) -> list[ImpactRow]:
+    """Return the impact of an incident with the sum of each guest that has several rows in it."""
+    of_guests = (row for row in rows if row.kind == "guest" and row.effect != "failing" and not row.planned)
+    totals = {total.first.subject: total for total in sum_by_subject(of_guests) if len(total.rows) > 1}
+    return [_with_total(row, totals[row.guest]) if row.guest in totals else row for row in impact]
+
+
+def _with_total(row: ImpactRow, total: SubjectTotal) -> ImpactRow:
+    first, last = total.first, total.last
+    if total.seconds is None or row.effect in ("data_lost", "unknown") or row.ongoing != last.ongoing:
+        return row
+    if not (row.planned_s and row.unplanned_from == first.start):
+        row = replace(row, start=first.start, start_bound=first.start_bound)
+        row = replace(row, unplanned_from=row.unplanned_from if row.omits_planned_stop else None)
+    pauses_s = sum(later.start_us - earlier.end_us for earlier, later in pairwise(total.rows)) / SECOND
+    return replace(
+        row,
+        end=last.end,
+        end_bound=last.end_bound,
+        duration_s=row.planned_s + total.seconds + pauses_s,
+        uptime_s=pauses_s,
+        bound=total.bound,
+        outage_count=len(total.periods),
+    )
+
+
+def total_of_impact(impact: ImpactRow) -> SubjectTotal:
+    """Return the total that an impact row stores. Like the rows of the incident, it leaves out a planned stop."""
+    row = OutageRow(
+        impact.guest, impact.effect, ongoing=impact.ongoing, basis="inferred" if impact.presumed else "logged"
+    )
+    seconds = None if impact.duration_s is None else impact.affected_s - impact.planned_s
+    return SubjectTotal([[row]] * impact.outage_count, seconds, bound_of_duration(impact))
 
 
 def _bound_of_period(rows: Sequence[OutageRow]) -> str:

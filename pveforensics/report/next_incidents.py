@@ -3,6 +3,7 @@
 from operator import attrgetter
 
 from pveforensics.case import schema
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.totals import sum_most_noticeable
 from pveforensics.model import ImpactLevel, IncidentCategory, Status
 from pveforensics.model.wording import list_guests
@@ -10,7 +11,6 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.overview import when_words
 from pveforensics.summary.rounding import round_durations
-from pveforensics.summary.total_words import describe_length
 
 MOST_PROBLEMS = 5
 _MOST_NEXT = 3

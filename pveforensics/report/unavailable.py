@@ -7,6 +7,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.case.restore import restore_rows
 from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.totals import KINDS, SubjectTotal, sum_by_subject, sum_periods
 from pveforensics.model import OutageRow
 from pveforensics.model.wording import count_words, guest_label
@@ -23,7 +24,6 @@ from pveforensics.report.impact_table import (
 from pveforensics.report.phrases import as_sentence, known_times
 from pveforensics.report.subject_names import name_effect, name_subjects, with_same_nodes
 from pveforensics.summary.rounding import with_minutes
-from pveforensics.summary.total_words import describe_length
 from pveforensics.timebase import FOREVER_US, MINUTE
 
 COLUMNS = ("labels", "start", "until", "duration", "data_loss", "last_backup")

@@ -38,14 +38,13 @@ from pveforensics.summary.headline_parts import (
     fit_headline,
     plain_text,
 )
+from pveforensics.summary.impact import is_grave
 from pveforensics.summary.recent_changes import headline_sentences
 from pveforensics.summary.remarks import (
     downtime_in_brief,
     further_remarks,
-    is_grave,
     remark_on_graver_effect,
     remarks_on_guests,
-    remarks_on_long_outage,
     remarks_on_present,
     urgent_remarks,
 )
@@ -83,7 +82,6 @@ def write_headline(
         ([full], [HeadlinePart(change) for change in headline_sentences(incident, times)]),
         (before_guests, remarks_on_guests(logs, incident)),
         ([full], remarks_on_present(logs, incident)),
-        (forms, remarks_on_long_outage(incident)),
     ]
     spare = most_words - count_headline_words(full.sentence)
     further = ([full], list(further_remarks(logs, incident, repeats, spare)))
@@ -96,7 +94,7 @@ def write_headline(
 def _do_guests_give_duration(incident: AssessedIncident) -> bool:
     """Return whether the guests were out for about as long as the main failure lasted, so that one duration is enough."""
     guests, main = incident.totals.guests, incident.main
-    if not guests or not main.seconds or main.first.start_bound == "latest":
+    if not guests or not main.seconds or (main.first.start_bound == "latest" and not incident.has_relapsed):
         return False  # The first sentence then has the edges of the outage instead of its duration.
     return math.isclose(guests[0].seconds or 0, main.seconds, rel_tol=_SAME_LENGTH)
 

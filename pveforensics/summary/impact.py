@@ -1,18 +1,21 @@
-"""The sentences that sum up the impact table, including the guests for which no effect is logged."""
+"""The sentences on guests, from one table in the order of harm. They see no finding, and choose no time."""
 
 from collections.abc import Iterator, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import is_age_of_last_start, joint_data_age, joint_duration
-from pveforensics.incidents.failures import interrupts_web_interface
-from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.totals import sum_by_subject
-from pveforensics.model import ImpactLevel, ImpactRow
+from pveforensics.incidents.durations import is_age_of_last_start, joint_data_age
+from pveforensics.incidents.length_words import describe_length, joint_duration
+from pveforensics.incidents.totals import SubjectTotal
+from pveforensics.model import ImpactRow
 from pveforensics.model.wording import count_words, list_guests, list_nodes
-from pveforensics.summary.total_words import describe_length
+from pveforensics.summary.total_words import describe_guests
 
 _MOST_NAMES = 3
-NO_DOWNTIME = "No guest was down in that time."
+_NOTICEABLE_SHARE = 0.25
+_OLD_DATA_S = 3600
+"""From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
 
 REASONS_TO_STAY_DOWN = {
     "no_onboot": ("it is not set to start at boot", "they are not set to start at boot"),
@@ -56,6 +59,48 @@ def describe_impact(rows: Sequence[ImpactRow], most_names: int = _MOST_NAMES) ->
         sentences.append(_describe_outcome(group, subject))
         mentioned |= guests
     return sentences
+
+
+def describe_worst_harm(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal]) -> Iterator[str]:
+    """Yield the sentence of a headline on the guests that fared worst, from its fullest form to its shortest."""
+    known = [row for row in rows if row.has_known_effect]
+    are_back = bool(known and guests) and all(row.end and row.effect in _OUTAGES and not is_grave(row) for row in known)
+    for most_names in (_MOST_NAMES, 1):
+        if are_back and describe_length(guests):
+            yield f"{describe_guests(guests, most_names)}{_beyond_plan(known)}."
+        else:
+            # The story says why a guest stays down.
+            yield from describe_impact(
+                [replace(row, stays_down="") if row.ongoing else row for row in rows], most_names
+            )[:1]
+    if rows and all(row.disk_access for row in rows):
+        verb = "affects" if all(row.ongoing for row in rows) else "affected"
+        for most_names in (_MOST_NAMES, 1):
+            yield f"This {verb} {list_guests((row.guest for row in rows), most_names)}."
+    elif not has_old_data(rows) and all(row.end for row in known):
+        yield from _describe_recent_loss(known)
+
+
+def _describe_recent_loss(rows: Sequence[ImpactRow]) -> Iterator[str]:
+    """Yield the lost writes without their age. The table has it, so a small one need not displace the cause."""
+    rolled_back = [row.guest for row in rows if row.data_age_s]
+    down = [row for row in rows if row.effect == "down"]
+    if not rolled_back:
+        return
+    loss = f"{list_guests(rolled_back, 1)} lost recent writes."
+    if len(down) > len(rolled_back):
+        yield f"{len(down):,} guests were down, and {loss}"
+    yield loss
+
+
+def is_grave(row: ImpactRow) -> bool:
+    """Return whether a guest is still down or was restarted with old data."""
+    return bool(row.data_age_s) or (row.ongoing and row.effect == "down")
+
+
+def has_old_data(rows: Sequence[ImpactRow]) -> bool:
+    """Return whether a guest has lost more than recent writes."""
+    return any((row.data_age_s or 0) >= _OLD_DATA_S for row in rows)
 
 
 def group_by_outcome(rows: Sequence[ImpactRow]) -> list[Sequence[ImpactRow]]:
@@ -122,6 +167,7 @@ _SENTENCES = {
     "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
 }
 
+_OUTAGES = ("down", "hung", "unreachable")
 _FINISHED = ("was_down", "was_hung", "blocked", "unwritable", "was_unreachable")
 
 
@@ -161,9 +207,13 @@ def _joint_duration(rows: Sequence[ImpactRow]) -> str:
     if count > 1 and len({row.guest for row in rows}) == 1:
         return f" {count} times"
     duration = joint_duration(rows)
-    if not duration:
-        return ""
-    return f" for {duration} longer than planned" if rows[0].omits_planned_stop else f" for {duration}"
+    return f" for {duration}{_beyond_plan(rows)}" if duration else ""
+
+
+def _beyond_plan(rows: Sequence[ImpactRow]) -> str:
+    """Return the words that account for a planned stop, if a reader would miss it in the duration of each guest."""
+    were_stopped = all(row.omits_planned_stop or row.planned_s > _NOTICEABLE_SHARE * row.affected_s for row in rows)
+    return " longer than planned" if were_stopped else ""
 
 
 def _joint_reason(rows: Sequence[ImpactRow]) -> str:
@@ -210,28 +260,3 @@ def _unproven_outcome(row: ImpactRow) -> str:
     if row.undecided and row.observed == "stopped":
         return "undecided"
     return row.observed if row.observed in _UNPROVEN else "unknown"
-
-
-def describe_web_outage(incident: AssessedIncident) -> Iterator[str]:
-    """Yield for how long the web interface was unavailable, if that is the main failure and it is over."""
-    if not incident.is_outage or not interrupts_web_interface(incident.view.head):
-        return
-    totals = sum_by_subject(row for row in incident.rows if row.kind == "web")
-    if len(totals) == 1 and totals[0].last.end and (length := describe_length(totals)):
-        yield f"The web interface on {totals[0].first.subject.removeprefix('web:')} was unavailable for {length}."
-
-
-def describe_without_guests(incident: AssessedIncident) -> str:
-    """Return the impact of an incident in which no guest is known to have been out."""
-    if incident.rating.level not in (ImpactLevel.NONE, ImpactLevel.MINOR):
-        if empty_nodes := incident.nodes_without_guests:
-            return f"{list_nodes(empty_nodes)} hosted no guests."
-        if unused := " or ".join(incident.storages_without_guests):
-            return f"No guest has a disk on storage {unused}. Indirect use, such as a bind mount, was not checked."
-    return justify_rating(incident)
-
-
-def justify_rating(incident: AssessedIncident) -> str:
-    """Return the reason for the impact level, and that no guest was down if that has been checked."""
-    reason = incident.rating.reason
-    return f"{reason} {NO_DOWNTIME}" if incident.is_without_downtime else reason

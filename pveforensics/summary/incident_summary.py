@@ -1,14 +1,22 @@
 """One incident in brief: its record in the words and keys of the JSON report."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
-from pveforensics.incidents.failures import is_orderly_shutdown, nodes_of
+from pveforensics.incidents.failures import interrupts_web_interface, is_orderly_shutdown, nodes_of
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import sum_by_subject
-from pveforensics.model import Finding, ImpactLevel, IncidentCause, IncidentSummary, NarrativeSentence, Status
-from pveforensics.model.wording import sort_names
+from pveforensics.model import (
+    Finding,
+    ImpactLevel,
+    IncidentCause,
+    IncidentSummary,
+    NarrativeSentence,
+    Status,
+)
+from pveforensics.model.wording import list_nodes, sort_names
 from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.headline import finish_headline, write_opening
@@ -19,14 +27,12 @@ from pveforensics.summary.impact import (
     describe_other_stops,
     describe_planned_downtime,
     describe_unproven_effects,
-    describe_web_outage,
-    describe_without_guests,
-    justify_rating,
 )
 from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.response import add_response
 from pveforensics.summary.times import TimePhrases
-from pveforensics.summary.total_words import describe_length
+
+NO_DOWNTIME = "No guest was down in that time."
 
 _LABELS = {
     "fencing": "Fenced",
@@ -63,7 +69,7 @@ def summarize_incident(
         roles=incident.roles,
         impact=_summarize_impact(incident),
         impact_level=incident.rating.level,
-        impact_reason=justify_rating(incident),
+        impact_reason=_justify_rating(incident),
         chart_label=_chart_label(incident),
         narrative=narrative,
         headline=plain_text(finish_headline(logs, incident, headline.sentence)),
@@ -112,4 +118,29 @@ def _summarize_impact(incident: AssessedIncident) -> str:
     sentences = describe_impact(rows)
     sentences += describe_other_stops(incident.planned_downtimes) if sentences else ()
     sentences += (*describe_unproven_effects(rows), *describe_backup_coverage(rows))
-    return " ".join(sentences or [*describe_web_outage(incident), describe_without_guests(incident)])
+    return " ".join(sentences or [*_describe_web_outage(incident), _describe_without_guests(incident)])
+
+
+def _describe_web_outage(incident: AssessedIncident) -> Iterator[str]:
+    """Yield for how long the web interface was unavailable, if that is the main failure and it is over."""
+    view, main = incident.view, incident.main
+    nodes = nodes_of(view.group)
+    is_of_one_interface = incident.is_outage and len(nodes) == 1 and interrupts_web_interface(view.head)
+    if is_of_one_interface and main.seconds and main.last.end:
+        yield f"The web interface on {nodes[0]} was unavailable for {describe_length([main])}."
+
+
+def _describe_without_guests(incident: AssessedIncident) -> str:
+    """Return the impact of an incident in which no guest is known to have been out."""
+    if incident.rating.level not in (ImpactLevel.NONE, ImpactLevel.MINOR):
+        if empty_nodes := incident.nodes_without_guests:
+            return f"{list_nodes(empty_nodes)} hosted no guests."
+        if unused := " or ".join(incident.storages_without_guests):
+            return f"No guest has a disk on storage {unused}. Indirect use, such as a bind mount, was not checked."
+    return _justify_rating(incident)
+
+
+def _justify_rating(incident: AssessedIncident) -> str:
+    """Return the reason for the impact level, and that no guest was down if that has been checked."""
+    reason = incident.rating.reason
+    return f"{reason} {NO_DOWNTIME}" if incident.is_without_downtime else reason

@@ -13,6 +13,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.impact.impact_level import outage_rows
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, Tier, findings_of_known_problems
 from pveforensics.incidents.standing import counted_at_us
@@ -25,7 +26,6 @@ from pveforensics.summary.headline import write_headline
 from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, count_headline_words
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.times import TimePhrases
-from pveforensics.summary.total_words import describe_length
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, Instant
 
 _LEAST_REPEATS = 3

@@ -2,8 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from msgspec.structs import replace
-
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
 from pveforensics.incidents.failures import (
@@ -11,7 +9,7 @@ from pveforensics.incidents.failures import (
     is_failed_start,
     role_of_requirement,
 )
-from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S, find_threats_to_data, outage_rows
+from pveforensics.incidents.impact.impact_level import find_threats_to_data
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure
 from pveforensics.incidents.linking.grouping import daemon_family
 from pveforensics.incidents.linking.links import HA_CLASSES
@@ -33,13 +31,14 @@ from pveforensics.summary.headline_parts import (
     stated_by_failures,
     stated_by_rows,
 )
-from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
+from pveforensics.summary.impact import (
+    REASONS_TO_STAY_DOWN,
+    describe_worst_harm,
+    group_by_outcome,
+    has_old_data,
+    is_grave,
+)
 from pveforensics.summary.quotes import quote_log
-from pveforensics.summary.total_words import describe_guests, describe_length
-
-_NOTICEABLE_SHARE = 0.25
-_OLD_DATA_S = 3600
-"""From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
 
 
 def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
@@ -47,10 +46,8 @@ def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[Headlin
     impact = incident.impact
     urgent = remarks_on_guests(logs, incident) if any(map(is_grave, impact)) else []
     # Data that can still be saved matters more than a downtime that is over.
-    if find_threats_to_data(incident.ongoing) and not _has_old_data(impact):
+    if find_threats_to_data(incident.ongoing) and not has_old_data(impact):
         urgent += _remaining_failure(logs, incident)
-    elif urgent:
-        urgent += _slight_loss_in_brief(_rows_that_add_news(incident))
     return urgent
 
 
@@ -78,20 +75,13 @@ def remark_on_graver_effect(logs: LogContext, incident: AssessedIncident) -> Hea
 
 
 def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
-    """Return the sentences on the affected guests, the fullest first."""
-    impact = list(_impact_options(incident))
-    return [*_blocked_guests(logs, incident), *_kept_down(incident), *_hung_backup(incident, impact), *impact]
-
-
-def _hung_backup(incident: AssessedIncident, on_impact: Sequence[HeadlinePart]) -> list[HeadlinePart]:
-    """Return the sentences on a backup that hung, which outweighs a short downtime, such as that of a reboot."""
-    head = incident.view.head
-    has_hung = any(match.first.fields.get("hung_backup") for match in head.facts)
-    is_short = all(row.end and row.affected_s < LONG_OUTAGE_S and not is_grave(row) for row in incident.impact)
-    if not (has_hung and head.headline.consequence and on_impact and is_short):
-        return []
-    backup = remark(as_sentence(head.headline.consequence))
-    return [*(backup + downtime for downtime in on_impact), backup]
+    """Return the forms of the sentence on the affected guests. Those that say why guests stay down come first."""
+    rows = _rows_that_add_news(incident)
+    stated = stated_by_rows(next(iter(group_by_outcome(rows)), ()))
+    is_in_table = all((row.end or row.ongoing) and not row.restart for row in rows if row.has_known_effect)
+    write = remark_on_guests if is_in_table else remark
+    on_harm = (write(sentence, stated) for sentence in describe_worst_harm(rows, incident.totals.guests))
+    return [*_blocked_guests(logs, incident), *_kept_down(incident), *on_harm]
 
 
 def remarks_on_present(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
@@ -119,83 +109,14 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     yield from _guests_on_storage(incident)
 
 
-def _impact_options(incident: AssessedIncident) -> Iterator[HeadlinePart]:
-    """Yield the sentence on guests, then without their names, and without the age of their data."""
-    rows = _rows_that_add_news(incident)
-    # The story says why a guest stays down.
-    described = [replace(row, stays_down="") if row.ongoing else row for row in rows]
-    stated = stated_by_rows(next(iter(group_by_outcome(rows)), ()))
-    if outage_rows(rows) and (finished := _finished_outages(incident)):
-        yield from finished
-    else:
-        is_in_table = all((row.end or row.ongoing) and not row.restart for row in rows if row.has_known_effect)
-        write = remark_on_guests if is_in_table else remark
-        for most_names in (3, 1):
-            yield from (write(sentence, stated) for sentence in describe_impact(described, most_names)[:1])
-    yield from (remark_on_guests(sentence, stated) for sentence in _affected_in_brief(rows))
-    yield from _restarts_from_recent_replicas(rows)
-
-
-def _restarts_from_recent_replicas(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
-    """Yield a sentence without the age of the data. The table has it, so a small one need not displace the cause."""
-    is_slightly_old = all(row.end and 0 < (row.data_age_s or 0) < _OLD_DATA_S for row in rows)
-    if rows and is_slightly_old:
-        source = "an older replica" if len(rows) == 1 else "older replicas"
-        yield remark_on_guests(f"{list_guests(row.guest for row in rows)} restarted from {source}.")
-
-
-def remarks_on_long_outage(incident: AssessedIncident) -> list[HeadlinePart]:
-    """Return the sentences on a long outage of only some of the guests, which outweighs the reason."""
-    guests = incident.totals.guests
-    is_long = any((guest.seconds or 0) >= LONG_OUTAGE_S for guest in guests)
-    stands_out = is_long and len(guests) < len(outage_rows(incident.impact))
-    return _finished_outages(incident) if stands_out and not incident.view.head.is_about("guest") else []
-
-
-def _finished_outages(incident: AssessedIncident) -> list[HeadlinePart]:
-    """Return who was out and for how long, with and without names, if all guests are back with their data."""
-    guests = incident.totals.guests
-    known = [row for row in incident.impact if row.has_known_effect]
-    are_back = known == outage_rows(known) and all(row.end and not is_grave(row) for row in known)
-    if not guests or not are_back or not describe_length(guests):
-        return []
-    ending = " longer than planned." if all(map(_began_with_planned_stop, known)) else "."
-    return [remark_on_guests(describe_guests(guests, most_names) + ending) for most_names in (3, 1)]
-
-
-def _began_with_planned_stop(row: ImpactRow) -> bool:
-    """Return whether a reader would miss the planned part of a downtime, which the totals leave out."""
-    return row.omits_planned_stop or (row.planned_s or 0) > _NOTICEABLE_SHARE * row.affected_s
-
-
 def downtime_in_brief(incident: AssessedIncident) -> Iterator[HeadlinePart]:
     """Yield the number of guests that were down, if all are back with their data and the failure has not named them."""
     rows = incident.impact
-    if is_failed_start(incident.view.head):
-        return
     count = len(incident.totals.guests)
+    if is_failed_start(incident.view.head) or len(incident.guests_of_main_rows) == count:
+        return
     if count > 1 and all(row.effect == "down" and row.end and not row.data_age_s for row in rows):
         yield remark_on_guests(f"{count:,} guests were down.")
-
-
-def _slight_loss_in_brief(rows: Sequence[ImpactRow]) -> Iterator[HeadlinePart]:
-    """Yield the shortest sentences on a finished outage in which some of the guests lost a few writes."""
-    rolled_back = [row.guest for row in rows if row.data_age_s]
-    if not rolled_back or _has_old_data(rows) or any(row.ongoing for row in rows):
-        return
-    down = [row for row in rows if row.effect == "down"]
-    loss = f"{list_guests(rolled_back, 1)} lost recent writes"
-    if len(down) > len(rolled_back):
-        yield remark_on_guests(f"{len(down):,} guests were down, and {loss}.")
-    yield remark_on_guests(f"{loss}.")
-
-
-def _affected_in_brief(rows: Sequence[ImpactRow]) -> Iterator[str]:
-    """Yield the shortest sentences on guests that lost their storage, for a headline that has a long reason."""
-    if rows and all(row.disk_access for row in rows):
-        verb = "affects" if all(row.ongoing for row in rows) else "affected"
-        for most_names in (3, 1):
-            yield f"This {verb} {list_guests((row.guest for row in rows), most_names)}."
 
 
 def _guests_on_storage(incident: AssessedIncident) -> Iterator[HeadlinePart]:
@@ -224,7 +145,7 @@ def _kept_down(incident: AssessedIncident) -> Iterator[HeadlinePart]:
         return
     # A second instance, and data that is old or can still be saved, matter more than a guest that needs a start.
     has_run_twice = any(row.restart == "doubled" for row in incident.impact)
-    if not (has_run_twice or _has_old_data(incident.impact) or find_threats_to_data(incident.ongoing)):
+    if not (has_run_twice or has_old_data(incident.impact) or find_threats_to_data(incident.ongoing)):
         stated = stated_by_rows(incident.impact)
         yield from (remark(sentence, stated) for sentence in _sentences_on_guests_down(incident, down))
 
@@ -280,15 +201,6 @@ def _adds_to_name(row: ImpactRow, *, is_dated: bool) -> bool:
         return True
     has_length = row.effect == "down" or (row.effect in ("hung", "unreachable") and row.end_bound == "exact")
     return row.end is not None and (bool(row.data_age_s) or (has_length and not is_dated))
-
-
-def is_grave(row: ImpactRow) -> bool:
-    """Return whether a guest is still down or was restarted with old data."""
-    return bool(row.data_age_s) or (row.ongoing and row.effect == "down")
-
-
-def _has_old_data(impact: Sequence[ImpactRow]) -> bool:
-    return any((row.data_age_s or 0) >= _OLD_DATA_S for row in impact)
 
 
 def _absent_nodes(incident: AssessedIncident) -> Iterator[HeadlinePart]:

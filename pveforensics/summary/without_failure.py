@@ -10,8 +10,8 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import joint_duration
 from pveforensics.incidents.failures import is_orderly_shutdown
+from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.network_work import find_network_edits, find_network_restart, has_just_restarted_network
 from pveforensics.incidents.notable import last_round
 from pveforensics.incidents.rank import first_ranked

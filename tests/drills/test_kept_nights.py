@@ -8,7 +8,7 @@ from invariants import find_contradictions
 from shared_cases import shared_case
 
 from pveforensics.model import NarrativeRole
-from pveforensics.summary.impact import NO_DOWNTIME
+from pveforensics.summary.incident_summary import NO_DOWNTIME
 
 FOLDER = Path(__file__).parents[1] / "fixtures" / "nights"
 

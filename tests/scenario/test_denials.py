@@ -5,7 +5,7 @@ from case_facts import leading_incident
 from pve import case
 from repair_logs import RepairLog
 
-from pveforensics.summary.impact import NO_DOWNTIME
+from pveforensics.summary.incident_summary import NO_DOWNTIME
 
 NODE = "  node {{\n    name: {1}\n    nodeid: {0}\n    ring0_addr: 192.0.2.{0}\n  }}\n"
 

@@ -6,9 +6,10 @@ from typing import NamedTuple
 from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import duration_of, is_age_of_last_start, joint_data_age, joint_duration
+from pveforensics.incidents.durations import is_age_of_last_start, joint_data_age
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_risk, is_undone_stop
 from pveforensics.incidents.health import has_recovered
+from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.outage_rows import OutageTable
 from pveforensics.model import Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
 from pveforensics.model.outages import Capability
@@ -162,7 +163,7 @@ def _describe_outages(outages: Sequence[ImpactRow]) -> str:
     """Return how many guests were unavailable and for how long. Without a common duration, the longest is given."""
     state = _WITHOUT_STORAGE if all(row.disk_access for row in outages) else "unavailable"
     statement = f"{_count_guests(outages, 'was', 'were')} {state}"
-    longest = duration_of(max(outages, key=lambda row: row.affected_s))
+    longest = joint_duration([max(outages, key=lambda row: row.affected_s)])
     if len(outages) > 1 and len({row.guest for row in outages}) == 1:
         return f"{statement} {len(outages)} times{f', once for {longest}' if longest else ''}."
     if duration := joint_duration(outages):

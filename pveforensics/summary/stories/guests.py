@@ -5,8 +5,9 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import is_age_of_last_start, joint_data_age, joint_duration
+from pveforensics.incidents.durations import is_age_of_last_start, joint_data_age
 from pveforensics.incidents.failures import failure_time, quoted_reason
+from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, NarrativeTopic, join_names
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, sort_names
@@ -14,7 +15,7 @@ from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, g
 from pveforensics.summary.stories.general import stated_reason, time_of_last
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import sentence_time
-from pveforensics.timebase import SECOND, Instant, Meaning, duration_words
+from pveforensics.timebase import SECOND, Instant, Meaning
 
 _MOST_NAMES = 3
 _MOST_IDS = 8
@@ -217,17 +218,11 @@ def _time_of_return(rows: _Rows) -> Instant:
 
 def _describe_downtime(rows: _Rows) -> str:
     """Return words such as `, after 81 s of downtime`, or nothing if no duration is true of all rows."""
-    if len(rows) == 1 and rows[0].outage_count > 1:
-        return f", after going down {rows[0].outage_count} times"
+    if any(row.outage_count > 1 for row in rows):
+        return f", after going down {rows[0].outage_count} times" if len(rows) == 1 else ""
     duration = joint_duration(rows)
-    if not duration:
-        return ""
-    if rows[0].omits_planned_stop:
-        return f", after {duration} of unplanned downtime"
-    if len(rows) == 1 and rows[0].planned_s:
-        return f", after {duration} of downtime, of which the planned stop took {duration_words(rows[0].planned_s)}"
-    remark = ", including the planned stop" if all(row.planned_s for row in rows) else ""
-    return f", after {duration} of downtime{remark}"
+    downtime = "unplanned downtime" if any(row.unplanned_from for row in rows) else "downtime"
+    return f", after {duration} of {downtime}" if duration else ""
 
 
 def _describe_data(rows: _Rows) -> str:

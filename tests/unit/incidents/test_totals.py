@@ -2,9 +2,9 @@
 
 import pytest
 
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.totals import sum_rows
 from pveforensics.model import OutageRow
-from pveforensics.summary.total_words import describe_length
 from pveforensics.timebase import parse_moment
 
 START = parse_moment("2026-03-14T02:00:00Z")

@@ -3,7 +3,8 @@
 import pytest
 from small_cases import account, finding
 
-from pveforensics.incidents.durations import duration_of, joint_duration
+from pveforensics.incidents.durations import duration_of
+from pveforensics.incidents.length_words import joint_duration
 from pveforensics.model import Course, Event, GuestEffect, ImpactRow
 
 
@@ -29,8 +30,8 @@ def test_a_duration_is_a_bound_or_an_estimate_but_not_both(keys, words):
 def test_one_duration_for_several_guests_is_true_of_each():
     estimated = {"bound": "at_most", "start_bound": "detected"}
     assert joint_duration([row(80, **estimated), row(85, **estimated)]) == "about 85 s"
-    assert joint_duration([row(20, **estimated), row(100, **estimated)]) == ""  # An estimate is no bound.
-    assert joint_duration([row(20, **estimated), row(100)]) == "up to 100 s"
+    assert joint_duration([row(20, **estimated), row(100, **estimated)]) == "20 s to 2 min"
+    assert joint_duration([row(20, **estimated), row(100)]) == "20 s to 2 min"
     assert joint_duration([row(20, bound="at_least"), row(100)]) == "at least 20 s"
     assert joint_duration([row(20, bound="at_least"), row(100, bound="at_most")]) == ""
 

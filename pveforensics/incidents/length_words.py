@@ -1,0 +1,59 @@
+"""The one wording of how long some subjects were out."""
+
+from collections.abc import Sequence
+
+from pveforensics.incidents.durations import bounded_duration
+from pveforensics.incidents.totals import SubjectTotal, total_of_impact
+from pveforensics.model import ImpactRow
+from pveforensics.timebase import duration_words
+
+_ALIKE_S = 15
+_ALIKE_SHARE = 0.03
+
+
+def describe_length(totals: Sequence[SubjectTotal]) -> str:
+    """Return a duration or a range that holds for each subject, or nothing if there is none."""
+    seconds = [total.seconds for total in totals if total.seconds is not None]
+    bounds = {total.bound for total in totals}
+    if len(seconds) < len(totals) or bounds >= {"at_least", "at_most"}:
+        return ""
+    if "at_least" in bounds:
+        length = _describe_minimum(totals)
+    elif "at_most" in bounds and max(totals, key=lambda total: total.seconds or 0).bound != "about":
+        length = bounded_duration(max(seconds), "at_most")
+    else:
+        length = _describe_range(min(seconds), max(seconds), is_exact=bounds == {"exact"})
+    return f"{length} in all" if any(len(total.periods) > 1 for total in totals) else length
+
+
+def joint_duration(rows: Sequence[ImpactRow]) -> str:
+    """Return the same for the guests of these rows."""
+    return describe_length(list(map(total_of_impact, rows))) if rows else ""
+
+
+def _describe_minimum(totals: Sequence[SubjectTotal]) -> str:
+    """Return the shortest of durations of which some are lower bounds. An estimate is no such bound."""
+    shortest = min(totals, key=lambda total: total.seconds or 0)
+    if shortest.bound == "about":
+        return f"{bounded_duration(shortest.seconds or 0, 'about')} or more"
+    return bounded_duration(shortest.seconds or 0, "at_least")
+
+
+def _describe_range(shortest_s: float, longest_s: float, *, is_exact: bool) -> str:
+    """Return words such as `81 s`, `about 9 min 5 s` or `7 to 10 min`."""
+    if is_exact and duration_words(shortest_s) == duration_words(longest_s):
+        return duration_words(longest_s)
+    fewest, most = round(shortest_s / 60), round(longest_s / 60)
+    negligible_s = max(min(_ALIKE_S, shortest_s), _ALIKE_SHARE * longest_s)
+    if longest_s - shortest_s <= negligible_s or fewest == most > 1:
+        return bounded_duration(longest_s, "about")
+    if fewest in (0, most) and is_exact:
+        return bounded_duration(longest_s, "at_most")
+    if fewest == most:
+        return bounded_duration(longest_s, "about")
+    if not fewest:
+        return f"{duration_words(shortest_s)} to {most:,} min"
+    if most < 60:
+        return f"{fewest} to {most} min"
+    shortest = f"{fewest} min" if fewest < 60 else duration_words(shortest_s)
+    return f"{shortest} to {duration_words(longest_s)}"
