@@ -95,12 +95,12 @@ def _least_timeouts(view: TimelineIndex, node: str) -> int:
     return LEAST_TIMEOUTS - 1 if is_brief and not has_task else LEAST_TIMEOUTS
 
 
-def has_timed_out_between(view: TimelineIndex, node: str, vmid: str, first: Instant, last: Instant | None) -> bool:
-    """Return whether the QEMU process of a VM left a command unanswered in a period, which may be open."""
+def find_timed_out(view: TimelineIndex, node: str, first: Instant, last: Instant | None) -> set[str]:
+    """Return the IDs of the VMs whose QEMU process left a command unanswered in a period, which may be open."""
     errors = view.events_between(
         node, first.us, last.us if last else FOREVER_US, "guest.qmp_timeout", "guest.qmp_error"
     )
-    return any(event.fields["vmid"] == vmid and _is_qmp_timeout(event) for _, event in errors)
+    return {event.fields["vmid"] for _, event in errors if _is_qmp_timeout(event)}
 
 
 def _is_qmp_timeout(event: Event) -> bool:

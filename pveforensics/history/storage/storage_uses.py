@@ -7,7 +7,7 @@ from pveforensics.common.span_index import open_span
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.guests.records import GuestRecord, location_records
-from pveforensics.history.guests.unresponsive_guests import has_timed_out_between
+from pveforensics.history.guests.unresponsive_guests import find_timed_out
 from pveforensics.history.storage.disks import count_failed_writes
 from pveforensics.history.storage.file_systems import guests_with_errors
 from pveforensics.history.storage.signs_of_use import has_kept_writing
@@ -258,28 +258,30 @@ def _io_on_storage(outage: Interval) -> str:
     return "blocked" if fields["kind"] in _BLOCKING_KINDS or fields["how"] == "suspended" else ""
 
 
-def _stalled_guests(view: TimelineIndex, guests: Iterable[Guest], outage: Interval) -> list[str]:
-    return [guest.sid for guest in guests if _has_stalled(view, guest, outage)]
+def _stalled_guests(view: TimelineIndex, guests: Collection[Guest], outage: Interval) -> list[str]:
+    """Return the guests that wrote nothing while pvestatd could not reach their share.
 
-
-def _has_stalled(view: TimelineIndex, guest: Guest, outage: Interval) -> bool:
-    """Return whether a guest wrote nothing, or else did not respond, while pvestatd could not reach its share.
-
-    That check also fails if only `showmount` is blocked, in which case the guests keep working.
+    That check also fails if only `showmount` is blocked, in which case the guests keep working. A guest without
+    samples therefore counts only if some VM on the share stopped responding.
     """
-    fields = outage.fields
+    fields, start = outage.fields, outage.start
     # A refused login leaves open files usable, whereas a stale mount does not.
     can_block = not fields.get("refused") or fields["how"] == "stale"
     is_unreachable = outage.state == "offline" and fields.get("kind") in _BLOCKING_KINDS and can_block
-    if outage.start is None or not is_unreachable or _io_on_storage(outage):
-        return False
+    if start is None or not is_unreachable or _io_on_storage(outage):
+        return []
     last = outage.end or (Instant(int(fields[LAPSED_AT])) if LAPSED_AT in fields else None)
-    store = view.timeline.metric_store
-    samples = store.samples(MetricSubject("guest", guest.vmid), outage.start.plus(-_SAMPLED_BEFORE_S), last)
-    if not samples:
-        return has_timed_out_between(view, outage.node, guest.vmid, outage.start, last)
-    during = (sample for sample in samples if sample.start.seconds_since(outage.start) > _LAST_WRITE_S)
-    return not any(sample.values.get(Quantity.DISK_WRITE) for sample in during)
+    vmids = {guest.vmid for guest in guests}
+    has_hung = not vmids.isdisjoint(find_timed_out(view, outage.node, start, last))
+    stalled = []
+    for guest in guests:
+        samples = view.timeline.metric_store.samples(
+            MetricSubject("guest", guest.vmid), start.plus(-_SAMPLED_BEFORE_S), last
+        )
+        during = (sample for sample in samples if sample.start.seconds_since(start) > _LAST_WRITE_S)
+        if (samples or has_hung) and not any(sample.values.get(Quantity.DISK_WRITE) for sample in during):
+            stalled.append(guest.sid)
+    return stalled
 
 
 def _guests_of_node(users: Mapping[str, Guest], records: Mapping[str, GuestRecord], outage: Interval) -> dict[str, str]:
