@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from itertools import chain
 
+from pveforensics.history.storage.storages import QUIET_US
 from pveforensics.incidents.action_index import INTERRUPTIONS
 from pveforensics.incidents.action_results import REACTION_US, STOPS, JudgedAction, list_action, tries_again
 from pveforensics.incidents.bearing import Bearing, BearingTest, is_restart_of_daemon
@@ -14,7 +15,7 @@ from pveforensics.model import Finding
 from pveforensics.model.actions import START_AT_BOOT, Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import LONGEST_RETRY_US, Aspect
-from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _START_REPORT_US = 5 * SECOND
 """A daemon can be at work before systemd reports its start."""
@@ -171,7 +172,7 @@ class ActionSelection:
         return next((use.at.us for use in later if use.has_succeeded and tries_again(use, disruption)), last_us)
 
     def _next_error_due_us(self, disruption: Disruption) -> int:
-        """Return by when a replication job would have been retried, or a storage polled after a boot."""
+        """Return by when a replication job would have been retried, or the poll of a storage have failed again."""
         if disruption.aspect is Aspect.JOB:
             return disruption.last_failure_us + 2 * LONGEST_RETRY_US
         if disruption.aspect is not Aspect.STORAGE or disruption.end is None:
@@ -179,9 +180,7 @@ class ActionSelection:
         boot = self._index.returns_of(disruption.resource.node).after(disruption.last_failure_us)
         if boot is None:
             return FOREVER_US
-        # Errors that merely fell silent do not keep an incident open while its node is switched off for a night.
-        is_much_later = not disruption.is_lasting and boot.us - disruption.last_failure_us > HOUR
-        return disruption.last_failure_us + HOUR if is_much_later else boot.us
+        return boot.us if disruption.is_lasting else min(boot.us, disruption.last_failure_us + QUIET_US)
 
 
 def _is_same_reboot(action: Action, reboot: Finding) -> bool:
