@@ -17,7 +17,7 @@ from pveforensics.incidents.linking.relapses import way_of_failing
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.outage_rows import find_rows_of_outages
 from pveforensics.incidents.start_times import first_seen
-from pveforensics.incidents.totals import INTERMITTENT
+from pveforensics.incidents.totals import ONLY_EDGES
 from pveforensics.model import Course, Ending, Finding, OutageRow
 from pveforensics.model.outages import Depth, Effect
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
@@ -34,9 +34,18 @@ def list_main_rows(index: CaseIndex, view: IncidentView, table: Sequence[OutageR
     if view.first_report and view.first_report.start and view.head.headline.since:
         return [replace(_unpublished(view.head, view.first_report.start, None), ongoing=True)]
     row = _row_from_table(index, view, table) or row_of_failures(index, view.group)
+    if row.ongoing:
+        return [_lasting_row_from_table(index, view, table, row) or row]
     if is_failed_start(view.head) and _has_one_finished_downtime(view):
         return [_unpublished(view.head, row.start, row.start)]  # The span of the attempts would read as the downtime.
-    return [row]
+    return [replace(row, condition=ONLY_EDGES) if _differs_from_table(row, table) else row]
+
+
+def _differs_from_table(row: OutageRow, table: Sequence[OutageRow]) -> bool:
+    """Return whether a reader would find only other durations in the table."""
+    lengths_s = [other.duration_s for other in table if other.duration_s and not other.planned]
+    gaps_us = (abs(seconds - (row.duration_s or 0)) * SECOND for seconds in lengths_s)
+    return row.duration_s is not None and min(gaps_us, default=0) > SAME_SPAN_US
 
 
 def _has_one_finished_downtime(view: IncidentView) -> bool:
@@ -77,7 +86,17 @@ def _row_from_table(index: CaseIndex, view: IncidentView, table: Sequence[Outage
     if row.end is None or row.end.meaning is Meaning.OUTPUT or row.end_us - row.start_us < SECOND:
         return None
     is_continuous = not head.intermittent or (interrupts_web_interface(head) and head.course is Course.FAULT)
-    return row if is_continuous else replace(row, condition=INTERMITTENT)
+    return row if is_continuous else replace(row, condition=ONLY_EDGES)
+
+
+def _lasting_row_from_table(
+    index: CaseIndex, view: IncidentView, table: Sequence[OutageRow], own: OutageRow
+) -> OutageRow | None:
+    """Return the first row of a logged failure that lasts, if that began before its `own` row."""
+    if _has_own_times(view) or not index.is_from_logs(view.head):
+        return None
+    rows = find_rows_of_outages(index, index.reported.main_outages_of(view.group), table)
+    return next((replace(row, duration_s=None) for row in rows if row.ongoing and row.start_us < own.start_us), None)
 
 
 def _has_own_times(view: IncidentView) -> bool:

@@ -177,7 +177,9 @@ def _rows_of_collected_state(index: CaseIndex, owners: Mapping[str, str]) -> Ite
         if (index.is_from_logs(failure) and not is_web_setting) or index.reported.of_finding(failure):
             continue
         for capability in _stopped_services(failure):
-            row = OutageRow(_subject_of(capability), Effect.FAILING.value, ongoing=True, evidence=failure.proof)
+            row = OutageRow(
+                _subject_of(capability), Effect.FAILING.value, basis="logged", ongoing=True, evidence=failure.proof
+            )
             row = replace(row, incident=owners.get(failure.id))
             since = first_seen(index, failure)
             yield _with_times(index, row, since, None) if since else row
@@ -212,9 +214,16 @@ def _row_of_outage(index: CaseIndex, outage: Outage, subject: str, *, is_ongoing
         name=index.name_of_guest(resource.name) if resource.kind is ResourceKind.GUEST else "",
     )
     end = None if is_ongoing else outage.end or Instant(outage.last_sign_us, meaning=Meaning.LAST_LINE)
-    # A lock shows only when it refuses a task, which can be long after it was set.
-    is_noticed_late = outage.capability.aspect is Aspect.UNLOCKED and first.at.meaning is Meaning.ITSELF
-    return _with_times(index, row, first.at.meant_as(Meaning.DETECTED) if is_noticed_late else first.at, end)
+    is_lock = outage.capability.aspect is Aspect.UNLOCKED
+    return _with_times(index, row, _start_of_lock(index, resource.name, first.at) if is_lock else first.at, end)
+
+
+def _start_of_lock(index: CaseIndex, guest: str, noticed: Instant) -> Instant:
+    """Return when a backup stopped a guest, which it had locked by then. Another lock shows only when it refuses a task."""
+    for down in index.downtimes_of(guest).around(noticed):
+        if down.down_from and down.interval.fields.get("request") == "backup":
+            return down.down_from
+    return noticed.meant_as(Meaning.DETECTED) if noticed.meaning is Meaning.ITSELF else noticed
 
 
 def _with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant | None) -> OutageRow:
@@ -302,7 +311,7 @@ def _planned_row(
     request = next((stop.id for stop in stops if node in stop.nodes), "")
     is_of_repair = request in index.during_repair
     subject = f"{_PLANNED_SUBJECTS[first.state]}:{node}"
-    row = OutageRow(subject, Effect.DOWN.value, incident=owners.get(request), evidence=first.evidence)
+    row = OutageRow(subject, Effect.DOWN.value, basis="logged", incident=owners.get(request), evidence=first.evidence)
     row = replace(row, planned=not is_of_repair, during_repair=is_of_repair)
     yield _with_times(index, row, start, periods[-1].end)
 

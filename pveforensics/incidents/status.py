@@ -7,7 +7,7 @@ from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_ord
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_work import guests_running_through
-from pveforensics.model import Ending, GuestState, ImpactRow, NodeState, Outcome, Status
+from pveforensics.model import Course, Ending, GuestState, ImpactRow, NodeState, Outcome, Status
 from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.scope import CheckedArea
@@ -32,7 +32,10 @@ def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[Impact
     is_data_in_doubt = any(
         finding.impact.effect == "data_lost" and finding.ending is Ending.SILENCE for finding in view.findings
     )
-    if is_guest_missing or is_data_in_doubt or not all(has_recovered(index, each) for each in view.group):
+    # A running guest does not show that its network was repaired.
+    cuts = (fault for fault in view.problems if fault.course is Course.FAULT and fault.impact.effect == "unreachable")
+    awaited = (*view.group, *(cut for cut in cuts if cut.ending is Ending.SILENCE))
+    if is_guest_missing or is_data_in_doubt or not all(has_recovered(index, failure) for failure in awaited):
         return False
     return not _may_have_detached_guests(index, view)
 

@@ -25,8 +25,8 @@ KINDS = (
     "lock",
 )
 """The kinds of subjects, beginning with what users notice most."""
-INTERMITTENT = "intermittent"
-"""The condition of an unpublished row whose subject may have worked at times."""
+ONLY_EDGES = "only_edges"
+"""The condition of an unpublished row whose length would mislead, such as that of a failure with pauses."""
 
 _SAME_MOMENT_US = 3 * SECOND
 """Two programs log one change of state up to this far apart."""
@@ -72,6 +72,8 @@ class Totals(NamedTuple):
 
     guests: Sequence[SubjectTotal] = ()
     """The guests that were out, the longest first. Those that a reboot stopped count only if there are no others."""
+    start: Instant | None = None
+    """The start of its first row. A replication job may have been failing unnoticed for days, and does not count."""
     end: Instant | None = None
     """When everything worked again, if that is known."""
 
@@ -81,7 +83,11 @@ def sum_rows(rows: Sequence[OutageRow], main_end: Instant | None = None) -> Tota
     failures = [row for row in rows if not row.planned]
     guests = sum_by_subject(row for row in failures if row.kind == "guest" and row.effect != "failing")
     victims = [guest for guest in guests if not guest.is_bystander] or guests
-    return Totals(sorted(victims, key=lambda guest: -(guest.seconds or 0)), _find_end(failures or rows, main_end))
+    return Totals(
+        guests=sorted(victims, key=lambda guest: -(guest.seconds or 0)),
+        start=min((row.start for row in failures if row.start and row.kind != "replication"), default=None),
+        end=_find_end(failures or rows, main_end),
+    )
 
 
 def sum_most_noticeable(rows: Sequence[OutageRow]) -> Sequence[SubjectTotal]:

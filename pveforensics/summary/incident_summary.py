@@ -79,7 +79,7 @@ def summarize_incident(
         rank=incident.rank,
         long_standing=incident.long_standing,
     )
-    return add_response(summary, incident.response, incident.totals.end) if incident.response else summary
+    return add_response(summary, incident.response, incident.totals) if incident.response else summary
 
 
 def _chart_label(incident: AssessedIncident) -> str:

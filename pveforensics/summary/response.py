@@ -8,6 +8,7 @@ from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.implied_actions import DIVERGED_REPLICA
 from pveforensics.incidents.response import IncidentResponse
+from pveforensics.incidents.totals import Totals
 from pveforensics.model import IncidentSummary, Status
 from pveforensics.model.action_wording import describe_actions, describe_deed, name_attempt, name_command
 from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Verb
@@ -43,10 +44,14 @@ _ASPECTS_OF_MEMBERS = (Aspect.QUORUM, Aspect.MEMBER, Aspect.ONLINE, Aspect.PRESE
 _Group = list[JudgedAction]
 
 
-def add_response(summary: IncidentSummary, response: IncidentResponse, restored: Instant | None) -> IncidentSummary:
-    """Return the summary of an incident with its response. The time of a collection is no time of recovery."""
-    if restored and restored.meaning is not Meaning.OUTPUT:
-        response = replace(response, milestones=replace(response.milestones, restored=restored))
+def add_response(summary: IncidentSummary, response: IncidentResponse, totals: Totals) -> IncidentSummary:
+    """Return the summary of an incident with its response, whose first and last milestones are those of the rows."""
+    first_sign = response.milestones.first_sign
+    if first_sign and totals.start and totals.start.us <= first_sign.us + ROUNDING_US:
+        first_sign = totals.start
+    # The time of a collection is not a time of recovery.
+    restored = totals.end if totals.end and totals.end.meaning is not Meaning.OUTPUT else None
+    response = replace(response, milestones=replace(response.milestones, first_sign=first_sign, restored=restored))
     return replace(
         summary,
         response=_write_steps(response),
@@ -202,7 +207,7 @@ def _describe_detection(response: IncidentResponse) -> str:
     if (request := response.revealing_request) and not request.login:
         sentences.append(f"The failure first showed when {describe_actions([request], names_node=False)}.")
     if milestones.first_sign and milestones.first_action:
-        delay = duration_words(max(milestones.first_action.us - _onset_us(response, milestones.first_sign), 0) / SECOND)
+        delay = duration_words(max(milestones.first_action.us - milestones.first_sign.us, 0) / SECOND)
         sentences.append(f"The first action in the logs came {delay} after the first sign.")
     if (alert := response.notification) and alert.delivery in _DELIVERIES:
         sentences.append(_DELIVERIES[alert.delivery].format(node=alert.node, at=alert.at.utc_words()))
@@ -223,7 +228,9 @@ def _describe_resolution(response: IncidentResponse, *, is_over: bool) -> str:
         when = f"{'by' if restored.meaning.is_latest else 'at'} {restored.utc_words()}"
         is_of_jobs = all(disruption.is_of_job for disruption in response.disruptions)
         outcome = "The failure was over" if is_of_jobs else "Service was restored"
-        sentences.append(f"{outcome} {when}{_describe_delay(response, first_sign, restored)}.")
+        sentences.append(
+            f"{outcome} {when}, {duration_words(restored.seconds_since(first_sign))} after the first sign."
+        )
     return " ".join(filter(None, sentences))
 
 
@@ -231,20 +238,6 @@ def _is_start_of_full_sync(response: IncidentResponse, restored: Instant) -> boo
     """Return whether a recovery is dated by the start of a full sync, which can take hours."""
     removals = (judged for judged in response.actions if judged.action.part == DIVERGED_REPLICA)
     return any(restored.us == removal.disruption.end_us for removal in removals)
-
-
-def _describe_delay(response: IncidentResponse, first_sign: Instant, restored: Instant) -> str:
-    """Return the time since the first sign, unless guests were down before it. Their downtime is then the duration."""
-    starts_us = (disruption.down_from_us for disruption in response.disruptions if disruption.down_from_us)
-    if any(start_us < first_sign.us - ROUNDING_US for start_us in starts_us):
-        return ""
-    return f", {duration_words((restored.us - _onset_us(response, first_sign)) / SECOND)} after the first sign"
-
-
-def _onset_us(response: IncidentResponse, first_sign: Instant) -> int:
-    """Return the first sign as the downtime table dates it, so that rounding does not give one fact two durations."""
-    starts_us = (disruption.down_from_us for disruption in response.disruptions if disruption.down_from_us)
-    return next((start_us for start_us in starts_us if abs(start_us - first_sign.us) <= ROUNDING_US), first_sign.us)
 
 
 def _describe_ending(response: IncidentResponse) -> str:

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.length_words import describe_length
-from pveforensics.incidents.totals import INTERMITTENT, SubjectTotal
+from pveforensics.incidents.totals import ONLY_EDGES, SubjectTotal
 from pveforensics.model import Phrase
 from pveforensics.model.wording import list_guests
 from pveforensics.summary.times import Sentence, TimePhrases
@@ -38,8 +38,8 @@ def date_past_failure(total: SubjectTotal, times: TimePhrases, *, with_duration:
 def _is_measured(total: SubjectTotal) -> bool:
     """Return whether a duration says more than the two edges. Those of less than a minute look the same."""
     row = total.first
-    is_vague = row.start_bound == "latest" or total.bound == "about"
-    return row.condition != INTERMITTENT and (not is_vague or row.end_us - row.start_us < MINUTE)
+    is_estimate = total.bound == "about" or (row.start_close and row.start_bound == "latest")
+    return row.condition != ONLY_EDGES and (not is_estimate or row.end_us - row.start_us < MINUTE)
 
 
 def date_lasting_failure(total: SubjectTotal, times: TimePhrases) -> Sentence:

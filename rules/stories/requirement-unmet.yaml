@@ -5,7 +5,7 @@ hedges: true
 sentences:
   - role: trigger
     text:
-      - {text: "In addition, the next start will fail because {because}.", when: need.fields.role=next}
+      - {text: "The next start will fail because {because}.", when: need.fields.role=next}
       - {text: "The pre-start hook did not find a path. It is likely that {because}, since the container has no other bind mount that could be missing.", when: [need.fields.basis=suspected, need.fields.problem=missing]}
       - {text: "It is likely that {because}.", when: need.fields.basis=suspected}
       - "{because}."

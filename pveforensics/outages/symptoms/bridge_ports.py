@@ -44,7 +44,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         if listing is not None:
             losses = _compare_with_listing(view, losses, listing)
         else:
-            losses = [_end_at_last_error(view, loss) for loss in losses]
+            losses = [_end_by_shares(view, loss) for loss in losses]
         for loss in _date_by_reloads(view, losses, intervals):
             bridge = loss.fields["bridge"]
             unused = "yes" if is_spare_bridge(view, node, bridge) else ""
@@ -191,20 +191,26 @@ def _logged_losses(view: TimelineIndex, node: str) -> list[Interval]:
     return episodes.leave_open()
 
 
-def _end_at_last_error(view: TimelineIndex, loss: Interval) -> Interval:
-    """Return an open loss as last seen at its error if a share has come back, and the log would not show its end."""
-    node, start = loss.node, loss.start
+def _end_by_shares(view: TimelineIndex, loss: Interval) -> Interval:
+    """Return an open loss as ended if a share behind the bridge has come back, and the log would not show its end.
+
+    A share whose route is unknown proves nothing. The loss is then only last seen at its error.
+    """
+    node, start, bridge = loss.node, loss.start, loss.fields["bridge"]
     if start is None or loss.end is not None or view.events_of(node, "bridge_port_state"):
         return loss
     errors = view.events_between(node, start.us, FOREVER_US, "storage.offline")
     last_errors = {error.fields["storage"]: at for at, error in errors}
-    bridge = loss.fields["bridge"]
     are_routes_known = bridge in network_of(view, node).stanzas
     shares = last_errors.keys() & _storages_behind(view, node, bridge, start) if are_routes_known else last_errors
-    has_returned = any(any(starts_from_storage(view, node, share, last_errors[share])) for share in shares)
-    return (
-        replace(loss, end=start, fields={**loss.fields, "closed_by": ClosedBy.LAST_MESSAGE}) if has_returned else loss
-    )
+    uses = [use for share in sorted(shares) for use in starts_from_storage(view, node, share, last_errors[share])]
+    if not uses:
+        return loss
+    if not are_routes_known:
+        return replace(loss, end=start, fields={**loss.fields, "closed_by": ClosedBy.LAST_MESSAGE})
+    at, proof = min(uses, key=lambda use: use[0])
+    ended = replace(loss, end=at.meant_as(Meaning.DETECTED), fields={**loss.fields, "closed_by": ClosedBy.BACK})
+    return replace(ended, evidence=distinct_lines(*loss.evidence, *proof[:1]))
 
 
 def _end_at_clean_boot(view: TimelineIndex, episodes: NodeEpisodes, key: tuple[str, ...], until_us: int) -> None:

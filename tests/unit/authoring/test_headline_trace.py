@@ -42,7 +42,7 @@ def test_the_trace_names_the_leading_finding_its_function_and_the_text_of_its_ru
     assert any(line.startswith("Leading incident") and "tier recent_failure, stopped nothing" in line for line in lines)
     first_part = lines.index("Parts") + 1
     assert lines[first_part + 1 : first_part + 3] == [
-        "written by state_failure in summary/failure_clause.py",
+        "written by _state in summary/failure_clause.py",
         f"contains headline.says of the rule {finding.rule}",
     ]
 

@@ -90,7 +90,7 @@ def test_a_start_is_claimed_only_as_far_as_it_is_logged():
 def test_many_guests_are_counted_and_a_late_one_is_named():
     prompt = [downtime(f"vm:{100 + number}", 600, 666 + number) for number in range(9)]
     first, second = after_reset(downtime("vm:200", 600, 1200), *prompt)
-    assert first == f"9 guests were restarted on beta by {DAY} 02:11:14 UTC, after up to 74 s of downtime."
+    assert first == f"9 guests were restarted on beta by {DAY} 02:11:14 UTC, after about 74 s of downtime."
     assert second.startswith(f"VM 200 was restarted on beta at {DAY} 02:20:00 UTC")
 
 

@@ -26,7 +26,7 @@ def test_outages_are_listed_by_impact_and_repeats_share_a_row():
     overview = several_outages().summary.overview
     assert [(row.title, row.impact_level, row.duration) for row in overview.rows] == [
         ("beta was reset by its watchdog", "major", "9 h 1 min"),
-        ("alpha was reset by its watchdog, 3 times", "unknown", "up to 2 min (the longest)"),
+        ("alpha was reset by its watchdog, 3 times", "unknown", "2 min (the longest)"),
     ]
     assert overview.newest == overview.rows[1].incidents[0]
     assert len(overview.warnings) == 2

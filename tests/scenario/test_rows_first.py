@@ -1,0 +1,88 @@
+"""The rows have what the evidence shows, and the sentences have only the numbers of the rows."""
+
+from pathlib import Path
+
+import pytest
+from case_facts import leading_incident, leading_rows
+from invariants import LAWS_OF_ROWS
+from msgspec.structs import replace
+from shared_cases import shared_case
+from storage_logs import CFG, NODE, THIN, analyzed, polls, task
+
+FIXTURES = Path(__file__).parents[1] / "fixtures"
+ON_SHARE = {
+    CFG: THIN + "nfs: nas\n\tserver 192.0.2.3\n\texport /a\n\tcontent images\n\n",
+    f"{NODE}/qemu-server/101.conf": "name: d\nscsi0: nas:101/vm-101-disk-0.qcow2,size=8G\n",
+    f"{NODE}/qemu-server/102.conf": "name: e\nscsi0: nas:102/vm-102-disk-0.qcow2,size=8G\n",
+}
+STARTS = [*task(0, "qmstart", 100), *task(10, "qmstart", 101), *task(20, "qmstart", 102)]
+OFFLINE = polls("storage 'nas' is not online", 1000, 1600)
+INTERFACES = """auto vmbr0
+iface vmbr0 inet static
+\taddress 192.0.2.1/24
+\tgateway 192.0.2.254
+\tbridge-ports eno1
+"""
+
+
+def recording(name):
+    return shared_case(FIXTURES / f"{name}.tar.xz")
+
+
+@pytest.mark.parametrize(("timed_out", "has_hung"), [(101, True), (100, False)])
+def test_without_metrics_only_a_vm_on_the_same_share_shows_that_its_neighbor_hung(timed_out, has_hung):
+    error = (
+        f"VM {timed_out} qmp command failed - VM {timed_out} qmp command 'query-proxmox-support' failed - got timeout"
+    )
+    report = analyzed(*STARTS, *OFFLINE, *polls(error, 1100, 1200), files=ON_SHARE)
+    assert any(row.subject == "vm:102" for row in report.outages) is has_hung
+
+
+@pytest.mark.parametrize(
+    ("network", "status"), [({"alpha/etc/network/interfaces": INTERFACES}, "recovered"), ({}, "unknown")]
+)
+def test_a_share_shows_the_repair_of_a_bridge_only_if_it_is_reached_through_that(network, status):
+    error = (990, "networking[811]: error: vmbr0: bridge port eno1 does not exist")
+    report = analyzed(*STARTS[:4], error, *OFFLINE, *task(1700, "qmstart", 102), files=ON_SHARE | network)
+    assert leading_incident(report).status == status
+
+
+def test_the_lock_of_a_killed_backup_and_its_incident_begin_with_the_stop_of_the_guest():
+    report = recording("tickets/killed-backup-and-reboot")
+    starts = {row.subject: row.start for row in leading_rows(report)}
+    incident = leading_incident(report)
+    assert starts["ct:162"] == starts["lock:ct:162"] == incident.start == incident.milestones.first_sign
+
+
+def test_the_impact_stores_the_sum_of_the_rows():
+    report = recording("mixed/nas-drops-three-times")
+    rows = [row for row in leading_rows(report) if row.subject == "vm:310"]
+    (impact,) = (row for row in report.impact if (row.guest, row.incident) == ("vm:310", report.summary.incident))
+    assert (impact.outage_count, impact.affected_s) == (3, pytest.approx(sum(row.duration_s for row in rows)))
+
+
+def without_downtimes(report):
+    return replace(report, downtimes=())
+
+
+def without_ends(report):
+    return replace(report, outages=tuple(replace(row, end=None, ongoing=True) for row in report.outages))
+
+
+def with_earlier_starts(report):
+    return replace(report, outages=tuple(replace(row, start=row.start.plus(-5)) for row in report.outages if row.start))
+
+
+@pytest.mark.parametrize(
+    ("name", "damage", "law"),
+    [
+        ("tickets/fenced-three-times", without_downtimes, "a_guest_is_down_with_its_node"),
+        ("mixed/nas-drops-three-times", without_downtimes, "a_guest_is_affected_while_its_disk_is_out"),
+        ("mixed/nas-drops-three-times", without_ends, "each_subject_has_one_state_at_a_time"),
+        ("mixed/nas-drops-three-times", without_ends, "a_logged_recovery_ends_the_row_of_its_storage"),
+        ("tickets/killed-backup-and-reboot", with_earlier_starts, "an_incident_begins_with_its_first_row"),
+    ],
+)
+def test_each_law_finds_the_rows_that_break_it(name, damage, law):
+    damaged = damage(recording(name))
+    assert law in {check.__name__ for check in LAWS_OF_ROWS if any(check(damaged))}
