@@ -28,7 +28,7 @@ from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import RELAPSE_US, Aspect, Capability, Effect, Outage
 from pveforensics.outages.depths import has_stopped_something
 from pveforensics.outages.groups import OutageGroup
-from pveforensics.timebase import FOREVER_US, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
 
 _SUBJECTS = {
     Aspect.PRESENT: "node:{node}",
@@ -116,7 +116,7 @@ def list_outages(
 
 
 def find_rows_of_outages(index: CaseIndex, outages: Iterable[Outage], table: Sequence[OutageRow]) -> list[OutageRow]:
-    """Return the row of each outage in order of time. One that the table lacks or has split gets an unpublished row."""
+    """Return the row of each outage in order of time. One that the table lacks or has cut gets an unpublished row."""
     by_subject = group_by_key((row.subject, row) for row in table if row.start and not row.planned)
     by_time = {subject: SpanIndex(own, lambda row: (row.start_us, row.end_us)) for subject, own in by_subject.items()}
     rows = []
@@ -125,7 +125,8 @@ def find_rows_of_outages(index: CaseIndex, outages: Iterable[Outage], table: Seq
         near = by_time[subject].touching(outage.start_us, outage.last_sign_us) if subject in by_time else ()
         effects = _OF_GUESTS.get(outage.capability.aspect, (Effect.FAILING,))
         own = [row for row in near if row.kind != "guest" or row.effect in effects]
-        rows.append(own[0] if len(own) == 1 else _row_of_outage(index, outage, subject, is_ongoing=outage.is_open))
+        is_whole = len(own) == 1 and own[0].end_us + MINUTE >= outage.last_sign_us
+        rows.append(own[0] if is_whole else _row_of_outage(index, outage, subject, is_ongoing=outage.is_open))
     return sorted(dict.fromkeys(rows), key=lambda row: row.start_us)
 
 
