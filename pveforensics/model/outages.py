@@ -127,6 +127,9 @@ class Capability(Struct, frozen=True, gc=False):
             return Resource(ResourceKind.FUNCTION, "login", self.node)
         if guest := _GUEST.search(self.name):
             return Resource(ResourceKind.GUEST, guest[0])
+        if self.name and self.aspect in (Aspect.RUNNING, Aspect.UNPAUSED, Aspect.HA_SERVICE):
+            # Only a guest has these, even if the type in the ID of its HA service is neither vm nor ct.
+            return Resource(ResourceKind.GUEST, self.name)
         return Resource(ResourceKind.NODE, self.node)
 
 

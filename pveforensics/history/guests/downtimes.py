@@ -124,7 +124,8 @@ def _running_by_samples(
     known = {run.subject for run in running}
     last_downs = {down.subject: down for down in downs if down.subject not in known}
     for down in last_downs.values():
-        yield from sampled[down.guest].running_after(down)
+        if down.guest in sampled:  # An @ in the placeholder for an ID reads as the start of a node's name.
+            yield from sampled[down.guest].running_after(down)
 
 
 def _configured_nodes(view: TimelineIndex) -> dict[str, str]:
