@@ -15,6 +15,9 @@ _INTERNAL = tuple(
 )
 _GUEST_PREFIX = "bc:24:11"
 _COMMON_MACS = re.compile(r"00:00:00:00:00:00|ff:ff:ff:ff:ff:ff|01:00:5e|01:80:c2|33:33")
+_COMMAND = re.compile(r"COMMAND=|\bCMD \(|\b(?:sed|echo) ")
+_FOUR_NUMBERS = re.compile(r"(?<!\d)(?=(\d{1,3}(?:\.\d{1,3}){3})(?!\d))")
+"""The matches overlap, because any four numbers of `eth1.10.0.0.5` can be the address."""
 
 
 def parse_address(text: str) -> Address | None:
@@ -26,6 +29,20 @@ def parse_address(text: str) -> Address | None:
     if address.is_loopback or address.is_multicast or address.is_reserved or address.packed[0] == 0:
         return None
     return address
+
+
+def find_in_command(text: str) -> list[str]:
+    """Return the IPv4 addresses in the command line that a text quotes, if it quotes one.
+
+    Any character can separate the parts of a script or a file name, so none marks a version or an escape there.
+    """
+    command = _COMMAND.search(text)
+    return find_dotted(text[command.end() :]) if command else []
+
+
+def find_dotted(text: str) -> list[str]:
+    """Return all that can be an IPv4 address, whatever precedes or follows it."""
+    return list(filter(parse_address, _FOUR_NUMBERS.findall(text)))
 
 
 def is_internal(address: Address) -> bool:

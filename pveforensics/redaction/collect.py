@@ -210,6 +210,8 @@ class Collector:
         """
         if len(text) < 6 or self.is_repeated("text", text, is_quoted):
             return
+        for address in addresses.find_in_command(text):
+            self._add_address(address)
         # Escapes would hide names: rsyslog writes a newline as `#012`, and systemd writes a dash as `\x2d`.
         plain = re.sub(r"#01[125]|\\n(?=[A-Z ])", " ", text.replace("\\x2d", "-"))
         plain = urllib.parse.unquote(plain) if "%" in plain else plain
@@ -335,7 +337,9 @@ class Collector:
             _SHORT_OR_NUMBERED.fullmatch(word) and not words.is_word(word) for word in words.split_words(name)
         )
         if is_too_plain and directory and words.is_public_text(directory):
-            self.found["file"][f"{directory}/{name}"] = None
+            # The pseudonym of a file keeps its directory, which must therefore not contain an address.
+            kind = "text" if addresses.find_dotted(directory) or ":" in directory else "file"
+            self.found[kind][f"{directory}/{name}"] = None
 
     def _add_arguments(self, command: str) -> None:
         """Remember the chosen words in the arguments that outputs show. The withheld ones can be secrets."""

@@ -4,7 +4,7 @@ import functools
 import re
 from collections.abc import Iterator, Mapping
 
-from pveforensics.redaction.addresses import parse_address
+from pveforensics.redaction.addresses import find_dotted, parse_address
 from pveforensics.resources import read_table
 
 _REALM_AND_TOKEN = re.compile(r"(?:@[\w.-]*\w)*(?:![\w.-]*\w)?")
@@ -40,4 +40,9 @@ def replace_accounts(text: str, replacement: str, *, is_log_line: bool) -> str:
 def find_addresses(text: str) -> set[str]:
     """Return the IP addresses in a text, as they are written."""
     candidates = (text[start:end] for start, end in _find(text, "anywhere", "ip"))
-    return {candidate for candidate in candidates if parse_address(candidate)}
+    return {*filter(parse_address, candidates), *find_dotted(text)}
+
+
+def find_macs(text: str) -> set[str]:
+    """Return the MAC addresses in a text, as they are written."""
+    return {text[start:end] for start, end in _find(text, "anywhere", "mac")}

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.actions import HA, START_AT_BOOT
-from pveforensics.redaction.people import find_addresses, replace_accounts
+from pveforensics.redaction.people import find_addresses, find_macs, replace_accounts
 from pveforensics.summary.one_guest.mentions import number_of, numbers_in_text
 
 PERSON = "an administrator"
@@ -27,6 +27,7 @@ _AS_ACTOR = r"(?=[.,;:)]|$| (?:\w+ed|ran|set|took|put|shut|reset|began|made|was|
 _QUOTED = LazyPattern(r"(`[^`]+`|“[^”]*”)")
 _TOKEN = LazyPattern(r"[\w/](?:[\w./:@-]*\w)?")
 _SENTENCE = LazyPattern(r"(?=\S)(?:`[^`]+`|“[^”]*”|.)*?(?:[.!?](?=\s|$)|$)")
+_NETWORK = LazyPattern(r"(?:\d{1,3}\.){3}0(?=/\d)")
 _LOGIN_ORIGIN = LazyPattern(r"(?<=logged in) from [\w.:%-]*\w")
 _PEOPLE = LazyPattern(rf"{PERSON}(?:(?:, | and ){PERSON})+")
 _LOGINS = LazyPattern(
@@ -118,7 +119,12 @@ class Anonymizer:
         if self._names_other_guest(text) or self._other_name.search(text):
             return ""
         text = self._account.sub(_ACCOUNT, replace_accounts(text, "\0", is_log_line=True))
-        return _without_addresses(text.replace("\0", _ACCOUNT), find_addresses(text) - self._node_addresses)
+        return _without_addresses(text.replace("\0", _ACCOUNT), self._foreign_addresses(text))
+
+    def _foreign_addresses(self, text: str) -> set[str]:
+        """Return the addresses that may be those of a client, or of another guest in a notice about one."""
+        macs = find_macs(text) if self._own_number else set()
+        return (find_addresses(text) - self._node_addresses) | macs
 
     def is_about_others(self, text: str, lines: Sequence[str] = ()) -> bool:
         """Return whether a text is only about other guests, going by its first sentence or else by all of its lines."""
@@ -172,7 +178,15 @@ class Anonymizer:
     def _without_people(self, text: str, person: str) -> str:
         # The marker keeps the replacement from being searched again, since an account may be called "administrator".
         text = self._account.sub("\0", replace_accounts(text, "\0", is_log_line=False)).replace("\0", person)
-        return _without_addresses(text, find_addresses(text) & self._clients)
+        return _without_addresses(text, self._private_addresses(text))
+
+    def _private_addresses(self, text: str) -> set[str]:
+        """Return what to hide in part of a sentence. A report knows no guest's address, nor whom a command is about."""
+        if self._own_number:
+            return self._foreign_addresses(text)
+        if text.startswith("`"):
+            return self._foreign_addresses(text) - {found[0] for found in _NETWORK.finditer(text)}
+        return find_addresses(text) & self._clients
 
     def _shorten_list(self, found: re.Match[str]) -> str:
         """Return `VM 105 and other guests` for a list of guests."""
@@ -191,6 +205,6 @@ class Anonymizer:
 
 
 def _without_addresses(text: str, addresses: Iterable[str]) -> str:
-    for address in sorted(addresses, key=len, reverse=True):
+    for address in sorted(addresses, key=lambda address: (-len(address), address)):
         text = re.sub(rf"(?:::ffff:)?(?<!\d){re.escape(address)}(?!\d)", _ADDRESS, text)
     return text
