@@ -314,6 +314,8 @@ class Timeline(Struct, frozen=True):
     window: tuple[Instant | None, Instant | None] = (None, None)
     misdated_boots: Mapping[str, Sequence[MisdatedBoot]] = field(default_factory=dict)
     metric_store: MetricStore = field(default_factory=MetricStore)
+    ambiguous_hours: tuple[tuple[int, int], ...] = ()
+    """The start and end of each hour that a log of an unknown time zone may have repeated or skipped."""
 
 
 class Placement(Struct, frozen=True):

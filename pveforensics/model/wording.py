@@ -107,6 +107,11 @@ def zone_words(local: datetime.datetime) -> str:
     return f"UTC{'-' if minutes < 0 else '+'}{hours}" + (f":{rest:02}" if rest else "")
 
 
+def is_in_repeated_hour(local: datetime.datetime) -> bool:
+    """Return whether the wall clock shows a time twice, because daylight saving time ends."""
+    return local.utcoffset() != local.replace(fold=1 - local.fold).utcoffset()
+
+
 def full_time_words(local: datetime.datetime) -> str:
     """Return a local time as `14 Mar 2026 02:16:05 CET`, for a text that has no header with the year and time zone."""
     return f"{local.day} {MONTHS[local.month - 1][:3]} {local.year} {local:%H:%M:%S} {zone_words(local)}"

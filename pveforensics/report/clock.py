@@ -6,7 +6,15 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
 from pveforensics.model import WallClock
-from pveforensics.model.wording import MONTHS, WEEKDAYS, date_words, local_time, time_words, zone_words
+from pveforensics.model.wording import (
+    MONTHS,
+    WEEKDAYS,
+    date_words,
+    is_in_repeated_hour,
+    local_time,
+    time_words,
+    zone_words,
+)
 from pveforensics.report.phrases import known_times, stamp_words, time_us
 from pveforensics.timebase import DAY, Instant
 
@@ -84,7 +92,7 @@ class ReportClock:
     def zone_if_different(self, us: int) -> str:
         """Return ` CEST` for a time beyond a daylight saving change or in the hour that it repeats, else nothing."""
         is_same_zone = self.day is None or self._zone_name(us) == self._zone_name(self.day)
-        return "" if is_same_zone and not self.local(us).fold else f" {self._zone_name(us)}"
+        return "" if is_same_zone and not is_in_repeated_hour(self.local(us)) else f" {self._zone_name(us)}"
 
     def date(self, us: int) -> str:
         """Return `14 Mar`, with the year if it is not that of the report."""

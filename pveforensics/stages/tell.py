@@ -16,6 +16,7 @@ from pveforensics.sources.readings import NodeNames
 from pveforensics.stages.decide import Decided
 from pveforensics.stages.observe import Observed
 from pveforensics.stages.read import DatedInput
+from pveforensics.summary.ambiguous_hours import warn_about_hours
 from pveforensics.summary.assemble import choose_opening, write_summary
 from pveforensics.summary.leads import add_leads
 from pveforensics.summary.stories.teller import Storyteller
@@ -34,6 +35,7 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
     else:
         case = write_summary(case, assessment, choose_opening, planner, teller)
         case = _add_next_failure(_add_lead_ups(case), observed)
+    case = warn_about_hours(case, given.timeline.ambiguous_hours)
     return _add_leads(case, assessment, ErrorMessages(given.alarms, case.benign, pack), observed.view)
 
 

@@ -1,7 +1,7 @@
 """The time zone of the report, and the words for times and durations. A time's `meaning` decides its wording."""
 
 from pveforensics.model import Phrase, WallClock
-from pveforensics.model.wording import date_words, is_same_day, local_time, time_words, zone_words
+from pveforensics.model.wording import date_words, is_in_repeated_hour, is_same_day, local_time, time_words, zone_words
 from pveforensics.timebase import (
     DAY,
     MINUTE,
@@ -51,7 +51,7 @@ class TimePhrases:
     def at(self, word: str, moment: Instant) -> Sentence:
         """Return ` at 02:16 (01:16 UTC)` or ` on 14 Mar at 02:16`; `word` may also be `at about`."""
         date = f" on {date}" if (date := self._date(moment)) else ""
-        return (Phrase(f"{date} {word} {time_words(moment, self.clock)}", strong=True), *self._in_utc(moment))
+        return (Phrase(f"{date} {word} {self._time(moment)}", strong=True), *self._in_utc(moment))
 
     def when(self, moment: Instant) -> Sentence:
         """Return a time with the preposition that its meaning allows, such as ` by 02:16`."""
@@ -80,17 +80,23 @@ class TimePhrases:
         """Return ` between 02:16 and 02:40`, or one time if both fall within the same minute or a few seconds."""
         if first.us // MINUTE == last.us // MINUTE or last.us - first.us <= 5 * SECOND:
             return self.when(first)
+        zones = {zone_words(local_time(each, self.clock)) for each in (first, last)}
+        begin, end = (self._time(each, has_zone=len(zones) > 1) for each in (first, last))
         if is_same_day(first, last, self.clock):
             date = f" on {date}" if (date := self._date(first)) else ""
-            text = f"{date} between {time_words(first, self.clock)} and {time_words(last, self.clock)}"
+            text = f"{date} between {begin} and {end}"
         else:
-            begin, end = (f"{date_words(each, self.clock)} {time_words(each, self.clock)}" for each in (first, last))
-            text = f" between {begin} and {end}"
-        zones = {zone_words(local_time(each, self.clock)) for each in (first, last)}
+            text = f" between {date_words(first, self.clock)} {begin} and {date_words(last, self.clock)} {end}"
         if last.us - first.us > DAY - MINUTE and len(zones) == 1 and self._in_utc(first, last):
             # Two times in UTC without their dates would read as a period of less than a day.
             return (Phrase(text, strong=True), Phrase(f" {zones.pop()}", quiet=True))
         return (Phrase(text, strong=True), *self._in_utc(first, last))
+
+    def _time(self, moment: Instant, *, has_zone: bool = False) -> str:
+        """Return `02:16`, or `02:16 CEST` on request and in the hour that occurs twice."""
+        local = local_time(moment, self.clock)
+        time = time_words(moment, self.clock)
+        return f"{time} {zone_words(local)}" if has_zone or is_in_repeated_hour(local) else time
 
     def _date(self, moment: Instant) -> str:
         """Return the date to show before a time in the headline, or an empty string if the date is obvious.
@@ -104,11 +110,10 @@ class TimePhrases:
         return "" if is_obvious else date_words(moment, self.clock)
 
     def _date_and_time(self, moment: Instant) -> str:
-        return f"{self._date(moment)} {time_words(moment, self.clock)}".lstrip()
+        return f"{self._date(moment)} {self._time(moment)}".lstrip()
 
     def _in_utc(self, *moments: Instant) -> Sentence:
         """Return the same times in UTC, such as ` (01:16 UTC)`, or nothing if they equal the local times."""
-        is_repeated_hour = any(local_time(moment, self.clock).fold for moment in moments)
-        if not is_repeated_hour and all(time_words(moment, self.clock) == time_words(moment) for moment in moments):
+        if all(time_words(moment, self.clock) == time_words(moment) for moment in moments):
             return ()
         return (Phrase(f" ({'–'.join(map(time_words, moments))} UTC)", quiet=True),)

@@ -8,7 +8,7 @@ import numpy as np
 import numpy.typing as npt
 
 from pveforensics.clocks.align import Shifts
-from pveforensics.clocks.dating.file_clock import FileClock, both_passes, choose_hour_pass, decide_by_next_line
+from pveforensics.clocks.dating.file_clock import FileClock, Passes, both_passes, choose_passes
 from pveforensics.clocks.dating.years import StampYears
 from pveforensics.clocks.offsets import ClockError
 from pveforensics.model import Event
@@ -109,19 +109,12 @@ class LineTimes:
         before = int(places[0]) - 1
         previous = int(found.us[dated[before]]) if before >= 0 else self._previous
         rows = dated[places[0] : places[-1] + 2].tolist()  # The following line is included because it can decide.
-        chosen: list[Instant | None] = []
-        doubtful: dict[int, Instant] = {}
-        for index, row in enumerate(rows):
+        lines: list[Passes] = []
+        for row in rows:
             at = Instant(int(found.us[row]), int(found.error_us[row]), BASES[found.basis[row]])
-            if second_pass_us[row]:
-                later = Instant(at.us + int(second_pass_us[row]), at.error_us, at.basis)
-                at, sure = choose_hour_pass(at, later, previous)
-                if not sure:
-                    doubtful[index] = later
-            chosen.append(at)
-            previous = at.us
-        decide_by_next_line(chosen, doubtful)
-        for row, moment in zip(rows, chosen, strict=True):
+            later = Instant(at.us + int(second_pass_us[row]), at.error_us, at.basis)
+            lines.append((at, later if second_pass_us[row] else None))
+        for row, moment in zip(rows, choose_passes(lines, previous), strict=True):
             if moment is not None:
                 found.us[row], found.basis[row], found.error_us[row] = (
                     moment.us,

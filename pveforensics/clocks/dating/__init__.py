@@ -15,6 +15,7 @@ from pveforensics.clocks.dating.file_stamps import (
     collect_newest_dates,
     file_time_us,
     has_no_year,
+    is_local_time,
     real_time,
     stamps_of_scan,
 )
@@ -112,6 +113,7 @@ def date_stamps(
         clocks=node_clocks,
         sources=tuple(_sources(scans, documents, naming, clocks)),
         misdated_boots=misdated,
+        ambiguous_hours=zoned.ambiguous_hours,
         window=(selected.since, selected.until),
         notes=(*selected.notes, *_notes(scans, naming, years_by_path, zoned), *_notes_on_samples(scans)),
     )
@@ -414,12 +416,14 @@ def _notes(
 ) -> Iterable[str]:
     """Yield a note for each year, time zone or date that is only estimated or is unknown."""
     yield from zoned.notes
+    if zoned.ambiguous_hours:
+        yield "The clocks may have changed for daylight saving time, so an hour is ambiguous. Use `--timezone` to set the time zone"
     assumed: set[str] = set()
     for scan in scans:
         stamps = [stamp for _, stamp in stamps_of_scan(scan) if stamp is not None]
         if any(map(has_no_year, stamps)):
             yield from _notes_on_year(scan.path, years_by_path[scan.path])
-        if any(map(_is_local_time, stamps)):
+        if any(map(is_local_time, stamps)):
             node = naming.node_of_path.get(scan.path, "unknown")
             zone = zoned.zone(node, scan.path)
             if zone.assumed:
@@ -440,11 +444,6 @@ def _notes_on_year(path: str, book: StampYears) -> Iterable[str]:
         yield f"The timestamps in {path} have no year, so the year was estimated. Use `--year` to set it"
     elif not book.basis:
         yield f"The year of {path} is unknown, so its lines are undated. Use `--year` to set it"
-
-
-def _is_local_time(stamp: WrittenStamp) -> bool:
-    """Return whether a timestamp has a date but no time zone."""
-    return stamp.month is not None and stamp.epoch_us is None and not stamp.zone
 
 
 def _is_uptime_only(stamp: WrittenStamp) -> bool:

@@ -1,6 +1,6 @@
 """Converts the timestamps of a file to instants, resolving missing years, repeated hours and seconds since boot."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from msgspec import Struct
 
@@ -14,6 +14,9 @@ from pveforensics.timebase import MINUTE, Instant, TimeBasis, parse_offset, zone
 # A line that is up to this much older than the previous one was logged late. It does not begin a repeated hour.
 _LATE = 2 * MINUTE
 _NEAR = 30 * MINUTE  # Lines this close in time are taken to be in the same pass of a repeated hour.
+
+Passes = tuple[Instant | None, Instant | None]
+"""The instant of a timestamp, and its alternative if daylight saving time makes it ambiguous."""
 
 
 def _in_real_years(us: int, resolution: int, basis: TimeBasis) -> Instant | None:
@@ -79,25 +82,40 @@ def file_clock(scan: ScannedLog, book: StampYears, zone: NodeZone) -> FileClock:
     """
     if zone.rule is None:  # Without daylight saving rules, no timestamp is ambiguous.
         return FileClock(book, zone, {})
-    # The first sweep decides each line by the line before it. The second revisits the doubtful ones by the next line.
     marks = stamps_in_order(scan)
-    chosen: list[Instant | None] = []
-    doubtful: dict[int, Instant] = {}
-    previous: int | None = None
-    for index, mark in enumerate(marks):
-        first, second = both_passes(book, zone, mark.line, mark.stamp)
-        if first is not None and second is not None:
-            first, is_certain = choose_hour_pass(first, second, previous)
-            if not is_certain:
-                doubtful[index] = second
-        chosen.append(first)
-        previous = first.us if first is not None else previous
-    decide_by_next_line(chosen, doubtful)
+    epochs = {hint.line: hint.epoch_us for hint in scan.hints if hint.exact}
+    passes = [_proven_pass(both_passes(book, zone, mark.line, mark.stamp), epochs.get(mark.line)) for mark in marks]
+    chosen = choose_passes(passes)
     resolved = {(mark.line, mark.stamp.text): at for mark, at in zip(marks, chosen, strict=True) if at is not None}
     return FileClock(book, zone, resolved)
 
 
-def choose_hour_pass(first: Instant, second: Instant, previous: int | None) -> tuple[Instant, bool]:
+def _proven_pass(passes: Passes, epoch_us: int | None) -> Passes:
+    """Return the one pass that a line proves by also stating its time as an epoch, or else both."""
+    if epoch_us is None:
+        return passes
+    return next(((at, None) for at in passes if at and abs(at.us - epoch_us) <= _LATE), passes)
+
+
+def choose_passes(lines: Sequence[Passes], previous: int | None = None) -> list[Instant | None]:
+    """Return the instant of each of these consecutive lines. `previous` is the time of the line before them."""
+    # The first sweep decides each line by the line before it. The second revisits the doubtful ones by the next line.
+    chosen: list[Instant | None] = []
+    doubtful: dict[int, tuple[Instant, Instant]] = {}
+    for index, (first, second) in enumerate(lines):
+        at = first
+        if first is not None and second is not None:
+            at, is_certain = _choose_by_previous_line(first, second, previous)
+            inherits_doubt = at is first and index - 1 in doubtful
+            if inherits_doubt or not is_certain:
+                doubtful[index] = (first, second)
+        chosen.append(at)
+        previous = at.us if at is not None else previous
+    _decide_by_next_line(chosen, doubtful)
+    return chosen
+
+
+def _choose_by_previous_line(first: Instant, second: Instant, previous: int | None) -> tuple[Instant, bool]:
     """Return which of two possible instants an ambiguous local time stands for, and whether that is certain.
 
     When daylight saving time ends, one hour of local time occurs twice. Each occurrence is called a pass. `previous` is
@@ -120,24 +138,22 @@ def _with_error(at: Instant, error: int) -> Instant:
     return Instant(at.us, at.error_us + error, at.basis)
 
 
-def decide_by_next_line(chosen: list[Instant | None], doubtful: Mapping[int, Instant]) -> None:
-    """Move each doubtful line to the second pass of its hour if the next line follows closely after that pass.
+def _decide_by_next_line(chosen: list[Instant | None], doubtful: Mapping[int, tuple[Instant, Instant]]) -> None:
+    """Settle each doubtful line whose next line precedes its second pass, or follows that pass closely.
 
-    `chosen` is updated in place. `doubtful` maps its indexes to their times in the second pass.
-
-    When daylight saving time ends, one hour of local time occurs twice. Each occurrence is called a pass.
+    `chosen` is updated in place. `doubtful` maps its indexes to their times in both passes.
     """
-    following: int | None = None
-    for k in range(len(chosen) - 1, -1, -1):
-        second, at = doubtful.get(k), chosen[k]
-        if second is not None and following is not None and -_LATE <= following - second.us <= _NEAR:
-            chosen[k] = at = second
-        following = at.us if at is not None else following
+    following: Instant | None = None
+    for index in reversed(range(len(chosen))):
+        if index not in doubtful:
+            following = chosen[index] or following
+            continue
+        first, second = doubtful[index]
+        if following is not None and following.us - second.us <= _NEAR:
+            following = chosen[index] = first if following.us + _LATE < second.us else second
 
 
-def both_passes(
-    book: StampYears, zone: NodeZone, line: int, stamp: WrittenStamp
-) -> tuple[Instant | None, Instant | None]:
+def both_passes(book: StampYears, zone: NodeZone, line: int, stamp: WrittenStamp) -> Passes:
     """Return the instant of a timestamp, and its alternative if a daylight saving change makes it ambiguous.
 
     The alternative is None for an ordinary timestamp. Both are None if the date is unknown or implausible. `book`

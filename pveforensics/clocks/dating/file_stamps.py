@@ -77,6 +77,11 @@ def has_no_year(stamp: WrittenStamp) -> bool:
     return stamp.epoch_us is None and stamp.year is None and stamp.month is not None
 
 
+def is_local_time(stamp: WrittenStamp) -> bool:
+    """Return whether a timestamp has a date but no time zone."""
+    return stamp.month is not None and stamp.epoch_us is None and not stamp.zone
+
+
 def file_time_us(mtime: float | None) -> int | None:
     """Return a file's modification time in microseconds, or None if it is implausible."""
     return real_time(round(mtime * SECOND)) if mtime is not None and _PLAUSIBLE_MTIME <= mtime < 1e10 else None

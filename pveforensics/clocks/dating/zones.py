@@ -9,6 +9,13 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.clocks.dating.daylight_saving import (
+    LocalTimes,
+    SeasonalZone,
+    find_zone_of_jump,
+    load_seasonal_zones,
+    zones_with_offsets,
+)
 from pveforensics.clocks.dating.file_stamps import hint_us, local_us_in_year
 from pveforensics.clocks.dating.same_messages import (
     MessagesInUtc,
@@ -49,7 +56,8 @@ MessagesOfPath = Callable[[ScannedLog], MessagesOfLog]
 class NodeZone(Struct, frozen=True):
     """Converts local time to UTC, by the `rule` of a time zone or otherwise by the nearest observed offset.
 
-    `seen` holds pairs of local time and offset in order of time. A zone that is only assumed has no name.
+    `seen` holds pairs of local time and offset in order of time, if the zone was inferred from them. A zone that is
+    only assumed has no name.
     """
 
     name: str | None = None
@@ -87,6 +95,7 @@ class ZonesByNode(Struct, frozen=True):
     of_node: Mapping[str, NodeZone]
     of_path: Mapping[str, NodeZone]
     notes: tuple[str, ...] = ()
+    ambiguous_hours: tuple[tuple[int, int], ...] = ()
 
     def zone(self, node: str, path: str) -> NodeZone:
         """Return the time zone in which the timestamps of a file are interpreted."""
@@ -124,10 +133,64 @@ def find_zones(
     for node in nodes:
         of_node.setdefault(node, fallback)
     of_node.update({node: _requested_zone(name) for node, name in options.timezones.items()})
+    local = _logs_without_rules(of_node, by_node, books)
+    of_node.update(_zones_of_changes(of_node, local))
     overridden = {scan.path for node in options.timezones for scan in by_node[node]}
-    return _with_zones_of_files(
+    zones = _with_zones_of_files(
         of_node, _without_paths(by_node, overridden), _without_paths(central, overridden), proofs, messages
     )
+    return replace(zones, ambiguous_hours=tuple(sorted(set(_ambiguous_hours(of_node, local)))))
+
+
+def _logs_without_rules(
+    of_node: Mapping[str, NodeZone], by_node: Mapping[str, Sequence[ScannedLog]], books: Mapping[str, StampYears]
+) -> dict[str, list[LocalTimes]]:
+    """Return the local times in the logs of each node whose daylight saving rules are unknown."""
+    nodes = (node for node, zone in of_node.items() if zone.rule is None)
+    return {node: [LocalTimes(scan, books[scan.path]) for scan in by_node[node]] for node in nodes}
+
+
+def _zones_of_changes(
+    of_node: Mapping[str, NodeZone], local: Mapping[str, Sequence[LocalTimes]]
+) -> dict[str, NodeZone]:
+    """Return the zones with daylight saving time that the logs of these nodes show, or share with another node.
+
+    Nodes with the same offset are judged together, so that one that was down at the change stays in step.
+    """
+    found = {}
+    for nodes in group_by_key((of_node[node].name, node) for node in local).values():
+        logs = [log for node in nodes for log in local[node]]
+        seen = tuple(sorted({pair for node in nodes for pair in of_node[node].seen}))
+        if jumped := find_zone_of_jump(logs, seen):
+            found.update(dict.fromkeys(nodes, NodeZone(jumped.name, "repeated hour", jumped.rule, seen)))
+        elif shared := _zone_of_peers(of_node.values(), logs, seen):
+            found.update(dict.fromkeys(nodes, shared))
+    return found
+
+
+def _zone_of_peers(
+    known: Collection[NodeZone], logs: Sequence[LocalTimes], seen: Sequence[tuple[int, int]]
+) -> NodeZone | None:
+    """Return the zone of the other nodes, if it has the offsets that were seen and these logs fit its change."""
+    shared = _zone_shared_by(known)
+    if shared.rule is None or not seen:
+        return None
+    zone = SeasonalZone(shared.name or "", shared.rule)
+    has_change = any(hour for log in logs for hour in log.possible_changes(zone))
+    return shared if has_change and all(zone.has_offset(*pair) for pair in seen) else None
+
+
+def _ambiguous_hours(
+    of_node: Mapping[str, NodeZone], local: Mapping[str, Sequence[LocalTimes]]
+) -> Iterator[tuple[int, int]]:
+    """Yield the hours in UTC at which these logs may have changed their offset, although their zone does not."""
+    for node, logs in local.items():
+        zone = of_node[node]
+        candidates = zones_with_offsets(zone.seen) if zone.rule is None else []
+        for candidate, log in itertools.product(candidates, logs):
+            for hour in log.possible_changes(candidate):
+                offset, _ = zone.offsets(hour.start)
+                yield hour.start - offset, hour.end - offset
 
 
 def _without_paths(logs: Mapping[str, Sequence[ScannedLog]], paths: Collection[str]) -> dict[str, list[ScannedLog]]:
@@ -163,7 +226,7 @@ def _requested_zone(name: str) -> NodeZone:
 
 def _fits_offsets(named: NodeZone, detected: NodeZone) -> bool:
     """Return whether only offsets are known of a node's zone, and a named zone has all of them at those times."""
-    return detected.rule is None and all(offset in named.offsets(local) for local, offset in detected.seen)
+    return bool(detected.seen) and all(offset in named.offsets(local) for local, offset in detected.seen)
 
 
 def _zone_shared_by(known: Collection[NodeZone]) -> NodeZone:
@@ -267,19 +330,16 @@ def _round_to_utc_offset(difference: int, residual: int = 120 * SECOND) -> int |
 
 
 def _offset_by_day(offsets: Sequence[ObservedOffset]) -> list[tuple[int, int]]:
-    """Return pairs of local noon and UTC offset, using the most frequent offset of each day.
+    """Return pairs of local time and UTC offset, using the most frequent offset of each day.
 
-    For consecutive days with the same offset, only the first and last are kept. That suffices to find the nearest
-    offset.
+    For consecutive days with the same offset, only the first and last observation are kept. That suffices to find the
+    nearest offset.
     """
     days: dict[int, Counter[int]] = defaultdict(Counter)
     for seen in offsets:
         days[seen.local // DAY][seen.offset] += 1
-    majority = []
-    for day, votes in sorted(days.items()):
-        noon = day * DAY + DAY // 2
-        most_votes = max(votes.values())
-        majority.append((noon, min(offset for offset, count in votes.items() if count == most_votes)))
+    winners = {day: max(sorted(votes), key=votes.__getitem__) for day, votes in days.items()}
+    majority = sorted((seen.local, seen.offset) for seen in offsets if seen.offset == winners[seen.local // DAY])
     edges = []
     for _, same_offset in itertools.groupby(majority, key=lambda pair: pair[1]):
         run = list(same_offset)
@@ -288,9 +348,22 @@ def _offset_by_day(offsets: Sequence[ObservedOffset]) -> list[tuple[int, int]]:
 
 
 def _zone_of_offsets(observed: Sequence[ObservedOffset], basis: str) -> NodeZone | None:
-    """Return a zone that consists of the observed offsets, or None if there are none."""
+    """Return the zone that fits the observed offsets best, or None if there are none."""
     seen = tuple(_offset_by_day(observed))
-    return NodeZone(name_offsets(seen), basis, None, seen) if seen else None
+    if not seen:
+        return None
+    by_day = NodeZone(name_offsets(seen), basis, None, seen)
+    pairs = sorted((each.local, each.offset) for each in observed)
+    if len({offset for _, offset in pairs}) == 1:
+        return by_day
+    # Only the rules of a zone give the hour at which one offset took the place of the other.
+    fits = {zone: tuple(pair for pair in pairs if zone.has_offset(*pair)) for zone in load_seasonal_zones()}
+    changing = [zone for zone, fitting in fits.items() if len({offset for _, offset in fitting}) > 1]
+    best = max(changing, key=lambda zone: len(fits[zone]), default=None)
+    fitting_by_day = sum(offset in by_day.offsets(local) for local, offset in pairs)
+    if best is None or len(fits[best]) < fitting_by_day:
+        return by_day
+    return NodeZone(best.name, basis, best.rule, fits[best])
 
 
 def _zone_of_printed_dates(scans: Sequence[ScannedLog], documents: Sequence[Document]) -> NodeZone | None:

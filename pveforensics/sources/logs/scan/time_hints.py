@@ -7,7 +7,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.coverage import comparable_time
 from pveforensics.sources.logs.formats.months import month_number
 from pveforensics.sources.readings import TimeHint, WrittenStamp
-from pveforensics.timebase import HOUR, SECOND, parse_local
+from pveforensics.timebase import HOUR, QUARTER, SECOND, parse_local
 
 ANCHORS = (
     b"starting task UPID:",
@@ -55,7 +55,7 @@ class TimeHints:
 
     def __init__(self) -> None:
         self.found: list[TimeHint] = []
-        self._latest: dict[tuple[str, bool], int] = {}
+        self._latest: dict[tuple[str, bool, int], int] = {}
         self._looked: dict[int, int] = {}
 
     def look_if_due(self, line: int, text: str, stamp: WrittenStamp | None, anchors: Collection[int]) -> None:
@@ -100,10 +100,12 @@ class TimeHints:
         """
         if not _EARLIEST * SECOND < epoch_us < _LATEST * SECOND:
             return
-        latest = self._latest.get((what, exact))
+        # The first hint after a change of the UTC offset may be the only proof of that change.
+        shift = round((comparable_time(stamp)[1] - epoch_us) / QUARTER) if exact and stamp is not None else 0
+        latest = self._latest.get((what, exact, shift))
         if latest is not None and abs(latest - epoch_us) < THIN_US:
             return
-        self._latest[what, exact] = epoch_us
+        self._latest[what, exact, shift] = epoch_us
         self.found.append(TimeHint(line, what, stamp, epoch_us, exact=exact and stamp is not None))
 
 

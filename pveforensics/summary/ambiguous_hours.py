@@ -1,0 +1,34 @@
+"""Warns in each incident whose times may be wrong, because daylight saving time may have begun or ended during it."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.model import Case, IncidentSummary, NarrativeRole, NarrativeSentence, Status
+from pveforensics.timebase import FOREVER_US
+
+_DOUBT = NarrativeSentence(
+    NarrativeRole.UNKNOWN,
+    "The clocks may have changed for daylight saving time, so the order and the durations are ambiguous by one hour "
+    "unless `--timezone` is set.",
+)
+
+
+def warn_about_hours(case: Case, hours: Sequence[tuple[int, int]]) -> Case:
+    """Return the case with the warning in the narratives of the incidents that touch one of these hours."""
+    summary = case.summary
+    doubted = {each.incident for each in summary.incidents if any(_touches(each, *hour) for hour in hours)}
+    incidents = tuple(
+        replace(each, narrative=(*each.narrative, _DOUBT)) if each.incident in doubted else each
+        for each in summary.incidents
+    )
+    narrative = (*summary.narrative, _DOUBT) if summary.incident in doubted else summary.narrative
+    return replace(case, summary=replace(summary, incidents=incidents, narrative=narrative))
+
+
+def _touches(incident: IncidentSummary, start_us: int, end_us: int) -> bool:
+    if incident.start is None or incident.long_standing or not incident.narrative:
+        return False
+    last = max(filter(None, (incident.start, incident.end, incident.milestones.restored)))
+    last_us = FOREVER_US if incident.status is Status.ONGOING else last.us
+    return incident.start.us < end_us and last_us >= start_us
