@@ -6,10 +6,11 @@ PveForensicsError
  +- InputError         The bundle cannot be opened or contains no recognized file (exit code 3).
 
 A damaged file, an undecodable line or a failing tracker does not raise an exception.
-It is recorded as a note, because an incomplete report is more useful than none.
+It is recorded in the report, because an incomplete report is more useful than none.
 """
 
 import errno
+import traceback
 
 NO_MEMORY = "limit: there was not enough memory to read the file"
 """The reason for a file that is not at fault, and that another run may be able to read."""
@@ -21,6 +22,14 @@ def is_out_of_memory(error: BaseException) -> bool:
     if isinstance(error, ImportError):
         return "failed to map segment" in str(error)
     return isinstance(error, MemoryError) or (isinstance(error, OSError) and error.errno == errno.ENOMEM)
+
+
+def place_of_error(error: BaseException) -> str:
+    """Return the module and line of the innermost frame that belongs to this program."""
+    frames = ((frame.f_globals.get("__name__", ""), line) for frame, line in traceback.walk_tb(error.__traceback__))
+    return next(
+        (f"{module}:{line}" for module, line in reversed(list(frames)) if module.startswith("pveforensics")), "?"
+    )
 
 
 class PveForensicsError(Exception):

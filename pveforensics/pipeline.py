@@ -43,6 +43,7 @@ def draw_conclusions(given: DatedInput, pack: RulePack, options: Options, entrie
     from pveforensics.stages.decide import decide
     from pveforensics.stages.earlier import diagnose_earlier
     from pveforensics.stages.explain import explain
+    from pveforensics.stages.fallback import compile_findings, is_survivable, tell_findings
     from pveforensics.stages.observe import observe
     from pveforensics.stages.reconstruct import reconstruct
     from pveforensics.stages.tell import tell
@@ -51,8 +52,13 @@ def draw_conclusions(given: DatedInput, pack: RulePack, options: Options, entrie
     observed = observe(reconstruction)  # What did not work, from when to when?
     earlier = diagnose_earlier(given, pack, options)  # What did earlier collections show to be broken?
     explained = explain(given, observed, earlier, pack)  # Why? What could fail next?
-    decided = decide(given, explained, pack, options, entries)  # What belongs together, and what leads?
-    case = tell(given, observed, decided, pack)  # What should the reader know and do?
+    try:
+        decided = decide(given, explained, pack, options, entries)  # What belongs together, and what leads?
+        case = tell(given, observed, decided, pack)  # What should the reader know and do?
+    except Exception as error:
+        if not is_survivable(error):
+            raise
+        case = tell_findings(compile_findings(given, explained, pack, options, entries), error)
     observed.view.forget()
     return case
 
@@ -100,6 +106,7 @@ def make_case(
             # The routine lines that matter are now events, and the others take more memory than the rest of the logs.
             sources = sources._replace(logs=tuple(replace(log, routine=None) for log in sources.logs))
             return_free_memory()
+        from pveforensics.stages.fallback import admit_lesser_errors
         from pveforensics.stages.tell import add_excerpts
         from pveforensics.summary.annotations import make_annotations
 
@@ -110,7 +117,8 @@ def make_case(
         return_free_memory()
         if redactor:
             redactor.learn_sentences(partial(_conclude_with_placeholders, given, pack, case.options, entries))
-        return ids.publish(add_excerpts(case, sources, names, dated, pack))
+        case = add_excerpts(case, sources, names, dated, pack)
+        return ids.publish(admit_lesser_errors(case))
 
 
 def _conclude_with_placeholders(

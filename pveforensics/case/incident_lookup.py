@@ -2,6 +2,7 @@
 
 from pveforensics import model
 from pveforensics.case import schema
+from pveforensics.model.summary import ERROR_TOPIC
 
 MOST_IN_FULL = 60
 """A report shows this many incidents in full, in addition to the leading one."""
@@ -34,3 +35,8 @@ def listed_incidents(summary: model.Summary | schema.Summary) -> list[str]:
         turns.update((incident_id, turn) for turn, incident_id in enumerate(row.incidents))
     others = (incident_id for incident_id in turns if incident_id in ranks and incident_id != summary.incident)
     return sorted(others, key=lambda incident_id: (turns[incident_id], ranks[incident_id]))
+
+
+def has_only_findings(summary: model.Summary | schema.Summary) -> bool:
+    """Return whether an internal error cost a report its incidents. Their absence then proves nothing."""
+    return any(fact.topic == ERROR_TOPIC for fact in summary.facts)

@@ -6,7 +6,6 @@
 import re
 import shlex
 import sys
-import traceback
 from collections.abc import Callable
 from pathlib import Path
 from typing import Annotated, Any
@@ -28,7 +27,7 @@ from pveforensics.cli.serve import serve
 from pveforensics.cli.timeline import timeline
 from pveforensics.cli.whatif import whatif
 from pveforensics.common.interrupts import EXIT_INTERRUPTED
-from pveforensics.errors import InputError, PveForensicsError, is_out_of_memory
+from pveforensics.errors import InputError, PveForensicsError, is_out_of_memory, place_of_error
 from pveforensics.version import __version__
 
 EXIT_USAGE, EXIT_NOTHING = 2, 3
@@ -148,7 +147,7 @@ def _describe_unexpected(error: Exception) -> str:
     if is_out_of_memory(error):
         return "There is not enough memory. Raise the memory limit, or use fewer jobs."
     return (
-        f"Internal error in {_place_of_error(error)} ({type(error).__name__}: {error}). "
+        f"Internal error in {place_of_error(error)} ({type(error).__name__}: {error}). "
         "Please report this bug and include this message."
     )
 
@@ -169,14 +168,6 @@ def _wrong_call(error: Any) -> int:
     message = error.format_message().rstrip(".")
     problem = message if message.endswith(("?", "?)")) else f"{message}."
     return _print_error(f"{problem} Run `{command} --help` for usage information.", EXIT_USAGE)
-
-
-def _place_of_error(error: BaseException) -> str:
-    """Return the module and line of the innermost frame that belongs to this program."""
-    frames = ((frame.f_globals.get("__name__", ""), line) for frame, line in traceback.walk_tb(error.__traceback__))
-    return next(
-        (f"{module}:{line}" for module, line in reversed(list(frames)) if module.startswith("pveforensics")), "?"
-    )
 
 
 def _print_error(text: str, code: int) -> int:

@@ -10,6 +10,7 @@ from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redactio
 from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs, check_postmortem_output
 
 if TYPE_CHECKING:
+    from pveforensics.case.schema import Document
     from pveforensics.model import Case, Event
 
 
@@ -126,15 +127,20 @@ def analyze(
     case, document = finish_case(case, redaction.redactor, keeps_events=keeps_events)
     case = case if keeps_events else drop_events(case)
     return_free_memory()
-    with redaction.writing(timeline) as files:
-        if json:
-            files.write(json, document_pieces(document))
-        content = ReportContent(document)
-        return_free_memory()  # The buffers of the JSON report are gone, and the page needs others.
-        html = reports.write_reports(files, content, report, texts, follow=output is not None)
-        accept_notice = accepting.write_accept_file(files, write_accept, case)
-        if timeline:
-            _write_events(files, timeline, case.events, redaction)
+
+    def write_files(document: "Document") -> tuple[ReportContent, bytes, str]:
+        with redaction.writing(timeline) as files:
+            if json:
+                files.write(json, document_pieces(document))
+            content = ReportContent(document)
+            return_free_memory()  # The buffers of the JSON report are gone, and the page needs others.
+            html = reports.write_reports(files, content, report, texts, follow=output is not None)
+            accept_notice = accepting.write_accept_file(files, write_accept, case)
+            if timeline:
+                _write_events(files, timeline, case.events, redaction)
+        return content, html, accept_notice
+
+    content, html, accept_notice = reports.write_or_reduce(write_files, document)
     if not quiet:
         is_stdout_taken = STDOUT in paths
         later = collecting.command_after_repair(collection, bundles, case, is_redacted=is_redacted)
@@ -147,7 +153,7 @@ def analyze(
         reports.open_in_browser(report)
     if verbose:
         _print_details(case, pack_size, html, report)
-    raise typer.Exit(_exit_code(case, fail_on, quiet=quiet))
+    raise typer.Exit(_exit_code(case, fail_on, is_complete=content.doc.complete, quiet=quiet))
 
 
 def demo(
@@ -187,10 +193,10 @@ def _check_options(output: str | None, timeline: str | None) -> None:
         choose_engine().writer_for(timeline)
 
 
-def _exit_code(case: "Case", fail_on: str | None, *, quiet: bool) -> int:
+def _exit_code(case: "Case", fail_on: str | None, *, is_complete: bool, quiet: bool) -> int:
     if accepting.report_reached_level(case.counted_findings, fail_on, quiet=quiet):
         return outputs.EXIT_FOUND
-    return 0 if case.complete else outputs.EXIT_PARTIAL
+    return 0 if is_complete else outputs.EXIT_PARTIAL
 
 
 def _print_details(case: "Case", pack_size: str, html: bytes, report: str) -> None:

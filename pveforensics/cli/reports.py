@@ -3,9 +3,9 @@
 import shlex
 import shutil
 import sys
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from pveforensics.bundle.names import stem
 from pveforensics.cli import notices, outputs
@@ -14,7 +14,10 @@ from pveforensics.errors import InputError, UsageError
 from pveforensics.report.output_files import STDOUT, OutputSet, encode_text
 
 if TYPE_CHECKING:
+    from pveforensics.case.schema import Document
     from pveforensics.report.content import ReportContent
+
+_Written = TypeVar("_Written")
 
 
 class TextPaths(NamedTuple):
@@ -136,6 +139,18 @@ def write_reports(files: OutputSet, content: "ReportContent", report: str, texts
         if path:
             files.write(path, write_text(content))
     return html
+
+
+def write_or_reduce(write: Callable[["Document"], _Written], document: "Document") -> _Written:
+    """Write the outputs of a report. After an internal error, write them again with its findings alone."""
+    from pveforensics.stages.fallback import is_survivable, reduce_report
+
+    try:
+        return write(document)
+    except Exception as error:
+        if not is_survivable(error):
+            raise
+        return write(reduce_report(document, error))
 
 
 def default_report(given: str, *, is_redacted: bool) -> str:

@@ -3,10 +3,11 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from pveforensics.case.incident_lookup import MOST_IN_FULL, listed_incidents
+from pveforensics.case.incident_lookup import MOST_IN_FULL, has_only_findings, listed_incidents
 from pveforensics.common.grouping import group_by_key
 from pveforensics.excerpts.log_lines import ExcerptPeriod
 from pveforensics.model import Case, Evidence, Finding, NarrativeRole
+from pveforensics.model.summary import NO_INCIDENT
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _SAME_FAULT_US = 30 * SECOND
@@ -52,7 +53,7 @@ class IncidentStep(NamedTuple):
 
 def choose_incidents(case: Case) -> Iterator[tuple[str, ExcerptExtent]]:
     """Yield the leading incident, and then the other listed ones. The nth of these gets 1/n of the first one's share."""
-    leading = case.summary.incident
+    leading = NO_INCIDENT if has_only_findings(case.summary) else case.summary.incident
     if leading is not None:
         yield leading, LEADING
     others = listed_incidents(case.summary)[:MOST_IN_FULL]
@@ -77,6 +78,9 @@ class IncidentSteps:
 
     def steps_of(self, incident: str) -> list[IncidentStep]:
         """Return the steps of an incident. Of an incident that does not lead the report, only the key rows count."""
+        if incident == NO_INCIDENT:
+            worst = (self._findings[key] for key in self._summary.findings)
+            return [IncidentStep(None, finding.proof or finding.evidence[:1]) for finding in worst]
         is_leading = incident == self._summary.incident
         rows = [row for row in self._rows[incident] if is_leading or row.key]
         if len(rows) > 2 * _MOST_ROWS_AT_EACH_END:

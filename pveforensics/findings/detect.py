@@ -18,14 +18,13 @@ from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.findings.starts import mark_starts
 from pveforensics.findings.time_order import time_order
+from pveforensics.index.tracker_runs import STRICT, describe_error
 from pveforensics.model import Benign, Check, Criticality, Facts, Finding, Interval, Outcome, Verdicts, join_names
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.clauses import BenignRule, EventClause, Question, Rule
 from pveforensics.rulepack.signatures import Signature
 
-# If this environment variable is set, as in tests, a failing rule raises instead of leaving a note.
-STRICT = "PVEFORENSICS_STRICT"
 # Beyond this many findings of one rule, only the newest and most severe are reported, with the total.
 FINDINGS_PER_RULE = 300
 
@@ -49,7 +48,7 @@ def apply_rules(
             if os.environ.get(STRICT):
                 raise
             failed = Check(rule.id, Outcome.COULD_NOT_CHECK, "The rule failed on this bundle")
-            note = f"The rule {rule.id} failed and was skipped: {type(error).__name__}: {error}"
+            note = describe_error(f"rule {rule.id}", error, "it was skipped")
             by_rule.append(Verdicts(checks=(failed,) if isinstance(rule, Rule) else (), notes=(note,)))
     findings = sort_findings(finding for each in by_rule for finding in each.findings)
     return Verdicts(

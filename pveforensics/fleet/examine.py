@@ -117,7 +117,10 @@ def examine(source: BundleSource, options: RunOptions) -> Examination:
     if is_report:
         result = replace(result, rules=document.generator.rules_sha256)
     if not document.complete:
-        result = replace(result, status="partial", problem="damaged", reason=_describe_damage(document))
+        has_bug = any(entry.is_internal_error for entry in document.not_read)
+        result = replace(
+            result, status="partial", problem="error" if has_bug else "damaged", reason=_describe_damage(document)
+        )
     store.save_case(result, document, rows)
     return result
 

@@ -9,6 +9,8 @@ Answer = TypeVar("Answer")
 STRICT = "PVEFORENSICS_STRICT"
 """If this environment variable is set, as in tests, a failing tracker raises its exception."""
 
+_END_OF_NOTE = ". Please report this bug"
+
 
 def attempt(
     notes: list[str], nothing: Answer, make: Callable[..., Answer], *given: Any, loss: str = "findings may be missing"
@@ -22,5 +24,15 @@ def attempt(
         if os.environ.get(STRICT):
             raise
         name = f"{make.__module__.rpartition('.')[2]}.{make.__qualname__}"
-        notes.append(f"The tracker {name} failed ({type(error).__name__}: {error}), so {loss}")
+        notes.append(describe_error(f"tracker {name}", error, loss))
         return nothing
+
+
+def describe_error(part: str, error: Exception, loss: str) -> str:
+    """Return the note on a part of the analysis that has failed."""
+    return f"The {part} failed ({type(error).__name__}: {error}), so {loss}{_END_OF_NOTE}"
+
+
+def is_note_of_error(note: str) -> bool:
+    """Return whether `describe_error` wrote a note."""
+    return note.endswith(_END_OF_NOTE)

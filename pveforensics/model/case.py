@@ -136,5 +136,5 @@ class Case(Verdicts, frozen=True, kw_only=True):
 
     @property
     def complete(self) -> bool:
-        """False if a file in the bundle was damaged, was unsafe or exceeded a limit."""
+        """False if a file in the bundle was damaged, was unsafe or exceeded a limit, or after an internal error."""
         return not any(skipped.damage for skipped in self.not_read)

@@ -46,6 +46,9 @@ class SourceInfo(Struct, frozen=True):
 LIMIT = "limit: "
 """Begins the reason of a `NotRead` entry that a limit caused."""
 
+INTERNAL_ERROR = "internal error: "
+"""Begins the reason of a `NotRead` entry for a part of the analysis that a bug has cost."""
+
 REMARK = "note: "
 """Begins the reason of a `NotRead` entry that is only a remark on a file."""
 
@@ -66,6 +69,11 @@ class NotRead(Struct, frozen=True):
     path: str
     reason: str
     damage: bool = True
+
+    @property
+    def is_internal_error(self) -> bool:
+        """Whether the fault is ours, and not that of a file."""
+        return self.reason.startswith(INTERNAL_ERROR)
 
 
 class Evidence(Struct, frozen=True, eq=False, gc=False):

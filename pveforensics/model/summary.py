@@ -18,6 +18,12 @@ from pveforensics.model.incidents import (
 from pveforensics.model.response import ResponseMilestones, ResponseStep
 from pveforensics.timebase import Instant
 
+ERROR_TOPIC = "internal_error"
+"""The topic of the key fact in a report that has only findings, because an internal error cost it its incidents."""
+
+NO_INCIDENT = ""
+"""The incident of the log excerpts in such a report."""
+
 
 class StoryRow(Struct, frozen=True, gc=False):
     """One row of an incident's timeline. A row is `logged` or `inferred`; at most ten of an incident are `key` rows.
@@ -131,7 +137,8 @@ class KeyFact(Struct, frozen=True):
     """One answer on the first screen, with the findings and lines that it rests on.
 
     `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence`, `scope`, `working`,
-    `not_checked`, `collect`, `latest_evidence`, `new_messages`, `later_work`, `later_shutdown` or `requested_time`.
+    `not_checked`, `collect`, `latest_evidence`, `new_messages`, `later_work`, `later_shutdown`, `requested_time`,
+    `findings` or `internal_error`.
     """
 
     topic: str

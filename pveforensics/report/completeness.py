@@ -41,6 +41,9 @@ def may_lack_logs(doc: schema.Document) -> bool:
     """Return whether a log may be among what could not be read. A query that was too slow shows only a state."""
     damaged = [entry for entry in doc.not_read if entry.damage]
     harmless = (
-        is_unfinished_query(entry.path, entry.reason) or _LIMIT_OF_RESULTS.match(entry.reason) for entry in damaged
+        entry.is_internal_error
+        or is_unfinished_query(entry.path, entry.reason)
+        or _LIMIT_OF_RESULTS.match(entry.reason)
+        for entry in damaged
     )
     return not doc.complete and not (damaged and all(harmless))

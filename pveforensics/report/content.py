@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document
+from pveforensics.case.incident_lookup import has_only_findings
 from pveforensics.case.restore import restore_rows
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.common.grouping import group_by_key
@@ -449,6 +450,11 @@ class ReportContent:
         """Whether something that was not read could change the first screen."""
         return may_hide_something(self.doc, self.lead)
 
+    @property
+    def has_internal_error(self) -> bool:
+        """Whether a bug has cost a part of the analysis."""
+        return any(entry.is_internal_error for entry in self.doc.not_read)
+
     def rows_of(self, incident: str) -> list[OutageRow]:
         """Return the outages of an incident as the model has them, with the bounds that are close taken for times."""
         return list(map(as_estimate, restore_rows(self.outages_of(incident))))
@@ -574,6 +580,8 @@ class ReportContent:
     @property
     def without_actions(self) -> str:
         """Return what replaces the steps for now if there are none. Only evidence of a good state justifies "nothing"."""
+        if has_only_findings(self.summary):
+            return "Check the current state of the nodes and guests, because this report could not determine it."
         if self.summary.status == "recovered" and not self.first_repairs.whole:
             has_steps = any(action.purpose == Purpose.NOW and not action.is_caution for action in self.actions)
             scope = " for this incident" if has_steps or self.repairs else ""

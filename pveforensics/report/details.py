@@ -374,14 +374,19 @@ def sources(report: ReportContent) -> Fold:
         *(_not_read_row(each, by_path) for each in doc.not_read if not each.damage),
     ]
     # A system report counts as several sources, because each of its sections is read separately.
-    result = count_words(len(files), "source")
-    if damaged:
-        result += f"; {count_words(len({each.path for each in damaged}), 'file')} with a reading problem"
+    result = count_words(len(files), "source") + _count_reading_problems(damaged)
     return Fold("sources", "Sources", result, rows, result)
+
+
+def _count_reading_problems(damaged: Sequence[NotRead]) -> str:
+    paths = {each.path for each in damaged if not each.is_internal_error}
+    return f"; {count_words(len(paths), 'file')} with a reading problem" if paths else ""
 
 
 def _not_read_row(entry: NotRead, used: Container[str]) -> Row:
     """Return the row of a skipped file. It is only a note if it is a remark, or if the file was used undamaged."""
+    if entry.is_internal_error:
+        return Row(name="Incomplete analysis:", text=f"({entry.reason})", quoted=entry.path)
     if entry.reason.startswith(REMARK) or (entry.path in used and not entry.damage):
         return Row(name="Note:", text=f"({entry.reason.removeprefix(REMARK)})", quoted=entry.path)
     return Row(name="Reading problem:" if entry.damage else "Not read:", text=f"({entry.reason})", quoted=entry.path)

@@ -31,6 +31,8 @@ TOPICS = {
     "later_shutdown": "Later downtime",
     "latest_evidence": "Latest evidence",
     "accepted": "Accepted findings",
+    "findings": "Most severe findings",
+    "internal_error": "Internal error",
 }
 
 NARRATIVE_PARTS = {"contributing": "Why this became an outage", "unknown": "Still unknown"}
@@ -101,6 +103,7 @@ _ZONE_BASES = {
     "local and absolute time in one dump": "inferred from command output",
     "the same messages in a log that states its offset": "inferred from the same messages in another log",
     "the same messages in another log": "inferred from the same messages in another log",
+    "repeated hour": "inferred from the end of daylight saving time in the log",
     "the other nodes' zone (weak)": "assumed from the other nodes",
 }
 

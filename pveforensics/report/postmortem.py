@@ -133,7 +133,10 @@ class _Postmortem(MarkupWriter):
         yield self._repair_in_brief()
         # A report about one guest cannot rule out an outage elsewhere. Its headline says what happened to the guest.
         yield "" if outline.has_outage or self.guest else self._no_outage()
-        if report.is_incomplete:
+        yield from self._facts("findings", "internal_error")
+        if report.has_internal_error:
+            yield "Part of the analysis failed, so events may be missing. The error is listed under Evidence."
+        elif report.is_incomplete:
             yield "Some files could not be read completely, so events may be missing. They are listed under Evidence."
         # A narrative states how certain each of its sentences is.
         yield from () if report.paragraphs else self._facts("confidence")
@@ -169,6 +172,8 @@ class _Postmortem(MarkupWriter):
 
     def _no_outage(self) -> str:
         """Return the statement that there was no outage, which claims no more than the logs show."""
+        if self.report.has_internal_error:
+            return ""
         if any(guest.state in (GuestState.DOWN, GuestState.HUNG) for guest in self.report.doc.at_end.guests):
             return ""
         if self.outline.failure and self.outline.failure.category == IncidentCategory.PLANNED:
@@ -191,6 +196,8 @@ class _Postmortem(MarkupWriter):
             yield self._prose(caption, report.near(report.summary.findings))
         if report.lead_impact:
             yield self._impact_table()
+        elif report.has_internal_error and not caption:
+            yield "The impact on guests was not determined."
         elif not caption:
             has_others = any(failure is not self.outline.failure for failure in self.outline.failures)
             exception = ", apart from other incidents" if has_others else ""
@@ -240,6 +247,8 @@ class _Postmortem(MarkupWriter):
 
     def _no_root_cause(self) -> str:
         """Return why there is no root cause, without denying failures that are accepted or outside of the scope."""
+        if self.report.has_internal_error:
+            return "The analysis did not determine a root cause."
         if self._is_undecided:
             return "The logs provided are not sufficient to identify a failure or its cause."
         if self.outline.failures:

@@ -193,6 +193,8 @@ def _describe_damage(document: Document) -> str | None:
     if not damaged:
         return None
     more = f" The report lists {count_words(len(damaged) - 1, 'more problem')}." if damaged[1:] else ""
+    if damaged[0].is_internal_error:
+        return _one_line(f"Part of the analysis failed ({damaged[0].reason}).{more}")
     return _one_line(f"Part of the upload was not read ({damaged[0].path}: {damaged[0].reason}).{more}")
 
 

@@ -20,6 +20,7 @@ from pveforensics.incidents.earlier_failures import (
 from pveforensics.incidents.linking import KnownLinks
 from pveforensics.incidents.unexplained_outages import report_unexplained_outages
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.tracker_runs import attempt
 from pveforensics.index.wrapped_errors import with_failed_backups
 from pveforensics.model import Facts, History, Timeline, Verdicts
 from pveforensics.outages.fold import with_findings
@@ -53,13 +54,22 @@ def explain(given: DatedInput, observed: Observed, earlier: Iterable[EarlierColl
     alarms = drop_lines_of_successful_tasks(given.alarms, timeline.snapshots)
     line_count = sum(log.lines for log in given.sources.logs)
     verdicts = account_for_errors(alarms, line_count, verdicts, facts, pack, given.cut_paths)
-    earlier = list(earlier)
-    verdicts, known = add_earlier_failures(verdicts, facts, earlier)
-    history = add_earlier_changes(observed.history, earlier)
+    notes = list(verdicts.notes)
+    diagnosed: list[EarlierCollection] = attempt(
+        notes, [], _run_earlier_stages, earlier, loss="the failures in earlier bundles are missing"
+    )
+    verdicts = replace(verdicts, notes=tuple(notes))
+    verdicts, known = add_earlier_failures(verdicts, facts, diagnosed)
+    history = add_earlier_changes(observed.history, diagnosed)
     verdicts = report_unexplained_outages(verdicts, with_findings(history, verdicts.findings), facts, pack)
     history = with_findings(history, verdicts.findings)
-    timeline = replace(timeline, sources=add_cited_sources(timeline.sources, earlier, verdicts, history))
+    timeline = replace(timeline, sources=add_cited_sources(timeline.sources, diagnosed, verdicts, history))
     return Explained(verdicts, history, timeline, known)
+
+
+def _run_earlier_stages(earlier: Iterable[EarlierCollection]) -> list[EarlierCollection]:
+    """Return the earlier collections. They are analyzed only now, and that includes forming their incidents."""
+    return list(earlier)
 
 
 def facts_of(names: NodeNames, timeline: Timeline, history: History, signatures: Sequence[Signature] = ()) -> Facts:

@@ -88,6 +88,8 @@ class _CheckRun:
             accept_file = self.settings.accept_file
             memory, mail = run_limited(lambda: examine_result(result, self.memory, accept_file, reasons, mailed))
         except (PveForensicsError, OSError) as error:
+            if self.result and (self.result / HTML_REPORT).exists():
+                self.page = self.result / HTML_REPORT
             self.note_failure(stage, str(error))
             return
         self.memory = replace(memory, result=result.name, failure="")

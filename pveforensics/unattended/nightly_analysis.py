@@ -8,6 +8,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.incident_lookup import has_only_findings
 from pveforensics.case.schema import Document
 from pveforensics.common.disk import replace_file
 from pveforensics.compare.baselines import read_configuration
@@ -18,6 +19,9 @@ from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.compare.html import compare_html
 from pveforensics.report.html import report_html
+from pveforensics.report.labels import TOPICS, label_of
+from pveforensics.report.phrases import as_sentence
+from pveforensics.report.safe_text import as_one_line
 from pveforensics.rulepack import load_pack
 from pveforensics.setup.versions.baselines import files_to_store
 from pveforensics.sources.documents import read_page_with
@@ -27,6 +31,7 @@ from pveforensics.timebase import SECOND
 from pveforensics.unattended.accept_file import add_accept_file, collect_accept_warnings
 from pveforensics.unattended.boot_state import MailedFinding
 from pveforensics.unattended.journal import log_warning
+from pveforensics.unattended.limited import AnalysisFailedError
 from pveforensics.unattended.mail_text import Mail
 from pveforensics.unattended.nightly_memory import CheckMemory
 from pveforensics.unattended.nightly_news import find_news
@@ -45,17 +50,27 @@ def examine_result(
     """Analyze the archive of a result and write its pages. Return the new state and the mail, if there is news."""
     with collect_accept_warnings() as accept_warnings:
         document, accept_error = _analyze(result / ARCHIVE, accept_file)
+    (result / JSON_REPORT).write_bytes(document_json(document))
+    (result / HTML_REPORT).write_text(report_html(document), encoding="utf-8", errors="backslashreplace")
+    if has_only_findings(document.summary):
+        # Nothing is known to last or to have ended, so the next check must begin where this one did.
+        raise AnalysisFailedError(_describe_findings(document))
     now_us = time.time_ns() // 1000
     news = find_news(
         replace(memory, accept_error=accept_error, accept_warnings=accept_warnings), document, now_us, mailed
     )
     mail = news_mail(news, memory, document, reasons, now_us)
-    (result / JSON_REPORT).write_bytes(document_json(document))
-    (result / HTML_REPORT).write_text(report_html(document), encoding="utf-8", errors="backslashreplace")
     if mail and memory.result:
         _write_changes(result.with_name(memory.result), result, document)
     _keep_baseline(result, now_us // SECOND)
     return news.memory, mail
+
+
+def _describe_findings(document: Document) -> str:
+    """Return the first screen of a report that has only findings as one paragraph."""
+    cautions = (as_sentence(step.remedy.text) for step in document.steps if step.immediate)
+    facts = (f"{label_of(TOPICS, fact.topic)}: {fact.answer}" for fact in document.summary.facts)
+    return as_one_line(" ".join(["The report has only the findings.", *cautions, *facts]))
 
 
 def _keep_baseline(result: Path, now_s: int) -> None:

@@ -23,7 +23,7 @@ from pveforensics.model import Finding, GuestState, Interval, NodeState
 from pveforensics.rulepack.reasons import ssh_target
 from pveforensics.setup.collected.replica_names import name_aside, replaceable_datasets
 
-_OWN_DATA_RULES = (
+OWN_DATA_RULES = (
     "came-back-with-old-data",
     "newer-data-on-old-node",
     "newer-data-after-failed-start",
@@ -101,7 +101,7 @@ class _ReplicaStates:
         self._jobs_of_closed_nodes = jobs_of_closed_nodes(context)
         job_states = self._states("job", "stale", "failing", "failed", "replica")
         self._by_job = group_by_key((state.fields["jobid"], state) for state in job_states)
-        at_risk = context.open_findings(*_OWN_DATA_RULES)
+        at_risk = context.open_findings(*OWN_DATA_RULES)
         self._findings_by_guest = group_by_key((guest, finding) for finding in at_risk for guest in finding.guests)
 
     def _states(self, kind: str, *states: str) -> list[Interval]:

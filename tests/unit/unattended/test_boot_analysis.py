@@ -64,3 +64,11 @@ def test_separate_reboots_are_not_told_as_one(result):
     assert "alpha was reset" not in first
     assert second.startswith("alpha was reset")
     assert "other outage" not in summary
+
+
+def test_an_internal_error_leaves_the_mail_its_findings(result, monkeypatch):
+    monkeypatch.delenv("PVEFORENSICS_STRICT")
+    monkeypatch.setattr("pveforensics.stages.tell.tell", lambda *_: 1 / 0)
+    _, summary, findings, _ = analyze_reboots(result, (after("gamma", 0),), "")
+    assert all(text in summary for text in ("ZeroDivisionError", "gamma"))
+    assert [finding.subject for finding in findings] == ["node:gamma"]

@@ -365,3 +365,17 @@ def test_a_mistake_in_the_settings_is_mailed_once_without_other_news(node):
     node.settings = replace(node.settings, problems=("KEEP_DAY is not a known setting.",))
     assert node.run()[1].startswith("Invalid settings")
     assert node.run() == (0, "")
+
+
+def test_an_internal_error_mails_the_findings_and_resolves_nothing(node, bundle_of, document_of, monkeypatch):
+    node.run()
+    monkeypatch.delenv("PVEFORENSICS_STRICT")
+    monkeypatch.setattr("pveforensics.stages.decide.decide", lambda *_: 1 / 0)
+    node.document = load_or_analyze(str(bundle_of(SICK)), rule_pack())
+    before = load_memory(node.store.directory)
+    code, mail = node.run()
+    assert code == 1
+    assert all(text in mail for text in ("ZeroDivisionError", fence_in(node.document).title, "report.html"))
+    assert load_memory(node.store.directory) == replace(before, failure="analysis")
+    node.document = document_of(SICK)
+    assert node.run()[0] == 0
