@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.advice.purposes import assign_purposes
 from pveforensics.case import schema
 from pveforensics.case.document import replace_downtimes, replace_outages, replace_periods, replace_summary
+from pveforensics.case.incident_lookup import has_only_findings
 from pveforensics.case.restore import restore_case, restore_summary
 from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import UsageError
@@ -100,6 +101,8 @@ def lead_with_time(document: schema.Document, at: str) -> schema.Document:
     """Return a stored report with the incident at a time (RFC 3339) as its subject. Its incidents stay as they are."""
     if document.guest_story is not None:
         raise UsageError("This report covers only one guest. Analyze the bundle again with --guest and --at.")
+    if has_only_findings(document.summary):
+        return document
     document = complete_document(document)
     case = restore_summary(restore_case(document), document)
     case = replace(restore_outages(case), options=replace(case.options, at=at))

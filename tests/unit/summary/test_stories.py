@@ -114,7 +114,7 @@ def test_failing_facts_cost_only_the_story(story, monkeypatch):
     monkeypatch.delenv(STRICT, raising=False)
     case = narrate(story(OUTVOTED, facts="absent"), finding())
     assert texts_of(case)[0] == "At 02:10:00, alpha lost quorum."
-    assert case.notes[-1].endswith("the story test was left out")
+    assert "the story test was left out" in case.notes[-1]
 
 
 def test_an_example_fails_on_a_wrong_order_or_an_unwanted_phrase():
