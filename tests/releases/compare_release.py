@@ -24,6 +24,7 @@ PACK = HERE / "pack"
 
 _ANALYZE = ("analyze", "-o", "report.html", "--json", "report.json")
 _COMPLETED = (0, 1, 4)
+_SAME_DOWNTIME_S = 5
 
 
 def git(*arguments):
@@ -118,12 +119,28 @@ def find_losses(old, new):
         yield f"exit code ({old['exit']} -> {new['exit']})"
     if old.get("severity") != new.get("severity"):
         yield f"highest severity ({old.get('severity')} -> {new.get('severity')})"
+    yield from _changed_statuses(old.get("statuses", {}), new.get("statuses", {}))
+    yield from _changed_downtimes(old.get("downtimes", {}), new.get("downtimes", {}))
     gone = old["results"].keys() - new["results"].keys()
     for result, count in sorted(old["results"].items()):
         is_part_of_loss = any(result[: separator.start()] in gone for separator in re.finditer(r"[ .\[]", result))
         remaining = new["results"].get(result, 0)
         if remaining < count and not is_part_of_loss:
             yield f"{result} ({count} -> {remaining})"
+
+
+def _changed_statuses(old, new):
+    for name in sorted(old.keys() & new.keys()):
+        if old[name] != new[name]:
+            yield f"status of {name} ({old[name]} -> {new[name]})"
+
+
+def _changed_downtimes(old, new):
+    """Yield each sum that differs. One that grew may be an outage that did not happen."""
+    for name in sorted(old.keys() | new.keys()):
+        before_s, after_s = old.get(name, 0), new.get(name, 0)
+        if abs(after_s - before_s) > _SAME_DOWNTIME_S:
+            yield f"{name} ({before_s:.0f} s -> {after_s:.0f} s)"
 
 
 def print_losses(losses, corrections):

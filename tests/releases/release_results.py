@@ -58,6 +58,33 @@ def highest_severity(report):
     return max((finding["criticality"] for finding in findings), key=_SEVERITIES.index, default=_SEVERITIES[0])
 
 
+def sum_downtimes(report):
+    """Return the seconds for which each guest was out, which people bill by. Planned stops have a sum of their own."""
+    seconds = Counter()
+    for row in report.get("downtimes", ()):
+        kind = "planned" if row["planned"] else "unplanned"
+        seconds[f"{kind} downtime of {row['guest']}"] += (row["duration_s"] or 0) - row.get("uptime_s", 0)
+    return seconds
+
+
+def list_statuses(report):
+    """Return the status of the report, of each node and guest, and of each finding's incident.
+
+    Incidents are joined and split between versions, so a finding stands for its incident.
+    """
+    statuses = {"the report": report["summary"]["status"]}
+    statuses.update((node["name"], node["state"]) for node in report["at_end"]["nodes"])
+    statuses.update((guest["guest"], guest["state"]) for guest in report["at_end"]["guests"])
+    names = {
+        finding["id"]: f"{finding['rule']} on {finding['subject']} at {finding['start']}"
+        for finding in report["findings"]
+    }
+    for incident in report["summary"]["incidents"]:
+        members = (key for role in incident["roles"] if role["role"] != "risk" for key in role["findings"])
+        statuses.update((f"the incident with {names[key]}", incident["status"]) for key in members)
+    return statuses
+
+
 def time_during_fault(report):
     """Return the middle of the leading incident, or None if the recording does not go beyond its end."""
     for incident in report["incidents"]:
@@ -70,9 +97,14 @@ def time_during_fault(report):
 def _read_report(report, arguments):
     if "--accept" in arguments:
         return {"results": {"accepted findings": sum(bool(finding["accepted"]) for finding in report["findings"])}}
+    verdicts = {"severity": highest_severity(report), "statuses": list_statuses(report)}
     if "--until" in arguments:
-        return {"results": {}, "severity": highest_severity(report)}
-    return {"results": count_results(report), "severity": highest_severity(report), "during": time_during_fault(report)}
+        return verdicts | {"results": {}}
+    return verdicts | {
+        "results": count_results(report),
+        "downtimes": sum_downtimes(report),
+        "during": time_during_fault(report),
+    }
 
 
 def observe(arguments):

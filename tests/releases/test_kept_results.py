@@ -7,7 +7,7 @@ import shutil
 import pytest
 from command_line import run
 from compare_release import FIXTURES, HERE, PACK, find_losses, list_runs_during_faults, print_losses
-from release_results import count_results, observe
+from release_results import count_results, observe, sum_downtimes
 from repaired_recordings import recorded_case
 
 AGENT_LOG = HERE / "samples/own-agent"
@@ -150,9 +150,32 @@ def test_a_changed_severity_is_listed_although_the_exit_code_is_the_same():
     assert list(find_losses(old, new)) == ["highest severity (catastrophic -> high)"]
 
 
+@pytest.mark.parametrize(
+    ("periods", "losses"),
+    [
+        ([60], ["unplanned downtime of vm:100 (150 s -> 60 s)"]),
+        ([60, 90, 30], ["unplanned downtime of vm:100 (150 s -> 180 s)"]),
+        ([151], []),
+    ],
+)
+def test_a_lost_or_added_period_of_a_guest_is_listed(periods, losses):
+    def with_downtimes(lengths_s):
+        rows = [{"guest": "vm:100", "planned": False, "duration_s": seconds} for seconds in lengths_s]
+        return outcome(0) | {"downtimes": sum_downtimes({"downtimes": rows})}
+
+    assert list(find_losses(with_downtimes([60, 90]), with_downtimes(periods))) == losses
+
+
+def test_a_new_recovery_is_listed():
+    old, new = (outcome(0) | {"statuses": {"the report": status}} for status in ("ongoing", "recovered"))
+    assert list(find_losses(old, new)) == ["status of the report (ongoing -> recovered)"]
+
+
 def test_a_repaired_fault_is_also_rated_before_its_repair():
     bundle = FIXTURES / "batches/nas-dies.tar.xz"
     whole = observe(["analyze", bundle, "--json", "report.json", "--no-logs", "--jobs", "1"])
     ((_, arguments),) = list_runs_during_faults({"nas": bundle, "unselected": bundle}, {"nas/report": whole})
     assert "2026-12-30T09:33:48" < arguments[arguments.index("--until") + 1] < "2026-12-30T09:36:02"
-    assert observe(arguments)["severity"] == "high"
+    during = observe(arguments)
+    assert during["severity"] == "high"
+    assert (during["statuses"]["the report"], whole["statuses"]["the report"]) == ("ongoing", "recovered")
