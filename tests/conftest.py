@@ -9,7 +9,7 @@ import compose
 import pytest
 from hypothesis import HealthCheck, settings
 from shared_cases import FOLDER_VARIABLE, shared_case, shared_folder
-from shared_work import sharing_work
+from shared_work import keeping_memory, sharing_work
 
 from pveforensics.index.tracker_runs import STRICT
 
@@ -20,9 +20,10 @@ settings.load_profile("no clock")
 # In a user's analysis, an exception in a tracker or rule only leaves a note. It must fail a test.
 os.environ[STRICT] = "1"
 
-# The command line also raises this threshold. With the default, the search for cycles takes a large share of each test.
-gc.set_threshold(250_000)
-
+# The command line has the same threshold. With the default, the search for cycles takes a large share of each test.
+_GC_THRESHOLD = 1_000_000
+_GC_THRESHOLD_BETWEEN_TESTS = 100_000
+gc.set_threshold(_GC_THRESHOLD)
 
 # These tests replace parts of the readers or the rule cache, or count the work of an analysis.
 _WITHOUT_SHARED_WORK = (
@@ -54,6 +55,12 @@ def pytest_collection():
 
 
 @pytest.hookimpl(wrapper=True)
+def pytest_runtestloop():
+    with keeping_memory():
+        return (yield)
+
+
+@pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item):
     """Share work during a test. Unlike a fixture, this hook also covers the fixtures of wider scopes."""
     # Patched code must neither be skipped for a shared result nor produce one.
@@ -69,10 +76,16 @@ def pytest_itemcollected(item):
         item.add_marker(pytest.mark.slow)
 
 
-def pytest_collection_finish():
-    """Exempt the modules, rule packs and test items from the search for cycles, because they last until the end."""
-    gc.collect()
-    gc.freeze()
+def pytest_runtest_logstart():
+    """Free the garbage of earlier tests, and exempt what remains from later searches for cycles.
+
+    Modules, rule packs and shared cases last until the end, and each search through all of them takes many seconds.
+    """
+    gc.set_threshold(_GC_THRESHOLD)  # The entry points that tests call set their own.
+    new_objects, searches, _ = gc.get_count()
+    if searches or new_objects > _GC_THRESHOLD_BETWEEN_TESTS:
+        gc.collect()
+        gc.freeze()
 
 
 @pytest.fixture(scope="session")
