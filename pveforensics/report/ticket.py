@@ -1,5 +1,6 @@
 """The ticket summary: the first screen, timeline and evidence in at most 4,000 characters of any markup language."""
 
+import functools
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby
 from typing import NamedTuple
@@ -15,6 +16,7 @@ from pveforensics.report.phrases import time_us
 from pveforensics.report.repairs import RepairSelection, select_repairs
 from pveforensics.report.response import FIRST_SCREEN_STEPS, describe_note, response_section, step_text
 from pveforensics.report.safe_text import as_one_line
+from pveforensics.report.unavailable import UnavailableCells
 from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 
 LIMIT = 4_000
@@ -252,6 +254,11 @@ class _Ticket(MarkupWriter):
     def _labeled(self, label: str, text: str) -> str:
         return f"{self.markup.bold(f'{self._plain(label, 80)}:')} {text}" if label else text
 
+    @functools.cached_property
+    def _guest_rows(self) -> list[UnavailableCells]:
+        """The rows of the leading incident's guests, which are the same for each layout that is tried."""
+        return [row for row in self.report.unavailable(self.report.lead_id) if row.is_of_guests]
+
     def _impact(self, most: int) -> str:
         report = self.report
         if not report.summary.impact:
@@ -259,7 +266,7 @@ class _Ticket(MarkupWriter):
         if report.guest_groups:
             lines = (f"{group.title}. {group.describe(_MOST_NAMED_GUESTS)}" for group in report.guest_groups)
             return self._section("Impact", self._list([self._brief(line) for line in lines]))
-        guests = [row for row in report.unavailable(report.lead_id) if row.is_of_guests]
+        guests = self._guest_rows
         items = [self._brief(row.sentence) for row in guests[:most]]
         if items and len(guests) > most:
             items.append(f"The full report lists {count_words(len(guests) - most, 'more row')}.")

@@ -39,9 +39,6 @@ def test_the_work_of_each_function_grows_no_faster_than_the_input(axis, tmp_path
 
     few, many = map(axis.measure, reports)
     assert many - few >= axis.test_size
-    if axis is AXES["fences"]:
-        # The rows that are written for each fence rise from 5 to 12 between these two sizes, and then stay at 12.
-        small.update({function: count for function, count in small.items() if function.endswith(" _cells")})
     assert find_superlinear(small, large, FACTOR) == {}
 
 
