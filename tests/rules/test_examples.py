@@ -119,6 +119,15 @@ def test_each_example_of_a_procedure_gives_the_expected_repair_in_a_sound_report
         assert find_contradictions(case, is_excerpt=True) == [], example.name
 
 
+def test_a_guest_of_a_standalone_node_starts_after_its_node_without_waiting_for_quorum():
+    # An example can expect only the commands of its own procedure, and another one starts the guest.
+    (procedure,) = (entry for entry in PACK.procedures if entry.id == "node-down")
+    (example,) = (example for example in procedure.examples if example.name.endswith("does not wait for quorum"))
+    repairs = case_of_example(example, PACK).repairs
+    commands = [step.command for repair in repairs for step in repair.steps if step.command]
+    assert commands == ["systemctl is-active pve-cluster pvedaemon pvestatd", "qm start 103", "qm status 103"]
+
+
 @pytest.mark.parametrize("story", PACK.stories, ids=lambda story: story.id)
 def test_each_example_of_a_story_gives_the_expected_narrative_in_a_sound_report(story):
     for example in story.examples:
