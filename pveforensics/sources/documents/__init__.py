@@ -18,7 +18,7 @@ from pveforensics.sources.documents.cut_lists import mark_cut, read_noting_long_
 from pveforensics.sources.documents.derived_texts import mark_derived_texts
 from pveforensics.sources.documents.dumps import collect_manifest, queries
 from pveforensics.sources.documents.dumps.tasks.task_files import TASK_LOGS, is_stored_task_log
-from pveforensics.sources.documents.expected_kinds import is_job_log, kinds_of_command
+from pveforensics.sources.documents.expected_kinds import is_job_log, kinds_of_command, kinds_of_path
 from pveforensics.sources.documents.long_histories import shift_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page, within_page_limits
 from pveforensics.sources.documents.terminal_session import session_without_log, shown_files
@@ -169,7 +169,8 @@ def _page_with_readers(
         return heading, page, [(1.0, reader)]
     if heading and heading.command == "dmesg" and page.is_log():
         return heading, page, []  # Nobody pasted the output of another command into it.
-    if heading and heading.outcome == "ok" and (kinds := kinds_of_command(heading.command)):
+    kinds = kinds_of_command(heading.command) if heading and heading.outcome == "ok" else kinds_of_path(path)
+    if kinds:
         expected = _recognizing_readers(page, [reader for reader in ALL if reader.kind in kinds])
         return heading, page, expected or _recognizing_readers(page)
     return heading, page, _recognizing_readers(page, (TASK_LOGS,) if is_job_log(path) else ALL)

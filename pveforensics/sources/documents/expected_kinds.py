@@ -15,11 +15,17 @@ _BY_COMMAND = {
     "zfs list": ("zfs_list",),
 }
 _JOB_LOG = LazyPattern(r"var/log/(?:vzdump/(?:qemu|lxc)-\d+\.log|pve/replicate/\d+-\d+)$")
+_DPKG_LOG = LazyPattern(r"var/log/dpkg\.log(?:\.\d+)?(?:\.gz)?$")
 
 
 def kinds_of_command(command: str) -> tuple[str, ...]:
     """Return the kinds of readers to try first for a command of `collect`. Others may be needed for its errors."""
     return next((kinds for beginning, kinds in _BY_COMMAND.items() if command.startswith(beginning)), ())
+
+
+def kinds_of_path(path: str) -> tuple[str, ...]:
+    """Return the kinds of readers to try first for a file. Others are needed if it holds something else."""
+    return ("dpkg_log",) if _DPKG_LOG.search(path) else ()
 
 
 def is_job_log(path: str) -> bool:

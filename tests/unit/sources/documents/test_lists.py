@@ -289,3 +289,10 @@ def test_a_list_of_block_devices_is_no_list_of_datasets():
         "lsblk.txt", b"NAME MAJ:MIN TYPE SIZE MOUNTPOINT\nsda 8:0 disk 2T\nsdb 8:16 disk 2T\n", None
     )
     assert document is None or document.kind != "zfs_list"
+
+
+@pytest.mark.parametrize(
+    ("text", "kind"), [(DPKG, "dpkg_log"), ("Start-Date: 2026-03-14  06:00:00\n", "apt_history")], ids=["dpkg", "apt"]
+)
+def test_the_content_decides_what_is_at_the_path_of_the_dpkg_log(text, kind):
+    assert read_document("alpha/var/log/dpkg.log", text.encode(), None).kind == kind
