@@ -17,7 +17,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-fast golden timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-all test-fast golden timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -42,6 +42,10 @@ test: system wheel
 	@status=0; $(BIN)/python -P -m pytest -n auto --dist worksteal || status=$$?; \
 	if [ -e $(EDITABLE) ]; then $(INSTALL) --no-deps --editable . && rm -f $(WHEEL); fi; \
 	exit $$status
+
+# Also run the variations of which `make test` takes a quarter. VARIATIONS=10 takes ten times as many random ones.
+test-all:
+	@$(MAKE) test VARIATIONS=$(or $(VARIATIONS),1)
 
 # Run the unit tests that are not marked as slow, and list those that need the mark. This uses the checkout.
 test-fast: $(DEV)

@@ -10,6 +10,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 from shared_cases import FOLDER_VARIABLE, shared_case, shared_folder
 from shared_work import keeping_memory, sharing_work
+from variations import RUNS_ALL
 
 from pveforensics.index.tracker_runs import STRICT
 
@@ -86,6 +87,11 @@ def pytest_runtest_logstart():
     if searches or new_objects > _GC_THRESHOLD_BETWEEN_TESTS:
         gc.collect()
         gc.freeze()
+
+
+def pytest_terminal_summary(terminalreporter):
+    if not RUNS_ALL:
+        terminalreporter.write_line("Tests with variations ran about a quarter of them. `make test-all` runs all.")
 
 
 @pytest.fixture(scope="session")

@@ -5,6 +5,7 @@ import itertools
 import pytest
 import samples
 import targets
+from variations import rounds
 
 from pveforensics.sources import documents
 from pveforensics.sources.documents.page import make_page
@@ -35,7 +36,7 @@ ROUNDS = {
 def test_every_target_takes_damage(name):
     target = targets.TARGETS[name]
     target.check(b"")
-    for data in itertools.islice(target.vary(list(target.seeds()), SEED), ROUNDS.get(name, USUAL_ROUNDS)):
+    for data in itertools.islice(target.vary(list(target.seeds()), SEED), rounds(ROUNDS.get(name, USUAL_ROUNDS))):
         target.check(data)
 
 

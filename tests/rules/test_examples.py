@@ -8,9 +8,10 @@ import shlex
 from typing import NamedTuple
 
 import pytest
-from invariants import find_contradictions
+from invariants import find_contradictions, find_false_statements, outputs_show_the_summary
 from msgspec.structs import replace
 from scrambled_pack import PACK, SCRAMBLED, decisions
+from variations import sample
 
 from pveforensics.authoring.run_examples import (
     _with_plain_outcomes,
@@ -34,9 +35,6 @@ NOTHING = PACK._replace(signatures=(), rules=(), benign=(), procedures=(), stori
 class Analyzed(NamedTuple):
     rule: Rule
     cases: list[tuple[Example, Case]]
-
-    def first_that_fires(self):
-        return next((example, case) for example, case in self.cases if example.fires)
 
 
 @pytest.fixture(scope="module", params=PACK.rules, ids=lambda rule: rule.id)
@@ -86,14 +84,18 @@ def test_each_inconclusive_example_is_unreadable_or_inconclusive_in_a_sound_repo
 
 def test_the_report_of_each_example_agrees_with_itself(analyzed):
     for example, case in analyzed.cases:
+        assert find_false_statements(case, is_excerpt=True) == [], example.name
+    firing_first = sorted(analyzed.cases, key=lambda pair: not pair[0].fires)
+    for example, case in sample(firing_first):
         # The rows of the hundreds of other rules are rendered with their own examples.
         own_checks = tuple(check for check in case.checks if check.rule == analyzed.rule.id)
-        assert find_contradictions(case, is_excerpt=True, rendered=replace(case, checks=own_checks)) == [], example.name
+        assert list(outputs_show_the_summary(replace(case, checks=own_checks))) == [], example.name
 
 
-def test_an_example_is_decided_the_same_with_scrambled_sentences(analyzed):
-    example, case = analyzed.first_that_fires()
-    assert decisions(case_of_example(example, SCRAMBLED)) == decisions(case)
+@pytest.mark.parametrize("rule", sample(PACK.rules), ids=lambda rule: rule.id)
+def test_an_example_is_decided_the_same_with_scrambled_sentences(rule):
+    example = next(example for example in rule.examples if example.fires)
+    assert decisions(case_of_example(example, SCRAMBLED)) == decisions(case_of_example(example, PACK))
 
 
 def test_a_printed_remedy_can_be_run_unchanged(analyzed):
@@ -116,7 +118,8 @@ def test_each_example_of_a_procedure_gives_the_expected_repair_in_a_sound_report
     for example in procedure.examples:
         case = case_of_example(example, PACK)
         assert compare_repairs(procedure.id, example, case.repairs) == "", example.name
-        assert find_contradictions(case, is_excerpt=True) == [], example.name
+        find_faults = find_contradictions if example in sample(procedure.examples) else find_false_statements
+        assert find_faults(case, is_excerpt=True) == [], example.name
 
 
 def test_a_guest_of_a_standalone_node_starts_after_its_node_without_waiting_for_quorum():
@@ -133,7 +136,8 @@ def test_each_example_of_a_story_gives_the_expected_narrative_in_a_sound_report(
     for example in story.examples:
         case = case_of_example(example, PACK)
         assert compare_narrative(example, case) == "", example.name
-        assert find_contradictions(case, is_excerpt=True) == [], example.name
+        find_faults = find_contradictions if example in sample(story.examples) else find_false_statements
+        assert find_faults(case, is_excerpt=True) == [], example.name
 
 
 @pytest.mark.parametrize("benign", PACK.benign, ids=lambda benign: benign.id)

@@ -10,6 +10,7 @@ from cluster_simulation import write_tree
 from collected_state import manifest, output
 from invariants import SUMMARY_CHECKS
 from less_evidence import no_node_goes_down_that_kept_running, no_other_cause
+from variations import sample
 
 from pveforensics.incidents.failures import is_failure
 from pveforensics.pipeline import analyze
@@ -57,7 +58,7 @@ def misdated_boots(full, aged):
     return [boot for boot in aged.history.boots if boot.start and not is_real(boot)]
 
 
-@pytest.mark.parametrize("name", CLUSTERS)
+@pytest.mark.parametrize("name", sample(CLUSTERS))
 def test_an_aged_journal_invents_no_boot_and_no_crash(name, case_of, scenario_case):
     files = CLUSTERS[name]
     moments = sorted({time_of(line) for lines in logs_of(files).values() for line in lines})

@@ -10,6 +10,7 @@ from ordinary_night import ACCOUNTS, FIRST, add_ordinary_night
 from pve import case
 from query_outputs import query_output
 from repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
+from variations import seeds
 
 from pveforensics.case.document import make_document
 from pveforensics.report.terminal import terminal_summary
@@ -107,7 +108,7 @@ def quiet_facts(outage):
     return facts(outage())[1]
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", seeds(4))
 @pytest.mark.parametrize("outage", OUTAGES)
 def test_an_ordinary_night_changes_nothing(outage, seed):
     expected = quiet_facts(outage)

@@ -1,6 +1,5 @@
 """Which change is blamed for a failure, where its old value comes from, and how it is undone."""
 
-import os
 import random
 import re
 import shlex
@@ -12,6 +11,7 @@ from command_line import run
 from edited_node import DAY, INTERFACES, START, STORAGES, VMIDS, EditedNode, guest_file, stamp
 from invariants import find_contradictions
 from query_outputs import query_output
+from variations import seeds
 
 from pveforensics.case.document import document_json, make_document
 from pveforensics.compare.baselines import read_configuration
@@ -93,7 +93,7 @@ def make_harmless_change(node, chance):
 
 
 @pytest.mark.parametrize("reboots", [False, True])
-@pytest.mark.parametrize("seed", range(int(os.environ.get("RANDOM_CHANGES", "6"))))
+@pytest.mark.parametrize("seed", seeds(6))
 def test_one_harmful_change_among_fifty_is_found_and_undone(node, examine, tmp_path, seed, reboots):
     chance = random.Random(seed)
     harm, guilty, undo = HARMS[seed % len(HARMS)]

@@ -5,6 +5,7 @@ import functools
 import pytest
 from cluster_simulation import Simulation
 from simulations_network import everybody_else
+from variations import RUNS_ALL
 
 from pveforensics.authoring.run_examples import MemoryBundle
 from pveforensics.model import Options
@@ -85,7 +86,7 @@ def conclusions(outage, size):
     }
 
 
-@pytest.mark.parametrize("size", [3, 8, 32])
+@pytest.mark.parametrize("size", [3, 8, 32] if RUNS_ALL else [3, 8])
 def test_one_switch_outage_is_a_failure_of_the_whole_network(size):
     found = conclusions(switch_fences_all, size)
 

@@ -1,18 +1,17 @@
 """Every report agrees with itself: for each scenario, and for random cuts of the scenarios."""
 
-import os
 import random
 
 import compose
 import pytest
 from invariants import find_contradictions
+from variations import sample, seeds
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
 PACK = load_pack()
-CUTS_PER_SCENARIO = int(os.environ.get("RANDOM_CUTS", "1"))
 
 
 @pytest.mark.parametrize("name", compose.SCENARIOS)
@@ -58,8 +57,8 @@ def cut_at_random(files, chance):
     return remaining
 
 
-@pytest.mark.parametrize("seed", range(CUTS_PER_SCENARIO))
-@pytest.mark.parametrize("name", compose.SCENARIOS)
+@pytest.mark.parametrize("seed", seeds(1))
+@pytest.mark.parametrize("name", sample(compose.SCENARIOS))
 def test_the_report_of_a_random_cut_agrees_with_itself(name, seed, tmp_path):
     for path, data in cut_at_random(compose.SCENARIOS[name]().files, random.Random(f"{name} {seed}")).items():
         (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)

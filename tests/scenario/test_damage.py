@@ -7,6 +7,7 @@ import tarfile
 import pytest
 import simulations_basic
 from cluster_simulation import tarball
+from variations import seeds
 
 from pveforensics.case import document
 from pveforensics.errors import InputError, PveForensicsError
@@ -98,7 +99,7 @@ def test_flipped_bits_never_raise(tmp_path, packed, pack, seed):
     take_stock_or_refuse(bundle, pack)
 
 
-@pytest.mark.parametrize("seed", range(8))
+@pytest.mark.parametrize("seed", seeds(8))
 def test_damaged_members_never_raise(tmp_path, scenarios, pack, seed):
     dice = random.Random(seed)
     for source in sorted((scenarios / "isolated-node-fenced" / "bundle").rglob("*")):

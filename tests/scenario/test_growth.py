@@ -4,6 +4,7 @@ import pytest
 from cluster_simulation import write_tree
 from executed_lines import count_lines, find_superlinear
 from growing_bundles import AXES
+from variations import RUNS_ALL
 
 from pveforensics.case.document import document_json, make_document
 from pveforensics.common.grouping import group_by_key
@@ -15,6 +16,7 @@ from pveforensics.rulepack import load_pack
 
 FACTOR = 4
 PACK = load_pack(examples=False)
+TESTED_AXES = list(AXES) if RUNS_ALL else ["fences", "mixed-faults", "recovered-guests", "routine-tasks"]
 
 
 def write_reports(bundle):
@@ -27,7 +29,7 @@ def write_reports(bundle):
     return document
 
 
-@pytest.mark.parametrize("axis", AXES.values(), ids=AXES.keys())
+@pytest.mark.parametrize("axis", [AXES[name] for name in TESTED_AXES], ids=TESTED_AXES)
 def test_the_work_of_each_function_grows_no_faster_than_the_input(axis, tmp_path):
     write_tree(axis.make(axis.test_size), tmp_path / "small")
     write_tree(axis.make(axis.test_size * FACTOR), tmp_path / "large")

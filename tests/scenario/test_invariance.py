@@ -16,6 +16,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from saved_ways import ENCODINGS, FORMS, WAYS, save
 from shared_cases import shared_case, shared_folder
+from variations import rounds
 
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits
@@ -121,7 +122,7 @@ def test_the_time_of_the_year_changes_no_verdict(name, seconds):
     assert told(shifted(simulation(name), seconds))[:2] == untouched(name)
 
 
-@settings(max_examples=25)
+@settings(max_examples=rounds(25))
 @given(data=st.data())
 def test_generated_changes_change_no_verdict(data):
     name = data.draw(st.sampled_from(ALL))
@@ -133,7 +134,7 @@ def test_generated_changes_change_no_verdict(data):
     assert told(files)[:2] == untouched(name)
 
 
-@settings(max_examples=12)
+@settings(max_examples=rounds(12))
 @given(
     st.sampled_from(SIMULATIONS),
     st.sampled_from(sorted(FORMS)),

@@ -2,6 +2,7 @@
 
 import compose
 import pytest
+from variations import sample
 
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.clocks.dating import date_stamps
@@ -18,7 +19,7 @@ def pack():
     return load_pack()
 
 
-@pytest.mark.parametrize("scenario", sorted(compose.SCENARIOS))
+@pytest.mark.parametrize("scenario", sample(sorted(compose.SCENARIOS)))
 def test_the_quick_pass_agrees_with_the_full_pass(scenario, scenarios, pack):
     paths = [str(next((scenarios / scenario).glob("bundle*")))]
     with open_bundles(paths) as bundle:

@@ -8,6 +8,7 @@ import pytest
 from cluster_simulation import Simulation, write_tree
 from less_evidence import find_contradictions
 from simulations_split import HEALED, fenced_twice, forced_split
+from variations import sample
 
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
@@ -50,7 +51,7 @@ def reductions(files, chance):
         yield f"cut at {moment}", cut_at(files, moment)
 
 
-@pytest.mark.parametrize("name", CLUSTERS)
+@pytest.mark.parametrize("name", sample(CLUSTERS))
 def test_less_evidence_does_not_change_the_conclusion(name, tmp_path, scenario_case):
     def case_of(folder, files):
         write_tree(files, tmp_path / folder)

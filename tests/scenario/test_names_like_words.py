@@ -1,10 +1,6 @@
-"""A redacted report reads the same whether its cluster has neutral names or is named with words of our sentences.
-
-Set NAMES_LIKE_WORDS to a larger number for a longer run.
-"""
+"""A redacted report reads the same whether its cluster has neutral names or is named with words of our sentences."""
 
 import json
-import os
 import random
 import re
 
@@ -13,6 +9,7 @@ import msgspec
 import pytest
 from cluster_simulation import write_tree
 from demo_cluster import demo_files
+from variations import seeds
 
 from pveforensics import pipeline
 from pveforensics.redaction import words
@@ -21,7 +18,7 @@ from pveforensics.redaction.redactor import Redactor
 from pveforensics.rulepack import load_pack
 
 PACK = load_pack((), examples=False)
-SEEDS = range(int(os.environ.get("NAMES_LIKE_WORDS", "3")))
+SEEDS = seeds(3)
 NAMES = ("alpha", "beta", "delta", "epsilon", "gamma", "monitor", "tank", "wiki")
 """The nodes, a user, a storage and a guest of the composed clusters, in alphabetical order."""
 NEUTRAL = ("bxkorv", "cxkorv", "dxkorv", "exkorv", "fxkorv", "hxkorv", "kxkorv", "mxkorv")
@@ -68,7 +65,7 @@ def draw_names(report, files, seed):
 
 
 def cluster_of(seed):
-    if seed % 6 == 0:
+    if seed % 6 == 2:
         return demo_files()
     return compose.SCENARIOS[random.Random(seed).choice(sorted(set(compose.SCENARIOS) - {"truncated-bundle"}))]().files
 

@@ -10,6 +10,7 @@ from invariants import find_contradictions
 from pve import case_on_disk
 from shared_cases import shared_case
 from text_episodes import KERNEL_START
+from variations import sample
 
 from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
@@ -79,7 +80,7 @@ def known(case):
     return [incident for incident in case.summary.incidents if incident.long_standing]
 
 
-@pytest.mark.parametrize("archive", RECORDINGS, ids=lambda path: f"{path.parent.name}/{path.name}")
+@pytest.mark.parametrize("archive", sample(RECORDINGS), ids=lambda path: f"{path.parent.name}/{path.name}")
 def test_the_printed_time_selects_its_incident(archive):
     case = shared_case(archive)
     incidents = assess_case(case).incidents

@@ -1,7 +1,6 @@
-"""An incident begins with what stopped working. Set OUTAGE_SEEDS to a larger number for a longer run."""
+"""An incident begins with what stopped working."""
 
 import datetime
-import os
 import random
 from pathlib import Path
 
@@ -20,8 +19,9 @@ from outage_properties import (
 )
 from shared_cases import shared_case
 from unpacking import unpack
+from variations import sample, seeds
 
-SEEDS = range(int(os.environ.get("OUTAGE_SEEDS", "4")))
+SEEDS = seeds(4)
 REPAIRED_DRILLS = [
     "backup-lock-removed",
     "bind-mount-source-recreated",
@@ -61,7 +61,9 @@ def fixes_of(case):
 
 
 @pytest.mark.parametrize(
-    "archive", [*map(episode_archive, FAILURES), archive_of("power-cut"), *RECORDINGS], ids=lambda path: path.name
+    "archive",
+    sample([*map(episode_archive, FAILURES), archive_of("power-cut"), *RECORDINGS]),
+    ids=lambda path: path.name,
 )
 def test_without_rules_an_incident_loses_only_its_cause_and_advice(archive):
     bare = analyze_recording(archive, pack_without_faults())

@@ -1,17 +1,16 @@
-"""An outage that was repaired stays in the past. Set RANDOM_PAIRS to a larger number for a longer run."""
-
-import os
+"""An outage that was repaired stays in the past."""
 
 import pytest
 from cluster_simulation import tarball
 from repeated_outages import random_pair
+from variations import seeds
 
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
 PACK = load_pack((), examples=False)
-SEEDS = range(int(os.environ.get("RANDOM_PAIRS", "8")))
+SEEDS = seeds(8)
 
 
 def accounts(files, folder):

@@ -1,7 +1,6 @@
-"""Each incident of a cluster with a past is decided once. Set RANDOM_HISTORIES to a larger number for a longer run."""
+"""Each incident of a cluster with a past is decided once."""
 
 import html
-import os
 import re
 from functools import cached_property
 
@@ -9,6 +8,7 @@ import pytest
 from case_facts import leading_incident
 from cluster_simulation import tarball
 from random_histories import HOUR, OUTAGES, random_history
+from variations import seeds
 
 from pveforensics.case.document import make_document
 from pveforensics.compare.document import make_comparison
@@ -24,7 +24,7 @@ from pveforensics.unattended import boot_analysis
 from pveforensics.unattended.store import ARCHIVE
 
 PACK = load_pack((), examples=False)
-SEEDS = range(int(os.environ.get("RANDOM_HISTORIES", "7")))
+SEEDS = seeds(7)
 _TIME = re.compile(r"(on )?(\d{4}-\d\d-\d\d|\d+ (Mar|Apr|May|Jun)( 2026)?)|\bat\b|\d\d:\d\d(:\d\d)?|UTC|CES?T")
 
 

@@ -1,17 +1,16 @@
-"""No view of a random incident leads to a false claim. Set RANDOM_INCIDENTS to a larger number for a longer run."""
-
-import os
+"""No view of a random incident leads to a false claim."""
 
 import pytest
 from cluster_simulation import Simulation, write_tree
 from msgspec.structs import replace
 from random_incidents import false_claims, random_incident, random_views
+from variations import seeds
 
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
 PACK = load_pack((), examples=False)
-SEEDS = range(int(os.environ.get("RANDOM_INCIDENTS", "12")))
+SEEDS = seeds(12)
 
 
 def case_of(files, folder):

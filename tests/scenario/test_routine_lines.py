@@ -8,6 +8,7 @@ from unittest import mock
 import pytest
 from hypothesis import HealthCheck, Phase, example, given, settings
 from hypothesis import strategies as st
+from variations import rounds
 
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
@@ -229,7 +230,7 @@ DEEDS = st.tuples(
 @given(st.lists(DEEDS, min_size=2, max_size=14))
 @example([("qmstart", "beta", 200, 102, 3), ("qmstop", "alpha", 200, 102, 3), ("qmreboot", "beta", 276, 102, 3)])
 @settings(
-    max_examples=12,
+    max_examples=rounds(12),
     derandomize=True,
     phases=[Phase.explicit, Phase.generate],  # Shrinking a failure takes five minutes, with two analyses per step.
     suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],

@@ -3,6 +3,7 @@
 import compose
 import pytest
 from scrambled_pack import SCRAMBLED, decisions
+from variations import sample
 
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
@@ -15,7 +16,7 @@ def test_no_word_of_a_sentence_survives_the_scrambling():
     assert not [text for text in texts if "quorum" in text.lower() and "{" not in text]
 
 
-@pytest.mark.parametrize("name", compose.SCENARIOS)
+@pytest.mark.parametrize("name", sample(compose.SCENARIOS))
 def test_a_scenario_is_decided_the_same_with_scrambled_sentences(name, scenarios, scenario_case):
     bundle = [str(scenarios / name / "bundle")]
     assert decisions(analyze(bundle, SCRAMBLED, Options(logs=False))) == decisions(scenario_case(name))

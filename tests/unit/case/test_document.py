@@ -10,6 +10,7 @@ import msgspec
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from variations import rounds
 
 from pveforensics.case import document, schema
 from pveforensics.errors import UsageError
@@ -279,7 +280,7 @@ _VALUES = st.recursive(
 _FENCED = document.document_json(document.case_document(cases.fenced()))
 
 
-@settings(max_examples=150)
+@settings(max_examples=rounds(150))
 @given(st.sampled_from(sorted(json.loads(_FENCED))), st.integers(0, 9), _VALUES, st.text(max_size=6))
 @pytest.mark.slow
 def test_a_document_with_one_damaged_value_draws_or_is_refused(part, place, value, key):

@@ -8,6 +8,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from msgspec import structs
 from stamped_logs import bsd, iso, line, log, moments, run, utc, zone_file
+from variations import rounds
 
 from pveforensics.clocks.dating.window import parse_window
 from pveforensics.errors import UsageError
@@ -316,7 +317,7 @@ HINTS = st.lists(
         unique_by=lambda each: each[0],
     )
 )
-@settings(max_examples=150)
+@settings(max_examples=rounds(150))
 @pytest.mark.slow
 def test_whatever_the_readers_leave_is_dated_or_left_undated(files):
     scans = [

@@ -6,6 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from stamped_logs import UTC, bsd, iso, line, log, moments, run, stamp_of, utc
+from variations import rounds
 
 from pveforensics.sources.logfiles import rotation_of
 from pveforensics.sources.readings import (
@@ -147,7 +148,7 @@ def test_logs_put_together_in_another_order_are_of_one_year(below):
 
 
 @given(st.integers(0, 2**32), st.integers(0, 720), st.integers(1, 3))
-@settings(max_examples=25)
+@settings(max_examples=rounds(25))
 @pytest.mark.slow
 def test_two_years_of_lines_of_which_some_are_late_give_no_wrong_year(seed, age, files):
     import random

@@ -7,6 +7,7 @@ import pytest
 from facts import at
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
+from variations import rounds
 
 from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.context import EVERYTHING, resolve_window
@@ -77,7 +78,7 @@ def looked_at_all(facts_of_nodes, window, passing, *, backwards, limit):
     return tuple(sorted(rows, key=when, reverse=backwards)[:limit])
 
 
-@settings(max_examples=500)
+@settings(max_examples=rounds(500))
 @given(
     st.lists(st.tuples(MATCHES, st.booleans()), max_size=3),
     MATCHES,

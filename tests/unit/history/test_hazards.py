@@ -6,6 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from pve import EPOCH, case, corosync, job, state, tree, vm
+from variations import rounds
 
 from pveforensics.errors import InputError, UsageError
 
@@ -135,7 +136,7 @@ def test_changes_in_order_with_what_matters_by_name():
 
 
 @given(data=st.data())
-@settings(max_examples=40)
+@settings(max_examples=rounds(40))
 @pytest.mark.slow
 def test_a_damaged_etc_pve_costs_what_is_damaged(data):
     """No tracker fails (the tests run strict), whatever became of the files."""

@@ -7,6 +7,7 @@ from unittest import mock
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from variations import rounds
 
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.linking import links
@@ -81,7 +82,7 @@ def every_pair(findings, most):
     return found
 
 
-@settings(max_examples=300)
+@settings(max_examples=rounds(300))
 @given(FINDINGS, st.sampled_from([2, 64]))
 @pytest.mark.slow
 def test_links_are_those_of_every_pair(findings, most):

@@ -5,6 +5,7 @@ import random
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from variations import rounds
 
 from pveforensics.incidents import linking as ordering
 from pveforensics.incidents.impact.guest_outages import add_guest_outages
@@ -225,7 +226,7 @@ SOME = st.builds(
 )
 
 
-@settings(max_examples=150)
+@settings(max_examples=rounds(150))
 @given(st.lists(SOME, max_size=12, unique_by=lambda each: each.id))
 @pytest.mark.slow
 def test_no_effect_before_its_cause_and_no_circle(findings):

@@ -6,6 +6,7 @@ from factory import NAMES, at, dump, event, isolation, made_cluster, naming, qui
 from histories import history_of
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from variations import rounds
 
 from pveforensics.history.registry import TRACKERS
 from pveforensics.model import Cluster, Event, Member, Timeline
@@ -109,7 +110,7 @@ WORDS += ["unheard 2", "pmembers 1/3, 2/4", "retransmit 6", "down 99 7", "announ
 MOMENTS = st.one_of(st.none(), st.integers(0, 400))
 
 
-@settings(max_examples=150)
+@settings(max_examples=rounds(150))
 @given(
     st.dictionaries(
         st.sampled_from(NAMES[:4]), st.lists(st.tuples(MOMENTS, st.sampled_from(WORDS)), max_size=14), max_size=4

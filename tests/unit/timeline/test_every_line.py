@@ -13,6 +13,7 @@ import pytest
 import row_by_row
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
+from variations import rounds
 
 from pveforensics.errors import UsageError
 from pveforensics.model import Options
@@ -163,7 +164,7 @@ SMALL = {"suppress_health_check": [HealthCheck.function_scoped_fixture, HealthCh
     st.sampled_from([1 << 20, 2_000]),
     st.sampled_from([64, 1, 10]),
 )
-@settings(max_examples=6, **SMALL)
+@settings(max_examples=rounds(6), **SMALL)
 @pytest.mark.slow
 def test_any_texts_give_the_rows_that_line_by_line_gives(tmp_path_factory, seed, page, block, window):
     files = {

@@ -1,7 +1,6 @@
 """Guests that should run and do not, in a healthy recording that each test breaks in one way."""
 
 import functools
-import os
 import random
 import tarfile
 from pathlib import Path
@@ -10,13 +9,14 @@ import pytest
 from invariants import SUMMARY_CHECKS
 from pve import case
 from query_outputs import query_output
+from variations import seeds
 
 from pveforensics.case.document import make_document
 from pveforensics.case.restore import restore_case
 from pveforensics.incidents.failures import is_failure
 
 RECORDINGS = Path(__file__).parents[3] / "fixtures" / "kernel"
-SEEDS = range(int(os.environ.get("RANDOM_BREAKAGES", "4")))
+SEEDS = seeds(4)
 COLLECTED = "2026-12-21T19:07:34+0100"
 VM_101 = "pve/etc/pve/nodes/pve/qemu-server/101.conf"
 STORAGES = "pve/etc/pve/storage.cfg"
@@ -117,7 +117,7 @@ def test_missing_files_and_timeouts_cause_no_failure(files, seed):
     assert result.requirements == ()
 
 
-@pytest.mark.parametrize("seed", SEEDS[: len(SEEDS) // 2])
+@pytest.mark.parametrize("seed", seeds(2))
 def test_more_evidence_never_lowers_the_confidence_of_a_cause(files, seed):
     add_container(files, "/srv/media/movies")
     fail_in_hook(files)

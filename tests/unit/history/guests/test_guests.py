@@ -5,6 +5,7 @@ from factory import HOUR
 from histories import history_of
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from variations import rounds
 
 from pveforensics.history.guests import downtimes as guests
 from pveforensics.index.timeline_index import index_timeline
@@ -319,7 +320,7 @@ KINDS = [
 ]
 
 
-@settings(max_examples=150)
+@settings(max_examples=rounds(150))
 @given(
     st.lists(st.tuples(st.integers(0, 5000), st.sampled_from(NODES), st.sampled_from(KINDS), FIELDS), max_size=25),
     st.lists(st.tuples(st.integers(0, 5000), st.sampled_from(NODES)), max_size=3),

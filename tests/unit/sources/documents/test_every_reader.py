@@ -13,6 +13,7 @@ from test_lists import EVERY
 from test_node_readers import ACTIVE, LIST, POOLS, TASK, UPID
 from test_node_state import FAILED, OPENSSL, STATUS, TERM, pem
 from test_settings import COROSYNC
+from variations import rounds
 
 from pveforensics.sources import documents
 from pveforensics.sources.documents import read_document, score_document
@@ -72,7 +73,7 @@ def test_every_sample_is_read_by_one_reader_without_a_problem():
         assert found.problems == (), path
 
 
-@settings(max_examples=600)
+@settings(max_examples=rounds(600))
 @given(st.sampled_from(sorted(SAMPLES)), st.data())
 @pytest.mark.slow
 def test_damage_never_raises_or_produces_an_impossible_time(path, data):

@@ -8,6 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from msgspec.structs import replace
+from variations import rounds
 
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.logs.routine.select_lines import select_routine_lines
@@ -173,7 +174,7 @@ def recalled(scan, index):
 
 
 @given(st.integers(0, 1 << 32), st.sampled_from([0, 1_000, 4_096]), st.sampled_from([1 << 20, 3_000, 9_000]))
-@settings(max_examples=20)
+@settings(max_examples=rounds(20))
 @pytest.mark.slow
 def test_results_do_not_depend_on_pages_and_chunks(seed, size, page):
     data = text_of(seed)
@@ -231,7 +232,7 @@ def test_times_of_a_long_log_are_those_of_its_lines(seed, page):
 
 
 @given(st.integers(0, 1 << 32), st.sampled_from([1 << 20, 3_000]))
-@settings(max_examples=15)
+@settings(max_examples=rounds(15))
 @pytest.mark.slow
 def test_few_routine_lines_are_all_recalled(seed, page):
     data = text_of(seed, torn=False)
