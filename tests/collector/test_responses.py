@@ -32,8 +32,10 @@ route) echo 'default via 192.0.2.1 dev vmbr0'; echo '10.8.0.0/24 via 192.0.2.9 d
 esac"""
 
 
-def collect(home, files=FILES, **stubs):
-    node = build(home, files=files, stubs=QUIET | {"perl": f'exec {shutil.which("perl")} "$@"'} | stubs)
+def collect(home, files=FILES, queries="*", **stubs):
+    """Return the collected files. Only the queries that match the shell pattern run, because Perl starts slowly."""
+    perl = f'case $2 in {queries}) exec {shutil.which("perl")} "$@" ;; esac'
+    node = build(home, files=files, stubs=QUIET | {"perl": perl} | stubs)
     with tarfile.open(node.bundle("alpha.tgz", "--command-limit", "30")) as archive:
         return {member.name: archive.extractfile(member).read() for member in archive if member.isfile()}
 
@@ -109,7 +111,7 @@ BROWSER, MONITOR = ("10.6.0.20", "tulip@pve"), ("10.6.0.21", "monitor@pve!poll")
 def test_a_pause_needs_two_clients_that_stop_and_resume_together(tmp_path, entries, expected):
     line = '{} - {} [15/03/2026:10:{:02}:{:02} +0100] "GET /api2/json/version HTTP/1.1" 200 9\n'
     log = "".join(line.format(address, user, *divmod(second, 60)) for second, address, user in sorted(entries))
-    files = collect(tmp_path, {"var/log/pveproxy/access.log": log})
+    files = collect(tmp_path, {"var/log/pveproxy/access.log": log}, queries="web_pauses")
     rows = [tuple(map(int, row)) for row in rows_of(files, "web-pauses", "time", "last", "clients", "period_s")]
     assert rows == [(TEN + first, TEN + last, *clients) for first, last, *clients in expected]
     assert b"10.6.0.2" not in files["alpha/commands/web-pauses.txt"]

@@ -12,6 +12,7 @@ from repaired_recordings import recorded_case
 from unpacking import unpack
 
 from pveforensics.case.document import make_document
+from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.terminal import terminal_answer
@@ -89,6 +90,6 @@ def test_a_measure_that_was_taken_before_the_collection_is_not_asked_for(tmp_pat
     for path in tmp_path.rglob(name):
         path.write_text(edit(path.read_text()))
         os.utime(path, (edited, edited))
-    case = analyze([str(tmp_path)], load_pack(examples=False))
+    case = analyze([str(tmp_path)], load_pack(examples=False), Options(logs=False))
     assert any(done in measure.text for measure in case.prevention_done)
     assert [step.remedy.text for step in case.steps if advice in step.remedy.text] == []

@@ -12,6 +12,7 @@ from journal_files import entry, export, written
 from measured_recordings import episode_archive
 from outage_properties import analyze_recording
 from recorded_node import RecordedNode
+from shared_cases import shared_case
 from unpacking import unpack
 
 from pveforensics import pipeline
@@ -317,7 +318,7 @@ def advises_recorder(case):
 
 def test_an_outage_that_the_logs_show_too_stays_one_and_gets_its_cause(tmp_path):
     folder = unpack(episode_archive("switch-reboots"), tmp_path)
-    without = analyze_recording(folder)
+    without = shared_case(episode_archive("switch-reboots"))
     off, on = datetime(2026, 12, 30, 0, 14, 52, tzinfo=UTC), datetime(2026, 12, 30, 0, 16, 16, tzinfo=UTC)
     for name, peer, address in (("hv1", "hv2", "10.77.10.12"), ("hv2", "hv1", "10.77.10.11")):
         targets = {address: {"role": "peer", "node": peer, **LAN}, "10.77.10.1": {"role": "gateway", **LAN}}

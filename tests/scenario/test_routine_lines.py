@@ -267,7 +267,7 @@ def test_every_simulation_gives_the_same_result(tmp_path, pack, deeds):
 
 def analyzed(simulation, folder, pack, **options):
     simulation.save(folder)
-    return analyze([str(folder)], pack, Options(year=2026, **options))
+    return analyze([str(folder)], pack, Options(year=2026, logs=False, **options))
 
 
 def complain(simulation, seconds):

@@ -71,14 +71,19 @@ DAMAGES = {
 }
 
 
+@pytest.fixture(scope="module")
+def noisy_archive():
+    noise = b"".join(b"%d %d\n" % (number, number * 7919 % 1_000_003) for number in range(200_000))
+    entries = {f"node{number}/var/log/syslog": noise[number * 1000 :] for number in range(3)}
+    return gzip.compress(tar_of(entries), 1)
+
+
 @pytest.mark.parametrize("damage", DAMAGES)
 @pytest.mark.parametrize("total", [1 << 40, 3 << 20])
 @pytest.mark.slow
-def test_an_archive_gives_the_same_with_and_without_the_thread(tmp_path, damage, total):
-    noise = b"".join(b"%d %d\n" % (number, number * 7919 % 1_000_003) for number in range(200_000))
-    entries = {f"node{number}/var/log/syslog": noise[number * 1000 :] for number in range(3)}
+def test_an_archive_gives_the_same_with_and_without_the_thread(tmp_path, noisy_archive, damage, total):
     path = tmp_path / "b.tgz"
-    path.write_bytes(DAMAGES[damage](gzip.compress(tar_of(entries), 1)))
+    path.write_bytes(DAMAGES[damage](noisy_archive))
     limits = Limits(total=total)
     assert read(path, limits, by_thread=True) == read(path, limits, by_thread=False)
 

@@ -41,7 +41,7 @@ def pack(path, files):
             entry = tarfile.TarInfo(name)
             entry.size = len(data)
             archive.addfile(entry, io.BytesIO(data))
-    path.write_bytes(gzip.compress(packed.getvalue()))
+    path.write_bytes(gzip.compress(packed.getvalue(), 1))
 
 
 @pytest.fixture
