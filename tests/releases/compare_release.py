@@ -157,7 +157,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("old", help="the commit or tag of the earlier release")
     parser.add_argument("new", nargs="?", help="a commit to check instead of the working tree")
-    parser.add_argument("--only", default="", metavar="REGEX", help="select runs by name, such as drills/.*/report")
+    parser.add_argument("--only", default="", metavar="REGEX", help="select runs by name, such as nights/.*/report")
     parser.add_argument("--batches", nargs="*", type=Path, default=[], help="directories with further episodes")
     options = parser.parse_args()
     older = install(options.old)

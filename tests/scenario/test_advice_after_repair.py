@@ -19,7 +19,7 @@ from pveforensics.report.terminal import terminal_answer
 from pveforensics.rulepack import load_pack
 from pveforensics.summary.migration import lead_with_time
 
-DRILLS = Path(__file__).parents[1] / "fixtures/drills"
+DRILLS = Path(__file__).parents[1] / "fixtures/reproduced"
 
 
 def outage_with_disabled_backups(folder, *, is_repaired=True, is_disabled_earlier=False):

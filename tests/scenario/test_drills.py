@@ -1,4 +1,4 @@
-"""Outages and healthy setups from the lab. `fixtures/drills/README.md` says how they were recorded."""
+"""Outages and healthy setups from the lab. `fixtures/reproduced/README.md` says how they were recorded."""
 
 import pytest
 from case_facts import leading_impact, leading_incident, leading_rows, time_of_day

@@ -90,4 +90,4 @@ def test_the_brief_has_the_fix_of_a_known_start_error_and_else_the_goal(tmp_path
 
 
 def test_the_brief_has_a_fix_that_names_a_setting():
-    assert "tmpdir" in follow_ups(recorded("drills/backup-without-acls"))[0]
+    assert "tmpdir" in follow_ups(recorded("reproduced/backup-without-acls"))[0]
