@@ -9,7 +9,7 @@ import msgspec
 import pytest
 from cluster_simulation import write_tree
 from demo_cluster import demo_files
-from variations import seeds
+from variations import rounds
 
 from pveforensics import pipeline
 from pveforensics.redaction import words
@@ -18,7 +18,7 @@ from pveforensics.redaction.redactor import Redactor
 from pveforensics.rulepack import load_pack
 
 PACK = load_pack((), examples=False)
-SEEDS = seeds(3)
+SEEDS = range(max(3, rounds(3)))  # A name that is missed is a leak, so every run takes the first three.
 NAMES = ("alpha", "beta", "delta", "epsilon", "gamma", "monitor", "tank", "wiki")
 """The nodes, a user, a storage and a guest of the composed clusters, in alphabetical order."""
 NEUTRAL = ("bxkorv", "cxkorv", "dxkorv", "exkorv", "fxkorv", "hxkorv", "kxkorv", "mxkorv")
@@ -65,7 +65,7 @@ def draw_names(report, files, seed):
 
 
 def cluster_of(seed):
-    if seed % 6 == 2:
+    if seed % 6 == 0:
         return demo_files()
     return compose.SCENARIOS[random.Random(seed).choice(sorted(set(compose.SCENARIOS) - {"truncated-bundle"}))]().files
 
