@@ -12,7 +12,7 @@ from pveforensics.report import html
 
 DECIDE, TELL = "pveforensics.stages.decide.decide", "pveforensics.stages.tell.tell"
 TEXTS = ("--markdown", "t.md", "--jira", "t.txt", "--postmortem", "p.md", "--brief", "b.html", "--downtime", "d.csv")
-RECOVERY_FROM_REPLICA = Path(__file__).parents[1] / "fixtures/drills/manual-recovery.tar.xz"
+RECOVERY_FROM_REPLICA = Path(__file__).parents[1] / "fixtures/reproduced/manual-recovery.tar.xz"
 
 
 def write_log(folder, services=("vm:100", "vm:7345")):
