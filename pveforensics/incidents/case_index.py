@@ -27,7 +27,7 @@ from pveforensics.model import Case, Ending, Event, Evidence, Finding, GuestOuta
 from pveforensics.model.dependencies import Resource
 from pveforensics.model.outages import Aspect, Capability, Outages, SeenIn
 from pveforensics.outages.fold import outages_of
-from pveforensics.timebase import FOREVER_US, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
 
 _SAME_TIME_US = 3 * SECOND // 2
 
@@ -235,6 +235,12 @@ class CaseIndex:
     def during_repair(self) -> frozenset[str]:
         """The IDs of the findings about what people stopped, rebooted or broke during a repair."""
         return frozenset(key for incident in self.case.incidents for key in incident.during_repair)
+
+    @cached_property
+    def ends_of_logs_with_guests(self) -> set[tuple[str, int]]:
+        """The node and time of each last line at which a guest was still running, so that no shutdown was complete."""
+        starts = ((outage.node_before, outage.interval.start) for outage in self.case.guest_outages)
+        return {(node, start.us) for node, start in starts if start and start.meaning is Meaning.LAST_LINE}
 
     @cached_property
     def restarts_for_repairs(self) -> frozenset[tuple[str, Instant | None]]:

@@ -314,7 +314,8 @@ def _planned_row(
     subject = f"{_PLANNED_SUBJECTS[first.state]}:{node}"
     row = OutageRow(subject, Effect.DOWN.value, basis="logged", incident=owners.get(request), evidence=first.evidence)
     row = replace(row, planned=not is_of_repair, during_repair=is_of_repair)
-    yield _with_times(index, row, start, periods[-1].end)
+    is_cut_short = (node, start.us) in index.ends_of_logs_with_guests
+    yield _with_times(index, row, start.meant_as(Meaning.LAST_LINE) if is_cut_short else start, periods[-1].end)
 
 
 def _row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, str]) -> OutageRow:

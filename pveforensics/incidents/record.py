@@ -174,6 +174,16 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return named.intersection(guest.first.subject for guest in alike)
 
     @property
+    def has_only_rebooted_guests(self) -> bool:
+        """Whether nothing but a reboot of their node during the outage took its guests down."""
+        if any(problem.is_node_end for problem in self.view.problems):
+            return False
+        reboots = {shutdown.id for shutdown in self.view.shutdowns_during_repair}
+        rebooted = {down.guest for down in self.guests if not reboots.isdisjoint(down.ended_by)}
+        guests = self.totals.guests
+        return bool(guests) and all(guest.is_bystander and guest.first.subject in rebooted for guest in guests)
+
+    @property
     def are_nodes_back(self) -> bool:
         """Whether its main failure took nodes down, and all of them have returned."""
         of_nodes = [row for row in self.rows if row.kind == "node"]

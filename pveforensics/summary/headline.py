@@ -38,7 +38,7 @@ from pveforensics.summary.headline_parts import (
     fit_headline,
     plain_text,
 )
-from pveforensics.summary.impact import is_grave
+from pveforensics.summary.impact import is_grave, qualify_downtime
 from pveforensics.summary.recent_changes import headline_sentences
 from pveforensics.summary.remarks import (
     downtime_in_brief,
@@ -194,7 +194,9 @@ def write_opening(logs: LogContext, incident: AssessedIncident, headline: Headli
     lasting = [guest for guest in guests if guest.last.ongoing]
     restored = [guest for guest in guests if guest.last.end]
     news = (alike for alike in (lasting, restored) if not stated.issuperset(guest.first.subject for guest in alike))
-    opening += (Phrase(f" {describe_guests(alike, 3)}{_earlier_start(incident, alike)}.") for alike in news)
+    for alike in news:
+        qualifier = qualify_downtime(incident.impact, alike, is_by_reboot=incident.has_only_rebooted_guests)
+        opening.append(Phrase(f" {describe_guests(alike, 3)}{qualifier}{_earlier_start(incident, alike)}."))
     return plain_text(_insert_names(logs, incident, tuple(opening)))
 
 

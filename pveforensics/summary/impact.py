@@ -13,7 +13,7 @@ from pveforensics.model.wording import count_words, list_guests, list_nodes
 from pveforensics.summary.total_words import describe_guests
 
 _MOST_NAMES = 3
-_NOTICEABLE_SHARE = 0.25
+_NOTICEABLE_SHARE = 0.1
 _OLD_DATA_S = 3600
 """From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
 
@@ -61,31 +61,48 @@ def describe_impact(rows: Sequence[ImpactRow], most_names: int = _MOST_NAMES) ->
     return sentences
 
 
-def describe_worst_harm(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal]) -> Iterator[str]:
+def describe_worst_harm(
+    rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal], *, is_by_reboot: bool
+) -> Iterator[str]:
     """Yield the sentence of a headline on the guests that fared worst, from its fullest form to its shortest."""
     known = [row for row in rows if row.has_known_effect]
     are_back = bool(known and guests) and all(row.end and row.effect in _OUTAGES and not is_grave(row) for row in known)
-    for most_names in (_MOST_NAMES, 1):
-        if are_back and describe_length(guests):
-            yield f"{describe_guests(guests, most_names)}{_beyond_plan(known)}."
-        else:
-            # The story says why a guest stays down.
-            yield from describe_impact(
-                [replace(row, stays_down="") if row.ongoing else row for row in rows], most_names
-            )[:1]
+    if are_back and (describe_length(guests) or len(group_by_outcome(known)) > 1):
+        qualifier = qualify_downtime(known, guests, is_by_reboot=is_by_reboot)
+        yield from (f"{describe_guests(guests, most_names)}{qualifier}." for most_names in (_MOST_NAMES, 1))
+        if not is_by_reboot:
+            yield f"{describe_guests(guests, 1)}."
+    else:
+        # The story says why a guest stays down.
+        unexplained = [replace(row, stays_down="") if row.ongoing else row for row in rows]
+        for most_names in (_MOST_NAMES, 1):
+            yield from describe_impact(unexplained, most_names)[:1]
+    yield from _describe_lost_storage(rows)
+    yield from _describe_recent_loss(known)
+
+
+def _describe_lost_storage(rows: Sequence[ImpactRow]) -> Iterator[str]:
+    """Yield only the names of guests that lost their storage, for a headline that has a long reason."""
     if rows and all(row.disk_access for row in rows):
         verb = "affects" if all(row.ongoing for row in rows) else "affected"
         for most_names in (_MOST_NAMES, 1):
             yield f"This {verb} {list_guests((row.guest for row in rows), most_names)}."
-    elif not has_old_data(rows) and all(row.end for row in known):
-        yield from _describe_recent_loss(known)
+
+
+def qualify_downtime(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal], *, is_by_reboot: bool) -> str:
+    """Return the words without which a finished downtime would be blamed on the failure, or taken for all of it."""
+    if is_by_reboot:
+        return " during a node reboot"
+    restored = {guest.first.subject for guest in guests if guest.last.end}
+    own = [row for row in rows if row.guest in restored]
+    return _beyond_plan(own) if own and describe_length(guests) else ""
 
 
 def _describe_recent_loss(rows: Sequence[ImpactRow]) -> Iterator[str]:
     """Yield the lost writes without their age. The table has it, so a small one need not displace the cause."""
     rolled_back = [row.guest for row in rows if row.data_age_s]
     down = [row for row in rows if row.effect == "down"]
-    if not rolled_back:
+    if not rolled_back or has_old_data(rows) or not all(row.end for row in rows):
         return
     loss = f"{list_guests(rolled_back, 1)} lost recent writes."
     if len(down) > len(rolled_back):

@@ -35,7 +35,7 @@ def state_known_problem(logs: LogContext, incident: AssessedIncident) -> Iterato
         yield write_headline(logs, incident, TimePhrases(logs.clock, logs.start, logs.end))
         return
     view = incident.view
-    since = incident.at or view.start
+    since = min(filter(None, (incident.at, incident.totals.start)), default=view.start)
     clause = _date_problem(logs, incident, since) if since else describe(view.group, logs)
     # A rule can have the node in the subject of its sentence, which then covers only one.
     alike = [failure for failure in view.problems if failure.rule == view.head.rule and not failure.guests]

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import duration_between
+from pveforensics.incidents.durations import bound_of_span, bounded_duration
 from pveforensics.model import Evidence, Phrase, StoryRow
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.timebase import DAY, Instant
+from pveforensics.timebase import DAY, MINUTE, Instant
 
 _PURPOSES = {
     "backup": "it was backed up in stop mode",
@@ -28,6 +28,13 @@ class PlannedStop(NamedTuple):
     start: Instant
     end: Instant
     evidence: tuple[Evidence, ...]
+
+    @property
+    def duration(self) -> str:
+        """Its length. That omits the shutdown and the boot of the guest, which can take longer than a short stop."""
+        seconds, bound = self.end.seconds_since(self.start), bound_of_span(self.start, self.end)
+        is_understated = bound == "exact" and self.end.us - self.start.us < MINUTE
+        return bounded_duration(seconds, "at_least" if is_understated else bound)
 
 
 def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
@@ -50,7 +57,7 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
 def describe_planned_stops(times: TimePhrases, stops: Sequence[PlannedStop]) -> list[Sentence]:
     """Return the sentence on the longest stop, with and without a count of the others."""
     longest, *others = stops
-    when = times.lasting(longest.start, duration_between(longest.start, longest.end))
+    when = times.lasting(longest.start, longest.duration)
     statement = (Phrase(f" {longest.guest} was down"), *when, Phrase(f" because {longest.purpose}."))
     count = Phrase(f" The logs show {count_words(len(others), 'shorter planned stop')}.")
     return [(*statement, count), statement] if others else [statement]
@@ -60,6 +67,6 @@ def list_planned_stops(stops: Sequence[PlannedStop]) -> tuple[StoryRow, ...]:
     """Return the rows of the timeline for the longest stops."""
     rows = []
     for stop in sorted(stops[:_MOST_ROWS], key=lambda stop: stop.start):
-        text = f"{stop.guest} was down for {duration_between(stop.start, stop.end)} because {stop.purpose}."
+        text = f"{stop.guest} was down for {stop.duration} because {stop.purpose}."
         rows.append(StoryRow(stop.start, "", "", text, (stop.node,), evidence=stop.evidence))
     return tuple(rows)

@@ -80,7 +80,8 @@ def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[Head
     stated = stated_by_rows(next(iter(group_by_outcome(rows)), ()))
     is_in_table = all((row.end or row.ongoing) and not row.restart for row in rows if row.has_known_effect)
     write = remark_on_guests if is_in_table else remark
-    on_harm = (write(sentence, stated) for sentence in describe_worst_harm(rows, incident.totals.guests))
+    forms = describe_worst_harm(rows, incident.totals.guests, is_by_reboot=incident.has_only_rebooted_guests)
+    on_harm = (write(sentence, stated) for sentence in forms)
     return [*_blocked_guests(logs, incident), *_kept_down(incident), *on_harm]
 
 
@@ -113,7 +114,11 @@ def downtime_in_brief(incident: AssessedIncident) -> Iterator[HeadlinePart]:
     """Yield the number of guests that were down, if all are back with their data and the failure has not named them."""
     rows = incident.impact
     count = len(incident.totals.guests)
-    if is_failed_start(incident.view.head) or len(incident.guests_of_main_rows) == count:
+    if (
+        is_failed_start(incident.view.head)
+        or len(incident.guests_of_main_rows) == count
+        or incident.has_only_rebooted_guests
+    ):
         return
     if count > 1 and all(row.effect == "down" and row.end and not row.data_age_s for row in rows):
         yield remark_on_guests(f"{count:,} guests were down.")

@@ -61,6 +61,11 @@ def test_the_impact_stores_the_sum_of_the_rows():
     assert (impact.outage_count, impact.affected_s) == (3, pytest.approx(sum(row.duration_s for row in rows)))
 
 
+def test_a_node_whose_log_ends_with_a_guest_still_running_went_down_then_or_later():
+    *_, complete, hung = (row for row in recording("mixed/disk-stall-hung-tasks").outages if row.kind == "node")
+    assert (complete.start_bound, hung.start_bound) == ("exact", "earliest")
+
+
 def without_downtimes(report):
     return replace(report, downtimes=())
 

@@ -41,7 +41,8 @@ def _select_noticeable(outages: Sequence[OutageRow]) -> Sequence[OutageRow]:
     failed = {row.subject for row in outages if not row.planned}
     were_guests_out = any(row.kind == "guest" and not row.planned for row in outages)
     of_nodes = group_by_key((row.subject, row) for row in outages if row.kind == "node" and not row.condition)
-    losses = (row for row in outages if row.kind == "quorum" and not row.during_repair)
+    losses = [row for row in outages if row.kind == "quorum" and not row.during_repair]
+    inquorate = {loss.subject for loss in losses}
     # A row for only some of the losses of quorum would say that there were no others.
     does_quorum_add = any(not _ends_with(loss, of_nodes[loss.subject.replace("quorum:", "node:")]) for loss in losses)
 
@@ -52,6 +53,8 @@ def _select_noticeable(outages: Sequence[OutageRow]) -> Sequence[OutageRow]:
             return row.subject.replace("node:", "quorum:") in failed or _ends_with(row, of_nodes[row.subject])
         if row.kind == "quorum" and were_guests_out and not does_quorum_add:
             return not row.ongoing
+        if row.during_repair and row.subject in inquorate:
+            return False
         return not row.ongoing and _is_detail(row, were_guests_out=were_guests_out)
 
     return [row for row in outages if not is_needless(row)] or outages
@@ -64,7 +67,8 @@ def _is_detail(row: OutageRow, *, were_guests_out: bool) -> bool:
         return True
     if row.during_repair and row.kind != "node":
         return (row.duration_s or 0) < _REBOOT_S
-    is_single_run = row.kind == "backup" and row.duration_s is None
+    # The row of a failed backup lasts until the next one, which says nothing about the outage.
+    is_single_run = row.kind == "backup" and (row.duration_s is None or not row.condition)
     return (is_single_run or row.kind in _INTERNALS) and (were_guests_out or row.planned)
 
 
