@@ -12,6 +12,7 @@ from itertools import chain
 
 from msgspec.structs import asdict, replace
 
+from pveforensics.bundle.member import HEAD
 from pveforensics.model import NO_FIELDS
 from pveforensics.sources.documents import baseline, dumps, other_versions, reference_files, settings
 from pveforensics.sources.documents.cut_lists import mark_cut, read_noting_long_lines
@@ -169,11 +170,19 @@ def _page_with_readers(
         return heading, page, [(1.0, reader)]
     if heading and heading.command == "dmesg" and page.is_log():
         return heading, page, []  # Nobody pasted the output of another command into it.
-    kinds = kinds_of_command(heading.command) if heading and heading.outcome == "ok" else kinds_of_path(path)
-    if kinds:
+    if kinds := _expected_kinds(heading, page):
         expected = _recognizing_readers(page, [reader for reader in ALL if reader.kind in kinds])
         return heading, page, expected or _recognizing_readers(page)
     return heading, page, _recognizing_readers(page, (TASK_LOGS,) if is_job_log(path) else ALL)
+
+
+def _expected_kinds(heading: collect_manifest.Heading | None, page: DocumentPage) -> tuple[str, ...]:
+    """Return the kinds of readers that the path or the command of a page suggests."""
+    if heading is None:
+        return kinds_of_path(page.path)
+    # A long output is scored by its beginning, which lacks the line with the outcome.
+    is_beginning = len(page.data) == HEAD
+    return kinds_of_command(heading.command) if is_beginning or heading.outcome == "ok" else ()
 
 
 def _recognizing_readers(

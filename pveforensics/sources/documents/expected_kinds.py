@@ -14,8 +14,12 @@ _BY_COMMAND = {
     "query cluster_log": ("clusterlog",),
     "zfs list": ("zfs_list",),
 }
-_JOB_LOG = LazyPattern(r"var/log/(?:vzdump/(?:qemu|lxc)-\d+\.log|pve/replicate/\d+-\d+)$")
+_BY_PATH = {
+    "etc/pve/.rrd": ("metrics",),
+    "etc/pve/.vmlist": ("json_state",),
+}
 _DPKG_LOG = LazyPattern(r"var/log/dpkg\.log(?:\.\d+)?(?:\.gz)?$")
+_JOB_LOG = LazyPattern(r"var/log/(?:vzdump/(?:qemu|lxc)-\d+\.log|pve/replicate/\d+-\d+)$")
 
 
 def kinds_of_command(command: str) -> tuple[str, ...]:
@@ -24,8 +28,10 @@ def kinds_of_command(command: str) -> tuple[str, ...]:
 
 
 def kinds_of_path(path: str) -> tuple[str, ...]:
-    """Return the kinds of readers to try first for a file. Others are needed if it holds something else."""
-    return ("dpkg_log",) if _DPKG_LOG.search(path) else ()
+    """Return the kinds of readers to try first for a long file. Others are needed if it holds something else."""
+    if _DPKG_LOG.search(path):
+        return ("dpkg_log",)
+    return next((kinds for ending, kinds in _BY_PATH.items() if path.endswith(ending)), ())
 
 
 def is_job_log(path: str) -> bool:

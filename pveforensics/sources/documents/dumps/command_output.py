@@ -51,6 +51,8 @@ _CAPTION_NODE = LazyPattern(rf"\b[Oo]n (?:node |host )?[`*]*(?P<host>{_WHOLE_HOS
 _LONGEST_CAPTION = 200
 _MARK = LazyPattern(r"(?<!\s)\s+(?:←|<-|⇐|✅|❌|⚠|\N{RIGHTWARDS ARROW}|# <).*$")
 _QUOTE = LazyPattern(r"^(?:\s*[>|]\s?)+|^\s*#+ +(?=[A-Z][\w ]{2,30}: )")
+_INDENTED_JSON = LazyPattern(r' +(?:"[\w:.-]+" : [\w"+/.,{-]+|\},?)')
+"""`ha-manager status -v` prints a dozen such lines for each guest. None of them is a prompt or has a mark."""
 _LOOKED_AT = 5000
 _LONGEST_SESSION_HEAD = 4000
 
@@ -147,6 +149,8 @@ def _plain(lines: tuple[str, ...]) -> tuple[str, ...]:
 @functools.lru_cache(maxsize=1024)  # Several readers go through the same page.
 def _examine_line(line: str) -> tuple[str, str, str | None]:
     """Return a line without mail marks, the node that it names, and its command if it is a prompt."""
+    if _INDENTED_JSON.fullmatch(line):
+        return line, "", None
     node, command = prompt_command(line) or caption_command(line) or (_node_of_heading(line), None)
     return strip_mail_marks(line), node, command
 
