@@ -10,6 +10,7 @@ from collections.abc import Callable, Generator, Iterator, Sequence
 from typing import Generic, TypeVar
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.bundle.member import HEAD, BundleMember, ReadJob
 from pveforensics.bundle.stream import SizeAndHash
@@ -36,20 +37,22 @@ def read_archives(
     record: ReadingRecord,
     workers: int,
     progress: Callable[[str], None],
+    compact: Callable[[Content], Content],
 ) -> list[ArchiveResult[Content]]:
     """Call `read` on the members of each archive, and return the results in order.
 
     `read` also receives the number of workers that it may use, which is 1 if it runs in a worker itself.
     `record` receives what was not read and the use of the limits. `progress` receives the path of each archive that a
-    worker reads, and of each member that this process reads.
+    worker reads, and of each member that this process reads. `compact` is applied to each content in this process as
+    soon as it arrives, so that it can free what earlier ones already have.
     """
 
     def read_here(members: Iterator[BundleMember]) -> Content:
-        return read(_announced(members, progress), workers)
+        return compact(read(_announced(members, progress), workers))
 
     results: list[ArchiveResult[Content]] = []
     if runs_in_parallel(len(jobs), workers):
-        results = _read_in_workers(jobs, lambda members: read(members, 1), record, workers, progress)
+        results = _read_in_workers(jobs, lambda members: read(members, 1), record, workers, progress, compact)
     remaining = jobs[len(results) :]
     return [*results, *(_read_archive(job, read_here, record) for job in remaining)]
 
@@ -68,6 +71,7 @@ def _read_in_workers(
     record: ReadingRecord,
     workers: int,
     progress: Callable[[str], None],
+    compact: Callable[[Content], Content],
 ) -> list[ArchiveResult[Content]]:
     """Return the results of the archives up to the first that depends on what was read before it."""
 
@@ -82,7 +86,7 @@ def _read_in_workers(
             if not record.can_add(use):
                 break
             record.add(use)
-            results.append(result)
+            results.append(replace(result, content=compact(result.content)))
             if len(results) < len(jobs):
                 progress(jobs[len(results)].origin.path)
     return results

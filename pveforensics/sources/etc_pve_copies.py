@@ -5,12 +5,18 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.bundle.member import HEAD
+from pveforensics.common.shared_rows import SharedRows
 from pveforensics.sources.members import TextMember
-from pveforensics.sources.readings import Document
+from pveforensics.sources.readings import Document, UndatedSnapshot
 
 MOST_BYTES = 8 << 20
 """The total size of the files whose documents are remembered. Copies of further files are parsed again."""
+
+_LARGEST_FILE = 1 << 20
+"""This is the limit of pmxcfs for a file."""
+
+_CLUSTER_WIDE = frozenset({"collect_manifest", "ha_status", "manager_status", "metrics", "pvesr_list", "vmlist"})
+"""These dumps list the guests of the whole cluster. Many rows are equal on all nodes, even if the files differ."""
 
 
 class CopyKey(NamedTuple):
@@ -25,8 +31,8 @@ def key_of_copy(member: TextMember) -> CopyKey | None:
     _, directory, path = f"/{member.path}".partition("/etc/pve/")
     if not directory or member.link_target:
         return None
-    data = member.head(HEAD)
-    return CopyKey(path, hashlib.sha256(data).digest()) if len(data) < HEAD else None
+    data = member.head(_LARGEST_FILE)
+    return CopyKey(path, hashlib.sha256(data).digest()) if len(data) < _LARGEST_FILE else None
 
 
 class EtcPveCopies:
@@ -46,3 +52,26 @@ class EtcPveCopies:
         if self._bytes + document.size <= MOST_BYTES:
             self._bytes += document.size
             self._documents[key] = document
+
+
+class SharedContent:
+    """Keeps what all nodes have in memory once. A worker returns its own copy with each archive."""
+
+    def __init__(self) -> None:
+        self._first_by_hash: dict[str, Document] = {}
+        self._rows = SharedRows()
+
+    def share(self, document: Document) -> Document:
+        """Return an equal document, which refers to the content of an earlier copy if there is one."""
+        if document.kind in _CLUSTER_WIDE:
+            document = replace(document, snapshots=tuple(map(self._share_rows, document.snapshots)))
+        return self._share_file(document) if "etc/pve/" in document.path else document
+
+    def _share_rows(self, dump: UndatedSnapshot) -> UndatedSnapshot:
+        return replace(dump, rows=tuple(map(self._rows.share, dump.rows)))
+
+    def _share_file(self, document: Document) -> Document:
+        first = self._first_by_hash.setdefault(document.sha256, document)
+        shared = replace(document, snapshots=first.snapshots, settings=first.settings, series=first.series)
+        # The path can also affect the content, as with the ID of a guest.
+        return shared if shared == document else document

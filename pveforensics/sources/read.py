@@ -42,6 +42,7 @@ from pveforensics.sources.documents.stored_outputs import (
     find_stored_outputs,
     sample_outputs,
 )
+from pveforensics.sources.etc_pve_copies import SharedContent
 from pveforensics.sources.logs.formats.recognize import recognize
 from pveforensics.sources.logs.scan.line_batches import OpenSink
 from pveforensics.sources.long_members import LongMemberReader, is_long_log
@@ -385,11 +386,21 @@ def _read_deferred_archives(
         # This is also done without workers, so that all logs are searched in the same way for any number of them.
         reader.sample = reader.sample or sample_of_long_file(jobs[0])
         reader.prepare_workers(workers, journals=True, short_files=True)
-    results = read_archives(jobs, functools.partial(_read_archive_members, reader), ledger, workers, progress)
+    read = functools.partial(_read_archive_members, reader)
+    compact = functools.partial(_share_copies, SharedContent())
+    results = read_archives(jobs, read, ledger, workers, progress, compact)
     for archive, result in zip(archives, results, strict=True):
         archive.slot.extend(result.content.readings)
         archive.counted.tell(result.size, result.sha256)
     return [result.content for result in results]
+
+
+def _share_copies(shared: SharedContent, content: _ArchiveContent) -> _ArchiveContent:
+    readings = [
+        reading._replace(document=shared.share(reading.document)) if reading.document else reading
+        for reading in content.readings
+    ]
+    return content._replace(readings=readings)
 
 
 def _read_archive_members(reader: MemberReader, members: Iterable[BundleMember], workers: int) -> _ArchiveContent:

@@ -153,3 +153,39 @@ def test_copies_beyond_the_memory_limit_are_parsed_again(parsed, monkeypatch):
     for path in (GUEST, other, GUEST, other):
         reader.read_by_path(member(path, ORIGINALS[GUEST]))
     assert parsed == [GUEST, other, other]
+
+
+def shared_dumps(*files):
+    """Return the first dump of each file, read as by separate workers. Sharing must not change any document."""
+    documents = [new_reader().read(member(*file)).document for file in files]
+    shared = list(map(etc_pve_copies.SharedContent().share, documents))
+    assert shared == documents
+    return [document.snapshots[0] for document in shared]
+
+
+def test_copies_from_different_workers_are_kept_once():
+    paths = (GUEST, GUEST.replace("pve1", "pve3"), GUEST.replace("101", "102"))
+    first, copy, other_guest = shared_dumps(*((path, ORIGINALS[GUEST]) for path in paths))
+    assert copy is first
+    assert other_guest.fields["vmid"] == "102"
+
+
+def test_the_equal_rows_of_different_status_outputs_are_kept_once():
+    text = "quorum OK\nservice vm:101 (pve1, started)\nservice vm:102 (pve1, {})\n"
+    first, second = shared_dumps(("pve1/ha.txt", text.format("started")), ("pve2/ha.txt", text.format("error")))
+    assert second.rows[1] is first.rows[1]
+    assert second.rows[2]["status"] == "error"
+
+
+@pytest.mark.parametrize("name", [".rrd", ".vmlist"])
+def test_other_content_at_the_path_of_a_status_file_is_recognized(name):
+    reading = new_reader().read(member(f"pve1/etc/pve/{name}", "quorum OK\nservice vm:101 (pve1, started)\n"))
+    assert reading.document.kind == "ha_status"
+
+
+def test_long_copies_that_differ_only_at_their_end_are_both_read():
+    reader = new_reader()
+    notes = f"#{'note ' * 200}\n" * 70
+    texts = (notes + ORIGINALS[GUEST].replace("web", name) for name in ("web", "db"))
+    documents = [reader.read_by_path(member(GUEST, text)).document for text in texts]
+    assert [document.snapshots[0].fields["name"] for document in documents] == ["web", "db"]

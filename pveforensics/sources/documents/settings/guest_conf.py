@@ -1,6 +1,7 @@
 """Reads qemu-server/<id>.conf and lxc/<id>.conf, including snapshots and pending changes."""
 
 import re
+import sys
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -123,7 +124,9 @@ def _rows(page: DocumentPage) -> list[dict[str, str]]:
         elif pair := _PAIR.match(line):
             value = "(not kept)" if _SECRET.match(pair["key"]) else pair["value"]
             text = f"{pair['key']}: {value}"[:300]
-            rows.append({"section": section, "key": pair["key"], "value": value, "line": str(number), "text": text})
+            row = {"section": section, "key": pair["key"], "value": value, "line": str(number), "text": text}
+            # Thousands of guests have the same keys, and many of the same values.
+            rows.append({column: sys.intern(cell) for column, cell in row.items()})
     return rows
 
 

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.free_memory import return_free_memory
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.shared_rows import SharedRows
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.sources.logs.routine import FEW
@@ -269,6 +270,7 @@ def _records(lines: _SelectedLines, index: SignatureIndex) -> Iterator[MatchedLi
     reader, stored = LineReader(), lines.columns
     columns = (stored.line, stored.last - stored.moment, stored.signature, stored.boot, stored.times)
     rows = zip(lines.texts, *(column.tolist() for column in columns), strict=True)
+    known_fields = SharedRows()
     for written, number, duration_us, signature_number, boot, count in rows:
         text = written.decode("utf-8", "replace")
         signature = index.signatures[signature_number]
@@ -280,7 +282,9 @@ def _records(lines: _SelectedLines, index: SignatureIndex) -> Iterator[MatchedLi
         if match is None or not signature.may_be_tried(line.program, line.pid):
             continue
         more = {"count": count, "last": _stamp_of_last_line(line.stamp, duration_us), "boot": boot}
-        yield record_of_match(signature, match, line, number, text, line.message_offset, **more)
+        record = record_of_match(signature, match, line, number, text, line.message_offset, **more)
+        # Routine lines repeat their users and guests, and the fields are the largest part of a record.
+        yield replace(record, fields=known_fields.share(record.fields))
 
 
 def _stamp_of_last_line(stamp: WrittenStamp | None, delta_us: int) -> WrittenStamp | None:
