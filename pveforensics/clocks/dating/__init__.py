@@ -39,7 +39,9 @@ from pveforensics.clocks.dating.window import (
 )
 from pveforensics.clocks.dating.years import STATED, StampYears, infer_years
 from pveforensics.clocks.dating.zones import NodeZone, ZonesByNode, find_zones
+from pveforensics.common.shared_rows import SharedRows
 from pveforensics.model import (
+    NO_FIELDS,
     Cluster,
     Coverage,
     Evidence,
@@ -276,6 +278,7 @@ def _nodes_writing_to(scan: ScannedLog, naming: NodeNames) -> set[str]:
 def _snapshots(documents: Sequence[Document], naming: NodeNames, zoned: ZonesByNode) -> Iterable[Snapshot]:
     """Yield the command output and status files in the documents, each with its node and time."""
     file_times_us = {document.path: file_time_us(document.mtime) for document in documents}
+    listed_files = SharedRows()  # Every node lists the configuration of every guest.
     for document in documents:
         home = naming.node_of_path.get(document.path, "unknown")
         written = file_time_us(document.mtime)
@@ -291,7 +294,7 @@ def _snapshots(documents: Sequence[Document], naming: NodeNames, zoned: ZonesByN
                 node=node,
                 at=at,
                 fields=raw.fields,
-                rows=_with_file_times(raw, document.path, file_times_us)
+                rows=tuple(map(listed_files.share, _with_file_times(raw, document.path, file_times_us)))
                 if raw.kind == "collect_manifest"
                 else raw.rows,
                 evidence=(evidence,),
@@ -332,7 +335,7 @@ def _settings(documents: Sequence[Document], naming: NodeNames) -> Iterable[Inte
         for node in naming.nodes if shared and naming.nodes else (home,):
             for setting in document.settings:
                 evidence = Evidence(document.path, setting.line, node, setting.text)
-                fields = {"is_cut": "yes"} if setting.is_cut else {}
+                fields = {"is_cut": "yes"} if setting.is_cut else NO_FIELDS
                 yield Interval(f"setting:{node}/{setting.key}", setting.value, None, None, fields, (evidence,))
 
 
