@@ -96,7 +96,7 @@ class MetricStore:
         index = self._index(subject) if wants_single else _JournalIndex([], {})
         found = [
             *self._averages(subject, period, resolutions, index, peaks=peaks),
-            *(self.latest(subject) if wants_single else ()),
+            *(self._status_samples(subject, period) if wants_single else ()),
             *self._journal_samples(subject, period, index),
         ]
         first_us = start.us if start else 0
@@ -131,16 +131,7 @@ class MetricStore:
 
     def latest(self, subject: MetricSubject) -> list[MetricSample]:
         """Return the samples in the copies of `/etc/pve/.rrd` in order. Only these have an uptime."""
-        samples = []
-        for series, recorder, path in self._recorded.get(subject, ()):
-            if not isinstance(series, StatusLine):
-                continue
-            values = _with_rates(decode_row(subject.kind, series.row), {}, 0)
-            if series.uptime_s is not None:
-                values[Quantity.UPTIME] = series.uptime_s
-            at = self._clock(subject)(int(series.row[:TIME_DIGITS]))
-            samples.append(MetricSample(subject, at, SAMPLE_INTERVAL_S, values, recorder, path, series.line))
-        return sorted(samples, key=lambda sample: sample.at.us)
+        return sorted(self._status_samples(subject, range(END_OF_TIME_S)), key=lambda sample: sample.at.us)
 
     def renamed(self, rename: Callable[[str], str], move: Callable[[str], str]) -> MetricStore:
         """Return the same samples with `rename` applied to each name and `move` to each path."""
@@ -187,6 +178,16 @@ class MetricStore:
                     known.add(time_s)
                     yield MetricSample(subject, clock(time_s), resolution_s, values, recorder, path, is_peak=peaks)
 
+    def _status_samples(self, subject: MetricSubject, period: range) -> Iterator[MetricSample]:
+        clock = self._clock(subject)
+        for series, recorder, path in self._recorded.get(subject, ()):
+            if not isinstance(series, StatusLine):
+                continue
+            time_s = int(series.row[:TIME_DIGITS])
+            if time_s in period:
+                values = _values_of_status(subject.kind, series.row, series.uptime_s)
+                yield MetricSample(subject, clock(time_s), SAMPLE_INTERVAL_S, values, recorder, path, series.line)
+
     def _journal_samples(self, subject: MetricSubject, period: range, index: _JournalIndex) -> Iterator[MetricSample]:
         clock = self._clock(subject)
         # The rates of the first sample need the counters of the one before it.
@@ -229,6 +230,14 @@ def _index_journals(copies: Iterable[RecordedSeries]) -> _JournalIndex:
             times = map(int, map(_TIME_OF_ROW, texts))
             rows.update(zip(times, zip(texts, copy.series.lines, repeat(copy)), strict=True))
     return _JournalIndex(sorted(rows), rows)
+
+
+@functools.lru_cache(maxsize=16)  # Nodes that were collected together have the same row for a subject.
+def _values_of_status(kind: str, row: bytes, uptime_s: int | None) -> Mapping[Quantity, float]:
+    values = _with_rates(decode_row(kind, row), {}, 0)
+    if uptime_s is not None:
+        values[Quantity.UPTIME] = uptime_s
+    return values
 
 
 def _with_rates(

@@ -30,6 +30,8 @@ _NOT_A_NODE = LazyPattern(
     r"data|bundle|support|evidence|report|pvereport|console|serial|remote|central|syslog|messages|unknown|\.|)",
     re.IGNORECASE,
 )
+_KINDS_WITHOUT_NODE_IDS = frozenset({"guest_config", "collect_manifest"})
+"""In a large cluster, these documents have a million rows, which need not be searched for members."""
 _PLACEHOLDER = LazyPattern(
     r"(x{2,}|y{3,}|\*+|\.+|-+|\[.*\]?|<.*>?|\(.*\)|host(name)?|node|localhost.*|redacted|unknown|none|n/a|_+|migration|"
     r"emerg|alert|crit(ical)?|fatal|severe|err(or)?|warn(ing)?|notice|info|debug|trace)",
@@ -687,6 +689,8 @@ def _local_member(document: Document, aliases: Mapping[str, str], members: Mappi
 
 def _membership_rows(document: Document) -> Iterable[tuple[int, str, bool]]:
     """Yield the node id, the name or address, and the `(local)` flag of each membership row in command output."""
+    if document.kind in _KINDS_WITHOUT_NODE_IDS:
+        return
     for snapshot in document.snapshots:
         for row in snapshot.rows:
             if not _has_id_column(tuple(row)):

@@ -1,11 +1,15 @@
 """Finds the guests that HA froze, usually for the reboot of their node, and did not unfreeze afterward."""
 
+from collections.abc import Mapping, Sequence
+
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.history.cluster.membership import losses_of_node
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
+from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Boot
+from pveforensics.model import Boot, Snapshot
 from pveforensics.timebase import MINUTE, Instant
 
 _SHUTDOWN_US = 30 * MINUTE
@@ -19,17 +23,21 @@ def freeze_shown_by_status(view: TimelineIndex, guest: str, stopped: Instant) ->
 
     This replaces the line of the master, whose log may be missing.
     """
-    for dump in view.dumps("ha_status"):
-        for row in dump.rows:
-            if (row["name"], row["status"]) != (guest, "freeze"):
-                continue
-            node = view.resolve(row["node"])
-            requests = view.events_between(node, stopped.us - _SHUTDOWN_US, stopped.us, "node_reboot_requested")
-            if requests:
-                at, request = requests[-1]
-                lines = (*request.evidence[:1], *lines_of_rows(dump, row))
-                return GuestChange(at, guest, GuestChangeKind.STATE, node, "started", "freeze", lines)
+    for dump, row in _frozen_rows(view).get(guest, ()):
+        node = view.resolve(row["node"])
+        requests = view.events_between(node, stopped.us - _SHUTDOWN_US, stopped.us, "node_reboot_requested")
+        if requests:
+            at, request = requests[-1]
+            lines = (*request.evidence[:1], *lines_of_rows(dump, row))
+            return GuestChange(at, guest, GuestChangeKind.STATE, node, "started", "freeze", lines)
     return None
+
+
+@remembered
+def _frozen_rows(view: TimelineIndex) -> Mapping[str, Sequence[tuple[Snapshot, Mapping[str, str]]]]:
+    """Return the rows of `ha-manager status` that list each guest as frozen."""
+    rows = ((dump, row) for dump in view.dumps("ha_status") for row in dump.rows if row["status"] == "freeze")
+    return group_by_key((row["name"], (dump, row)) for dump, row in rows)
 
 
 def reboot_without_resumption(view: TimelineIndex, node: str, freeze: GuestChange) -> Boot | None:

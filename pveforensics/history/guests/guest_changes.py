@@ -190,7 +190,9 @@ def container_numbers(view: TimelineIndex) -> frozenset[str]:
                 numbers.add(sid[3:])
             elif _is_task_of_containers(event.fields.get("type", "")):
                 numbers.add(event.fields.get("tid", ""))
-    return frozenset(numbers.union(*map(_containers_in_output, view.timeline.snapshots)) - {""})
+    for dump in view.timeline.snapshots:
+        numbers.update(_containers_in_output(dump))
+    return frozenset(numbers - {""})
 
 
 def _containers_in_output(dump: Snapshot) -> set[str]:
@@ -202,7 +204,9 @@ def _containers_in_output(dump: Snapshot) -> set[str]:
         guests = dump.fields.get("guests", "").split()
         numbers = {each.get("tid", "") for each in records if _is_task_of_containers(each.get("type", ""))}
         return numbers | {guest[3:] for guest in guests if guest.startswith("ct:")}
-    services = (row.get("name", "") for row in dump.rows if dump.kind in ("ha_status", "manager_status"))
+    if dump.kind not in ("ha_status", "manager_status"):
+        return set()
+    services = (row.get("name", "") for row in dump.rows)
     return {sid[3:] for sid in services if sid.startswith("ct:")}
 
 

@@ -121,7 +121,9 @@ def last_report(view: TimelineIndex, guest: str, until: Instant | None = None) -
 @remembered
 def _reports_by_guest(view: TimelineIndex) -> Mapping[str, TimeSequence[GuestReport]]:
     sources = (_reports_of_tasks, _reports_of_pmxcfs, _reports_of_backups, _reports_of_runs, _reports_of_baselines)
-    reports = sorted((report for source in sources for report in source(view)), key=lambda report: report.at.us)
+    # Every node has a copy of the status of every guest, and only the last report of a time is ever asked for.
+    distinct = {(report.guest, report.at.us): report for source in sources for report in source(view)}
+    reports = sorted(distinct.values(), key=lambda report: report.at.us)
     by_guest = group_by_key((report.guest, report) for report in reports)
     return {guest: TimeSequence(own, lambda report: report.at) for guest, own in by_guest.items()}
 
