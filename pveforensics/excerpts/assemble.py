@@ -47,6 +47,7 @@ _HABIT_US = HOUR  # An error that was also logged this long before an excerpt di
 
 _LISTS = {"ids": "Members", "members": "Members", "joined": "Joined", "left": "Left"}
 _LISTS_BY_KIND = {"corosync_sync_joined": "Joined", "corosync_sync_left": "Left"}
+_DIGITS = str.maketrans("", "", "0123456789")
 _PROGRAMS = ("knet_", "corosync_", "totem_", "pmxcfs_")
 
 
@@ -71,6 +72,25 @@ class _Citations(NamedTuple):
         times = (self.lines[location].at for location in self.required)
         by_time = SpanIndex(periods, lambda period: (period.start, period.end))
         return {at.us for at in times if not by_time.touching(at.us, at.us)}
+
+
+class _AlarmFilter:
+    """Searches for alarming words once in all messages that differ only in their digits."""
+
+    def __init__(self, words: Iterable[str]) -> None:
+        self._words = [_without_digits(word) for word in words]
+        self._verdicts: dict[str, bool] = {}
+
+    def may_match(self, message: str) -> bool:
+        """Return False only if a message has none of the words."""
+        text = _without_digits(message.lower())
+        if text not in self._verdicts:
+            self._verdicts[text] = any(map(text.__contains__, self._words))
+        return self._verdicts[text]
+
+
+def _without_digits(text: str) -> str:
+    return text.translate(_DIGITS)
 
 
 def make_excerpts(
@@ -98,6 +118,7 @@ class _ExcerptWriter:
         self._window = dated.common.window
         self._pack = pack
         self._alarms = pack.alarms
+        self._alarm_filter = _AlarmFilter(pack.alarms.all_words)
         self._signatures = {signature.id: signature for signature in pack.signatures}
         self._events = [event for event in dated.common.events if event.at is not None]
         self._logs = {log.path: LogLines(log, names, dated) for log in sources.logs}
@@ -233,7 +254,7 @@ class _ExcerptWriter:
 
     def _rate_unknown(self, line: DatedLine) -> RatedLine:
         """Rate a line by its words. It counts as an error only if they are grave and its log had no such line yet."""
-        has_alarm_word = any(map(line.message.lower().__contains__, self._alarms.all_words))
+        has_alarm_word = self._alarm_filter.may_match(line.message)
         weight = self._alarms.weigh(line.program, line.message) if has_alarm_word else 0
         routine = routine_messages(self._pack).find(line.program, line.message) if weight >= TROUBLE else None
         if routine is not None and routine.is_harmless:

@@ -1,6 +1,7 @@
 """How names, counts and times are written, in one way for the rules, the summary and every output."""
 
 import datetime
+import functools
 import re
 from collections.abc import Iterable
 
@@ -42,12 +43,13 @@ def repeats_error(sentence: str, error: str) -> bool:
 
 def sort_names(names: Iterable[str]) -> list[str]:
     """Return each name once, with numbers in numeric order: pve2 comes before pve10."""
-
-    def key(name: str) -> str:
-        return _NUMBER.sub(lambda number: number[0].zfill(12), name)
-
     distinct = set(names)
-    return sorted(distinct, key=lambda name: (key(name), name)) if len(distinct) > 1 else list(distinct)
+    return sorted(distinct, key=_numeric_order) if len(distinct) > 1 else list(distinct)
+
+
+@functools.lru_cache(maxsize=2**12)  # The same nodes and guests are sorted for many sentences.
+def _numeric_order(name: str) -> tuple[str, str]:
+    return _NUMBER.sub(lambda number: number[0].zfill(12), name), name
 
 
 def list_nodes(names: Iterable[str], cluster_size: int = 0) -> str:
