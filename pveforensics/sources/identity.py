@@ -31,7 +31,7 @@ _NOT_A_NODE = LazyPattern(
     re.IGNORECASE,
 )
 _KINDS_WITHOUT_NODE_IDS = frozenset({"guest_config", "collect_manifest"})
-"""In a large cluster, these documents have a million rows, which need not be searched for members."""
+"""In a large cluster, these dumps have a million rows, which need not be searched for members."""
 _PLACEHOLDER = LazyPattern(
     r"(x{2,}|y{3,}|\*+|\.+|-+|\[.*\]?|<.*>?|\(.*\)|host(name)?|node|localhost.*|redacted|unknown|none|n/a|_+|migration|"
     r"emerg|alert|crit(ical)?|fatal|severe|err(or)?|warn(ing)?|notice|info|debug|trace)",
@@ -689,23 +689,23 @@ def _local_member(document: Document, aliases: Mapping[str, str], members: Mappi
 
 def _membership_rows(document: Document) -> Iterable[tuple[int, str, bool]]:
     """Yield the node id, the name or address, and the `(local)` flag of each membership row in command output."""
-    if document.kind in _KINDS_WITHOUT_NODE_IDS:
-        return
-    for snapshot in document.snapshots:
-        for row in snapshot.rows:
-            if not _has_id_column(tuple(row)):
-                continue
-            plain = {_plain_column(column): value for column, value in row.items()}
-            text = plain.get("nodeid", "") or plain.get("id", "")
-            try:
-                nodeid = int(text, 0)
-            except ValueError:
-                continue
-            name = plain.get("name") or plain.get("address") or plain.get("ip") or plain.get("addr") or ""
-            local = "(local)" in name or plain.get("local", "").lower() in ("yes", "true", "1", "local")
-            name = name.replace("(local)", "").strip()
-            if 0 < nodeid < 1 << 32 and (name or local):
-                yield nodeid, name, local
+    for row in _rows_with_id_column(document):
+        plain = {_plain_column(column): value for column, value in row.items()}
+        text = plain.get("nodeid", "") or plain.get("id", "")
+        try:
+            nodeid = int(text, 0)
+        except ValueError:
+            continue
+        name = plain.get("name") or plain.get("address") or plain.get("ip") or plain.get("addr") or ""
+        local = "(local)" in name or plain.get("local", "").lower() in ("yes", "true", "1", "local")
+        name = name.replace("(local)", "").strip()
+        if 0 < nodeid < 1 << 32 and (name or local):
+            yield nodeid, name, local
+
+
+def _rows_with_id_column(document: Document) -> Iterable[Mapping[str, str]]:
+    dumps = (dump for dump in document.snapshots if dump.kind not in _KINDS_WITHOUT_NODE_IDS)
+    return (row for dump in dumps for row in dump.rows if _has_id_column(tuple(row)))
 
 
 @functools.lru_cache(maxsize=1024)  # Thousands of rows share the same columns.
