@@ -44,8 +44,9 @@ UPID = rb"UPID:[^:]*:[^:]*:[^:]*:[^:]*:"
 
 def _task_pattern(edge: bytes) -> re.Pattern[bytes]:
     kinds = b"|".join(sorted(kind for known_edge, kind in _WHAT if known_edge == edge))
-    task = b" task UPID:(?P<node>[^:]*):[^:]*:[^:]*:[^:]*:(?P<kind>" + kinds + rb"):(?P<guest>[1-9]\d{2,8}):"
-    return re.compile(b" " + edge + task)
+    task = b"(?P<node>[^:]*):[^:]*:[^:]*:[^:]*:(?P<kind>" + kinds + rb"):(?P<guest>[1-9]\d{2,8}):"
+    # The search takes half as long if it begins with a rare letter instead of a space.
+    return re.compile(b"UPID:(?<= " + edge + b" task UPID:)" + task)
 
 
 _PATTERNS = {edge: _task_pattern(edge) for edge in (b"starting", b"end")}
