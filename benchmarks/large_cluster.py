@@ -111,16 +111,16 @@ class GeneratedGuest(Struct, frozen=True):
 def write_cluster(folder: Path, node_count: int, guest_count: int) -> None:
     """Write a bundle with one directory per node. The first one holds /etc/pve."""
     nodes = [f"pve{number:02}" for number in range(1, node_count + 1)]
-    guests = list(_draw_guests(nodes, guest_count))
-    files = {f"{nodes[0]}/etc/pve/{path}": text for path, text in _cluster_files(nodes, guests)}
+    guests = list(draw_guests(nodes, guest_count))
+    files = {f"{nodes[0]}/etc/pve/{path}": text for path, text in cluster_files(nodes, guests)}
     for number, node in enumerate(nodes, 1):
-        files |= {f"{node}/{path}": text for path, text in _node_files(node, number, guests)}
+        files |= {f"{node}/{path}": text for path, text in node_files(node, number, guests)}
     for path, text in files.items():
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_text(text, encoding="utf-8")
 
 
-def _draw_guests(nodes: Sequence[str], count: int) -> Iterator[GeneratedGuest]:
+def draw_guests(nodes: Sequence[str], count: int) -> Iterator[GeneratedGuest]:
     """Yield the guests. Two consecutive ones have the same setup, so that they can share a resource affinity rule."""
     chance = random.Random(0)
     setup, position = GuestSetup.SHARED, 0
@@ -152,7 +152,8 @@ def _section(header: str, **options: object) -> str:
 # --- /etc/pve ------------------------------------------------------------------------------------------
 
 
-def _cluster_files(nodes: Sequence[str], guests: Sequence[GeneratedGuest]) -> Iterator[BundleFile]:
+def cluster_files(nodes: Sequence[str], guests: Sequence[GeneratedGuest]) -> Iterator[BundleFile]:
+    """Yield the files of /etc/pve."""
     managed = [guest for guest in guests if guest.setup is not GuestSetup.WITHOUT_HA]
     yield "corosync.conf", _corosync_conf(nodes)
     yield "datacenter.cfg", "ha: shutdown_policy=migrate\n"
@@ -231,7 +232,8 @@ def _guest_conf(guest: GeneratedGuest) -> str:
 # --- the files of one node -----------------------------------------------------------------------------
 
 
-def _node_files(node: str, number: int, guests: Sequence[GeneratedGuest]) -> Iterator[BundleFile]:
+def node_files(node: str, number: int, guests: Sequence[GeneratedGuest]) -> Iterator[BundleFile]:
+    """Yield the configuration and the command output of the node with this number."""
     own = [guest for guest in guests if guest.node == node]
     replicas = [guest for guest in guests if guest.partner == node and guest.setup in WITH_REPLICA]
     free_kb = max(0, NODE_MEMORY_KB - 1024 * sum(guest.memory_mb for guest in own))
