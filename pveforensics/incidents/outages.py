@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import interrupts_web_interface, is_failure, is_loss_for_guests
+from pveforensics.incidents.impact.downtime import is_restart
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.totals import SubjectTotal
 from pveforensics.model import Course, Finding, GuestOutage, ImpactRow
@@ -49,10 +50,14 @@ def _has_lasted(failure: Finding) -> bool:
     return failure.start is not None and failure.end.us - failure.start.us >= MINUTE
 
 
-def end_of_main_failure(view: IncidentView, outages: Sequence[Outage], main: SubjectTotal) -> Instant | None:
+def end_of_main_failure(
+    index: CaseIndex, view: IncidentView, outages: Sequence[Outage], main: SubjectTotal
+) -> Instant | None:
     """Return when all that the main failure broke was working again, if the logs date that."""
     broken = {seen.capability for failure in view.group for seen in failure.observations}
-    last_of_each = {outage.capability: outage.restored_at for outage in outages if outage.capability in broken}
+    last_of_each = {
+        outage.capability: _working_from(index, outage) for outage in outages if outage.capability in broken
+    }
     ends = list(last_of_each.values()) if all(last_of_each.values()) else []
     if main.seconds and view.depth is Depth.DATA:
         ends.append(main.last.end)
@@ -60,3 +65,13 @@ def end_of_main_failure(view: IncidentView, outages: Sequence[Outage], main: Sub
         # The table lacks the downtime of a guest that was off before the logs begin.
         ends += (outage.restored_at for outage in outages if outage.effect is Effect.CANNOT_START)
     return max(filter(None, ends), default=None)
+
+
+def _working_from(index: CaseIndex, outage: Outage) -> Instant | None:
+    """Return when an outage was over. If the stop of a restart showed that, its guest worked only from the start."""
+    end = outage.restored_at
+    if end is None or outage.capability.aspect is not Aspect.OPERABLE:
+        return end
+    stops = index.downtimes_of(outage.resource.name).around(end, MINUTE)
+    starts = (stop.down_to for stop in stops if stop.down_to and is_restart(stop.interval, stop.down_to))
+    return max([end, *starts])

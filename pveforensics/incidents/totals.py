@@ -148,7 +148,9 @@ def _with_total(row: ImpactRow, total: SubjectTotal) -> ImpactRow:
         row,
         end=last.end,
         end_bound=last.end_bound,
-        duration_s=row.planned_s + total.seconds + pauses_s,
+        duration_s=last.end.seconds_since(row.start)
+        if last.end and row.start
+        else row.planned_s + total.seconds + pauses_s,
         uptime_s=pauses_s,
         bound=total.bound,
         outage_count=len(total.periods),

@@ -107,6 +107,10 @@ def _describe_recent_loss(rows: Sequence[ImpactRow]) -> Iterator[str]:
     loss = f"{list_guests(rolled_back, 1)} lost recent writes."
     if len(down) > len(rolled_back):
         yield f"{len(down):,} guests were down, and {loss}"
+    elif len(rows) == 1:
+        yield f"{list_guests(rolled_back)} restarted from an older replica."
+    elif len(rows) == len(rolled_back):
+        yield f"{list_guests(rolled_back)} restarted from older replicas."
     yield loss
 
 

@@ -82,13 +82,13 @@ def seconds_of(row):
     return row.start.us // SECOND - START, row.end.us // SECOND - START
 
 
-def test_the_downtime_counts_from_the_stop_and_names_its_planned_part(case_of):
+def test_the_impact_begins_with_the_stop_and_the_sentences_count_only_the_unplanned_part(case_of):
     case = case_of(failed_restart(boot=660))
     assert "80 s longer than planned" in case.summary.headline
     assert leading_impact(case)["ct:200"].planned_s == 60
     assert [seconds_of(row) for row in case.impact] == [(620, 760)]
-    assert "after 2 min 20 s of downtime, of which the planned stop took 60 s." in screen_of(case)
-    assert "Duration: 2 min 20 s (including a planned stop of 1 min)." in screen_of(case)
+    assert "after 80 s of unplanned downtime." in screen_of(case)
+    assert "Duration: 80 s." in screen_of(case)
     assert [(seconds_of(row), row.duration_s, row.planned) for row in case.downtimes[-2:]] == [
         ((620, 680), 60, True),
         ((680, 760), 80, False),
@@ -104,7 +104,7 @@ def test_after_a_long_stop_the_report_says_that_it_counts_from_the_failure(case_
     assert "80 s longer than planned" in case.summary.impact
     assert [seconds_of(row) for row in case.impact] == [(boot + 20, boot + 100)]
     assert "after 80 s of unplanned downtime." in screen_of(case)
-    assert "Duration: 1 min 20 s (after a planned stop)." in screen_of(case)
+    assert "Duration: 1 min 20 s." in screen_of(case)
 
 
 @pytest.mark.parametrize(("boot", "is_listed"), [(660, True), (3 * HOUR_S, False)])
