@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Mapping
 from itertools import dropwhile, pairwise
 from typing import NamedTuple
 
-from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.storage.sampled_storages import first_sample_with_less
 from pveforensics.history.storage.storage_signs import name_of_thin_pool
@@ -33,9 +33,17 @@ class SignOfUse(NamedTuple):
 def first_start(view: TimelineIndex, node: str, guests: Collection[str], after: Instant) -> SignOfUse | None:
     """Return the first successful start or reboot of one of the guests on a node."""
     tasks = (task for guest in guests for task in requests_between(view, guest, after.us + 1, FOREVER_US))
-    starts = (task for task in tasks if task.type in STARTING_TASKS | REBOOTING_TASKS and task.has_succeeded)
-    signs = (SignOfUse(task.end or task.at, task.evidence[:1]) for task in starts if task.node == node)
+    starts = (task for task in tasks if task.type in STARTING_TASKS | REBOOTING_TASKS and task.node == node)
+    signs = filter(None, (_success_of_start(view, task) for task in starts))
     return min(signs, key=lambda sign: sign.at.us, default=None)
+
+
+def _success_of_start(view: TimelineIndex, task: GuestRequest) -> SignOfUse | None:
+    """Return the proof that a guest started. The system log has no result for a start at boot, but the PID of a VM."""
+    if task.status:
+        return SignOfUse(task.end or task.at, task.evidence[:1]) if task.has_succeeded else None
+    processes = view.events_with(task.node, "vmid", task.guest.partition(":")[2], "task.vm_started")
+    return next((SignOfUse(at, process.evidence[:1]) for at, process in processes if at >= task.at), None)
 
 
 def has_kept_writing(view: TimelineIndex, vmid: str, start: Instant, end: Instant | None) -> bool:
