@@ -45,15 +45,22 @@ def _is_listed_as_running(view: TimelineIndex, request: GuestRequest, due: Insta
 
 
 def _would_log_end(view: TimelineIndex, task: GuestRequest, due: Instant) -> bool:
-    """Return whether the log of a task goes on without its end. Large logs drop the ends of successful ones."""
+    """Return whether the log of a task goes on without its end."""
     if task.program not in _LOG_RESULTS or not task.evidence:
         return False
     spans = [log for log in view.coverage_of(task.node) if log.path == task.evidence[0].path]
-    if sum(log.lines or 0 for log in spans) > FEW or _may_have_ended_silently(view, task):
+    line_count = sum(log.lines or 0 for log in spans)
+    if _may_have_dropped_end(view, task, line_count) or _may_have_ended_silently(view, task):
         return False
     if view.covered(task.node, task.at, due) or any(log.start <= task.at.plus(1) and due <= log.end for log in spans):
         return True
     return any(event.at and event.at >= due for event in view.events_of_program(task.node, task.program))
+
+
+def _may_have_dropped_end(view: TimelineIndex, task: GuestRequest, line_count: int) -> bool:
+    """Return whether a success can be unread. A large log keeps all tasks only of a VM that qmeventd has cleaned up."""
+    vmid = task.guest.partition(":")[2]
+    return line_count > FEW and not view.events_with(task.node, "vmid", vmid, "guest.cleanup")
 
 
 def _may_have_ended_silently(view: TimelineIndex, task: GuestRequest) -> bool:
