@@ -160,7 +160,11 @@ class _Restorer:
         """Return an incident with its guests and backups."""
         guests = self.twins(model.GuestImpact, stored.impact.guests)
         backups = self.twins(model.LastBackup, stored.impact.backups)
-        return self.twin(StoredIncident, stored, guests=guests, backups=backups, stored_id=stored.id)
+        # Reports of 0.7.0 mark every familiar incident as a known problem instead.
+        is_familiar = stored.is_familiar or stored.long_standing
+        return self.twin(
+            StoredIncident, stored, guests=guests, backups=backups, is_familiar=is_familiar, stored_id=stored.id
+        )
 
     def event(self, stored: schema.Event) -> model.Event:
         """Return an event. The report stores the error and the basis of its time under separate keys."""

@@ -427,6 +427,7 @@ class Incident(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     head: str = ""
     long_standing: bool = False
     during_repair: list[str] = []
+    is_familiar: bool = False
 
 
 class Check(msgspec.Struct, frozen=True, kw_only=True, gc=False):

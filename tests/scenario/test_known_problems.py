@@ -11,6 +11,7 @@ from pve import case_on_disk
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.case.document import make_document
+from pveforensics.case.restore import restore_case
 from pveforensics.common.span_index import span_of_times
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.model import FailureHarm, RuleTraits
@@ -130,6 +131,15 @@ def test_a_failure_that_leads_as_news_can_still_be_accepted():
     case = analyze((40, CRASH[0][1]), (40, CRASH[1][1]))
     assert not leading_incident(case).long_standing
     assert [incident.is_familiar for incident in case.incidents] == [True]
+
+
+def test_a_stored_report_keeps_what_can_be_accepted():
+    document = make_document(analyze((40, CRASH[0][1]), (40, CRASH[1][1])))
+    (familiar,) = document.incidents
+    new = replace(familiar, is_familiar=False)
+    released = replace(new, long_standing=True)
+    restored = restore_case(replace(document, incidents=[familiar, released, new]))
+    assert [incident.is_familiar for incident in restored.incidents] == [True, True, False]
 
 
 def test_a_habit_does_not_lead_and_needs_no_repair():
