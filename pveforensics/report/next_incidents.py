@@ -84,6 +84,11 @@ def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -
         length = round_durations(length)
     if any(total.last.ongoing for total in totals):
         length += " so far"
-    if totals[0].first.kind != "guest" or totals[0].first.effect == "failing":
+    # The title of a stop already names its guests.
+    if (
+        totals[0].first.kind != "guest"
+        or totals[0].first.effect == "failing"
+        or report.may_be_mistake(incident.incident)
+    ):
         return f"for {length}"
     return f"{list_guests((guest.first.subject for guest in totals), 1)} unavailable for {length}"

@@ -52,7 +52,7 @@ class _AnswerExtent(NamedTuple):
     has_steps: bool = True
     """The list of what was done, as opposed to the sentences on the recovery."""
     has_minor_incidents: bool = True
-    """The lines of the next incidents that were no outages, and the `--at` of each problem."""
+    """The lines of the next incidents that were no outages."""
 
 
 _ANSWER_EXTENTS = (
@@ -135,8 +135,15 @@ def terminal_answer(
 def _first_that_fits(screen: "_Screen", extents: Sequence[_AnswerExtent], followed_by: str) -> _AnswerExtent:
     """Return the first extent with which the answer fits on one screen, or else the last."""
     most_lines = ANSWER_LINES - math.ceil(len(followed_by) / screen.prose_width)
-    fitting = (extent for extent in extents if len(screen.answer(extent).splitlines()) <= most_lines)
+    fitting = (extent for extent in extents if _count_rows(screen.answer(extent), screen.width) <= most_lines)
     return next(fitting, extents[-1])
+
+
+def _count_rows(answer: str, width: int) -> int:
+    """Return the height of an answer. A command stays one line to be copied, but even a wide terminal may wrap it."""
+    lines = answer.splitlines()
+    commands = (line for line in lines if line.startswith(VERBATIM))
+    return len(lines) + sum((len(command) - 1) // max(width, WIDEST_PROSE) for command in commands)
 
 
 class AnswerSections(NamedTuple):
@@ -184,7 +191,7 @@ class _Screen(TextScreen):
         )
         shows_guests = extent.has_story or any(row.effect != "unknown" for row in report.lead_impact)
         return _join_blocks(
-            *self.opening(has_status_label=False, has_options=extent.has_minor_incidents),
+            *self.opening(has_status_label=False),
             "\n".join(story),
             "\n".join(map(self.wrap, report.notes)),
             "\n".join(self.guest_groups(most_named=3) if shows_guests else ()),
@@ -205,7 +212,8 @@ class _Screen(TextScreen):
     def response(self, most: int, *, has_steps: bool = True) -> str:
         """Return the section on what was done about the leading incident."""
         section = response_section(self.report.lead, most) if most else None
-        if section is None:
+        # If nobody did anything, the story and the status already have the recovery.
+        if section is None or not (has_steps or section.steps):
             return ""
         if section.opening and not has_steps:
             return _section(section.title.upper(), [self.wrap(section.opening)])
