@@ -503,9 +503,16 @@ class ReportContent:
         level = self.summary.impact_level
         if self._is_about_requested_stop:
             return self.summary.impact_reason
+        if level == "none" and self._has_planned_downtime:
+            return self.impact_reason  # The level rates only failures, but it would read as a denial of the downtime.
         if level == "unknown":
             return self._risk or self.impact_reason
         return f"Impact: {level}." if self._is_rating_evident() else f"Impact: {level}. {self.impact_reason}".rstrip()
+
+    @property
+    def _has_planned_downtime(self) -> bool:
+        is_planned = self.lead is not None and self.lead.category == IncidentCategory.PLANNED
+        return is_planned and any(row.kind == "guest" for row in self.rows_of(self.lead_id))
 
     def _is_rating_evident(self) -> bool:
         """Return whether the reason for the rating only counts the rows of the impact table or repeats an all-clear."""
