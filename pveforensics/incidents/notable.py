@@ -1,6 +1,7 @@
 """What can lead a report although it is no failure: a requested stop, planned work, a risk, or an error without a time."""
 
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
@@ -11,6 +12,7 @@ from pveforensics.incidents.impact.impact_rows import complete_row
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Criticality, Finding, FindingKind, GuestOutage, ImpactLevel, ImpactRow, Status
+from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import DAY, HOUR, WEEK
 
 _MAINTENANCE_ROUND_US = 4 * HOUR
@@ -100,6 +102,23 @@ def sum_downtimes_of_round(index: CaseIndex, shutdowns: Sequence[Finding]) -> li
     """Return one row for each guest that was down in a round of shutdowns."""
     by_guest = group_by_key((down.guest, down) for down in find_guest_stops_of_round(index, shutdowns))
     return [complete_row(index, row_of_outages(index, own)) for own in by_guest.values()]
+
+
+def find_stop_before_removal(index: CaseIndex) -> GuestOutage | None:
+    """Return the newest stop of the last day after which a guest that was meant to run was removed."""
+    if index.end is None:
+        return None
+    removed = (down for down in index.case.guest_outages if down.removed and down.planned)
+    recent = (down for down in removed if down.down_from and index.end.us - down.down_from.us <= DAY)
+    in_use = (down for down in recent if _has_started_at_boot(index, down))
+    return max(in_use, key=attrgetter("down_from.us"), default=None)
+
+
+def _has_started_at_boot(index: CaseIndex, down: GuestOutage) -> bool:
+    """Return whether a boot started a guest. Its configuration, which would say so, was removed with it."""
+    vmid = down.guest.partition(":")[2]
+    tasks = (task for task in index.events(down.node_before, "task.start") if task.fields.get("tid") == vmid)
+    return any(task.program == "pve-guests" and task.fields.get("type") in STARTING_TASKS for task in tasks)
 
 
 def is_outdated(incident: AssessedIncident, age_us: int) -> bool:

@@ -17,7 +17,7 @@ from pveforensics.incidents.standing import (
     is_mere_message,
     is_of_unknown_age,
 )
-from pveforensics.model import Criticality
+from pveforensics.model import Criticality, FailureHarm
 from pveforensics.outages.known_problems import is_never_known
 from pveforensics.timebase import DAY, HOUR, WEEK
 
@@ -53,6 +53,16 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
 def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
     """Return the one of these incidents that matters most."""
     return min(incidents, key=attrgetter("rank"), default=None)
+
+
+def sort_known_problems(incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
+    """Return the known problems, the worst first. All are old, so their age does not show which one matters."""
+
+    def mildness(problem: AssessedIncident) -> tuple[int, ...]:
+        is_harmless = problem.view.head.traits.harm is FailureHarm.NONE
+        return not problem.has_diverged_replica, -problem.rating.level.rank, is_harmless, problem.rank
+
+    return sorted((incident for incident in incidents if incident.long_standing), key=mildness)
 
 
 class _Order:

@@ -6,6 +6,7 @@ from operator import attrgetter
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.rank import sort_known_problems
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import distance_us
 from pveforensics.incidents.seriousness import seriousness_of
@@ -24,9 +25,9 @@ def list_other_problems(
     lead: AssessedIncident | None,
     described: Mapping[str, IncidentSummary],
 ) -> tuple[OtherProblem, ...]:
-    """Return the headlines of the other ongoing incidents and stopped guests by rank. Many of one kind are counted."""
-    current = filter(_is_current, incidents)
-    others = sorted((incident for incident in current if incident is not lead), key=attrgetter("rank"))
+    """Return the headlines of what else is newly wrong, and then the known problems. Many of one kind are counted."""
+    news = sorted(filter(_is_newly_wrong, incidents), key=attrgetter("rank"))
+    others = [incident for incident in (*news, *sort_known_problems(incidents)) if incident is not lead]
     problems = []
     by_kind = group_by_key(((incident.view.head.rule, incident.long_standing), incident) for incident in others)
     for alike in by_kind.values():
@@ -61,9 +62,9 @@ def _state_aftermath(logs: LogContext, incident: AssessedIncident) -> str:
     return as_sentence(clause) if clause else ""
 
 
-def _is_current(incident: AssessedIncident) -> bool:
+def _is_newly_wrong(incident: AssessedIncident) -> bool:
     if incident.long_standing:
-        return True
+        return False
     return bool(incident.ongoing) or incident.is_requested_stop or _is_undated_failure(incident)
 
 

@@ -13,8 +13,8 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.network_work import find_network_edits, find_network_restart, has_just_restarted_network
-from pveforensics.incidents.notable import last_round
-from pveforensics.incidents.rank import first_ranked
+from pveforensics.incidents.notable import find_stop_before_removal, last_round
+from pveforensics.incidents.rank import first_ranked, sort_known_problems
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.selection import is_new_at_requested_time
 from pveforensics.incidents.status import find_missing_nodes, is_anything_checked
@@ -120,6 +120,7 @@ def _most_notable(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
         or _unconfirmed_uplink(index)
         or _worst_risk(index, times, incidents)
         or _unrecognized_error(index, times, index.case.unresolved_errors)
+        or _removed_guest(index, times, incidents)
         or _planned_work(index, times, incidents)
         or _unexplained_restart(index, times)
         or _nothing_to_judge(index.case)
@@ -168,8 +169,7 @@ def open_with_undone_stop(
 
 
 def _find_worst_known(incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
-    known = (incident for incident in incidents if incident.long_standing)
-    return max(known, key=lambda each: (each.has_diverged_replica, each.rating.level.rank, -each.rank), default=None)
+    return next(iter(sort_known_problems(incidents)), None)
 
 
 def is_nothing_new(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> bool:
@@ -274,6 +274,21 @@ def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
     row = StoryRow(restart.at, "", "", f"{clause}.", (restart.node,), evidence=restart.evidence)
     headline = (Phrase(clause, strong=True), *times.at("at", restart.at), Phrase(effect))
     return Opening(headline, Status.UNKNOWN, timeline=(row,))
+
+
+def _removed_guest(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:
+    """Return an all-clear with the removal of a guest that was in use, if that is the latest requested work."""
+    stop = find_stop_before_removal(index)
+    if stop is None or stop.down_from is None or _failed_units(index.case) or _has_new_error(index):
+        return None
+    at = stop.down_from
+    if any(incident.has_failed or (incident.has_happened and incident.start_us > at.us) for incident in incidents):
+        return None
+    clause = f"{guest_label(stop.guest, index.name_of_guest(stop.guest))} was stopped"
+    headline = (_NO_FAILURE, Phrase(f". {clause}"), *times.at("at", at), Phrase(" and then removed."))
+    lines = index.lines_at(at, stop.interval.evidence)
+    row = StoryRow(at, "", "", f"{clause}.", (stop.node_before,), evidence=lines[:1])
+    return Opening(headline, Status.NO_FAILURE, timeline=(row,) if lines else ())
 
 
 def _unrecognized_error(index: CaseIndex, times: TimePhrases, errors: Sequence[Event]) -> Opening | None:

@@ -18,6 +18,7 @@ from pveforensics.incidents.assess import assess_case, findings_of_outages
 from pveforensics.incidents.selection import find_incident_at
 from pveforensics.report.content import ReportContent
 from pveforensics.report.incidents import at_option
+from pveforensics.report.terminal import terminal_answer
 from pveforensics.timebase import parse_moment
 
 FIXTURES = Path(__file__).parents[1] / "fixtures"
@@ -99,7 +100,7 @@ def test_each_chronic_problem_is_one_line_beside_a_recovered_outage(name):
     assert (case.summary.status, case.summary.news_status) == ("ongoing", "recovered")
     kinds = {incident.incident: incident.kind for incident in known(case)}
     listed = [kinds[problem.incident] for problem in case.summary.other_problems]
-    assert sorted(listed) == ["guest-start-failed", "metrics-not-sent", "no-common-snapshot", "storage-offline"]
+    assert listed == ["no-common-snapshot", "guest-start-failed", "storage-offline", "metrics-not-sent"]
     assert findings_of_outages(case).isdisjoint(incident.head for incident in known(case))
     assert find_contradictions(case) == []
 
@@ -313,3 +314,47 @@ def test_a_fleet_counts_each_period_of_one_incident(analyze, pause_s):
     case = analyze([row for turn in range(3) for row in offline("vault", HOUR + turn * pause_s, 900)], 3 * pause_s)
     faults = [row for row in rows_of_document(make_document(case)).findings if row.is_fault]
     assert (len(faults), len({fault.incident_id for fault in faults})) == (3, 1)
+
+
+def start_at_boot(second, *, has_process=True):
+    """Return the lines of a start of VM 100 by pve-guests, which logs no result."""
+    (_, begin), _ = task(second, "qmstart", 100, user="root@pam")
+    process = [(second + 2, "pve-guests[901]: VM 100 started with PID 950.")] if has_process else []
+    return [(second, begin.replace("pvedaemon", "pve-guests")), *process]
+
+
+@pytest.mark.parametrize("has_process", [True, False])
+def test_a_start_at_boot_shows_that_the_storage_of_the_vm_worked(analyze, has_process):
+    boot = [(HOUR + 620, "systemd-logind[90]: System is rebooting."), (HOUR + 700, KERNEL_START)]
+    rows = [*offline("nas", HOUR, 610), *boot, *start_at_boot(HOUR + 720, has_process=has_process)]
+    case = analyze([*rows, *offline("nas", HOUR + 900, 900)], HOUR + 1800)
+    assert sum(row.subject == "storage:nas@alpha" for row in make_document(case).outages) == 1 + has_process
+
+
+@pytest.mark.parametrize("was_in_use", [True, False])
+def test_the_headline_names_a_removed_guest_that_had_started_at_boot(analyze, was_in_use):
+    start = start_at_boot(60) if was_in_use else task(60, "qmstart", 100)
+    case = analyze([*start, *task(HOUR, "qmstop", 100), *task(HOUR + 10, "qmdestroy", 100)], 2 * HOUR)
+    assert (case.summary.status, "VM 100" in case.summary.headline) == ("no_failure", was_in_use)
+
+
+@pytest.mark.parametrize("name", TICKETS)
+def test_a_full_terminal_keeps_the_time_of_each_known_problem(name):
+    report = ReportContent(make_document(recorded(name)))
+    times = [at_option(report.summaries[problem.incident], report) for problem in report.known_problems]
+    assert missing_from(terminal_answer(report, 100), *times) == []
+
+
+def test_planned_downtime_is_stated_without_a_level_that_denies_it():
+    report = ReportContent(make_document(shared_case(FIXTURES / "drills/routed-nat.tar.xz")))
+    assert report.summary.impact_level == "none"
+    assert report.describe_rating() == report.summary.impact_reason != ""
+
+
+@pytest.mark.parametrize("has_result", [True, False])
+def test_a_hanging_start_after_a_shutdown_is_found_in_a_large_log(analyze, has_result):
+    chores = (row for second in range(100, 3000, 5) for row in task(second, "qmsnapshot", 101))
+    shutdown = [*task(HOUR, "qmshutdown", 100), (HOUR + 1, "qmeventd[902]: Starting cleanup for 100")]
+    start = task(HOUR + 30, "qmstart", 100)[: 1 + has_result]
+    case = analyze([*chores, *shutdown, *start], 2 * HOUR)
+    assert case.summary.status == ("no_failure" if has_result else "ongoing")
