@@ -3,6 +3,7 @@
 from operator import attrgetter
 
 from pveforensics.case import schema
+from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.totals import sum_most_noticeable
 from pveforensics.model import ImpactLevel, IncidentCategory, Status
@@ -45,9 +46,15 @@ class NextIncidents:
         return self._report.describe_rating()
 
     def is_minor(self, incident: schema.IncidentSummary) -> bool:
-        """Return whether a line may give way on a full terminal. That of an outage or a stopped guest never does."""
-        is_outage = incident.category == IncidentCategory.OUTAGE or incident in self._simultaneous
-        return not is_outage and not self._report.may_be_mistake(incident.incident)
+        """Return whether a line may give way on a full terminal. That of an outage never does."""
+        if incident.category == IncidentCategory.OUTAGE or incident in self._simultaneous:
+            return False
+        if not self._report.may_be_mistake(incident.incident):
+            return True
+        # A stop may be what the ticket is about, so only a short one that is over yields, and only to a repair.
+        rows = self._report.rows_of(incident.incident)
+        was_short = bool(rows) and all(row.end and (row.duration_s or 0) < LONG_OUTAGE_S for row in rows)
+        return was_short and self._report.summary.status == Status.ONGOING
 
     def describe_extent(self, incident: schema.IncidentSummary) -> str:
         """Return how long a listed incident lasted, with its impact if that is worse than that of the leading one."""
@@ -84,11 +91,8 @@ def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -
         length = round_durations(length)
     if any(total.last.ongoing for total in totals):
         length += " so far"
+    were_guests_out = totals[0].first.kind == "guest" and totals[0].first.effect != "failing"
     # The title of a stop already names its guests.
-    if (
-        totals[0].first.kind != "guest"
-        or totals[0].first.effect == "failing"
-        or report.may_be_mistake(incident.incident)
-    ):
+    if not were_guests_out or report.may_be_mistake(incident.incident):
         return f"for {length}"
     return f"{list_guests((guest.first.subject for guest in totals), 1)} unavailable for {length}"
