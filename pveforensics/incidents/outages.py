@@ -7,7 +7,7 @@ from pveforensics.incidents.failures import interrupts_web_interface, is_failure
 from pveforensics.incidents.impact.downtime import is_restart
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.totals import SubjectTotal
-from pveforensics.model import Course, Finding, GuestOutage, ImpactRow
+from pveforensics.model import Course, Ending, Finding, GuestOutage, ImpactRow
 from pveforensics.model.outages import Aspect, Capability, Depth, Effect, Outage
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
@@ -62,7 +62,9 @@ def end_of_main_failure(
     if main.seconds and view.depth is Depth.DATA:
         ends.append(main.last.end)
     if ends:
-        # The table lacks the downtime of a guest that was off before the logs begin.
+        # The table lacks a guest that was off before the logs begin, and one whose lost link only its repair shows.
+        cuts = (problem for problem in view.problems if problem.class_ == "network_failure" and problem.guests)
+        ends += (cut.end for cut in cuts if cut.ending is Ending.RECOVERY and cut.impact.effect == "unknown")
         ends += (outage.restored_at for outage in outages if outage.effect is Effect.CANNOT_START)
     return max(filter(None, ends), default=None)
 

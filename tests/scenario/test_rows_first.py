@@ -66,6 +66,12 @@ def test_a_node_whose_log_ends_with_a_guest_still_running_went_down_then_or_late
     assert (complete.start_bound, hung.start_bound) == ("exact", "earliest")
 
 
+def test_service_is_not_restored_before_the_last_guest_is_attached_to_its_bridge():
+    report = recording("repaired/network-edit-after")
+    (attached,) = (finding.end for finding in report.findings if finding.rule == "guest-ports-attached-again")
+    assert leading_incident(report).milestones.restored.us == attached.us
+
+
 def without_downtimes(report):
     return replace(report, downtimes=())
 
