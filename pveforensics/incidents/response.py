@@ -55,6 +55,8 @@ class IncidentResponse(Struct, frozen=True):
         results = {judged.result for judged in self.actions}
         if ActionResult.PREPARED in results or any(back.kind is not ComebackKind.SERVICES for back in self.comebacks):
             return True
+        if any(judged.action.verb is Verb.FORCE and judged.result is ActionResult.ENDED for judged in self.actions):
+            return True
         futile = (judged for judged in self.actions if judged.result is ActionResult.NO_EFFECT)
         was_refused = self.was_start_refused or any(tries_again(step.action, step.disruption) for step in futile)
         return ActionResult.ENDED in results and not was_refused
