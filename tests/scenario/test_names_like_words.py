@@ -84,3 +84,9 @@ def test_common_names_change_no_sentence(redact, tmp_path):
     expected = report_of(files, NEUTRAL, tmp_path / "neutral", redact)
     names = ("one", "pve", "quorum", "second", "spare", "support", "test", "web")
     assert report_of(files, names, tmp_path / "words", redact) == expected
+
+
+@pytest.mark.parametrize(("before", "is_name"), [("deleting node ", True), ("adding node ", True), ("is a ", False)])
+def test_a_node_that_joins_or_leaves_the_cluster_is_a_name(before, is_name):
+    text = f"{before}newer"
+    assert words.is_place_of_name("host", text, len(before), len(text)) == is_name
