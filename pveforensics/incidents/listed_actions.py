@@ -43,7 +43,7 @@ class ActionSelection:
         out_until_us = self._out_until_us(disruption)
         last_us = max(out_until_us, self._in_doubt_until_us(disruption))
         lag_us = _START_REPORT_US if disruption.resource.kind is ResourceKind.SERVICE else 0
-        first_us = max(self._start_of_response_us(disruption), disruption.start_us)
+        first_us = max(self._start_of_response_us(disruption), self._onset_us(disruption))
         for action in self._index.actions.around_resources([disruption.resource], first_us, last_us + lag_us):
             if not self._is_step(action) or self._is_of_other_node(action, disruption):
                 continue
@@ -108,7 +108,10 @@ class ActionSelection:
     def _is_step(self, action: Action) -> bool:
         """Return False for the failure itself, and for what a reset, a reboot or a migration entails."""
         is_entailed = action.is_of_system and action.verb in STOPS and action.has_succeeded is not False
-        is_failure = is_first_failure(action, self._first_sign) or self._is_main_failure(action)
+        # The starts at boot are one step, which would be incomplete without the first of them.
+        is_start_at_boot = action.actor == START_AT_BOOT and not is_failed_start(self._view.head)
+        is_first_sign = is_first_failure(action, self._first_sign) and not is_start_at_boot
+        is_failure = is_first_sign or self._is_main_failure(action)
         return not (is_entailed or is_failure or self._is_onset(action) or self._is_boot_after_reset(action))
 
     def _is_main_failure(self, action: Action) -> bool:
@@ -148,6 +151,13 @@ class ActionSelection:
         sign_us = self._first_sign.us
         tasks = self._index.actions.on_resource(disruption.resource, sign_us, sign_us + ROUNDING_US)
         return next((task.at.us for task in tasks if is_first_failure(task, self._first_sign)), sign_us)
+
+    def _onset_us(self, disruption: Disruption) -> int:
+        """Return the start of a disruption, or that of the start at boot whose error dates it."""
+        start = Instant(disruption.start_us)
+        earlier = self._index.actions.on_resource(disruption.resource, self._first_sign.us, start.us)
+        failed = (task for task in earlier if task.actor == START_AT_BOOT and is_first_failure(task, start))
+        return next((task.at.us for task in failed), start.us)
 
     def _out_until_us(self, disruption: Disruption) -> int:
         """Return until when something was out. Without a dated end, that is just after its last error."""

@@ -1,6 +1,6 @@
 """The requests to the web API that change something, from the access log or from the excerpt that `collect` takes."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 from urllib.parse import unquote
 
@@ -16,7 +16,7 @@ _API_PREFIX = LazyPattern(r"^/api2/\w+/+")
 
 
 class WebRequest(NamedTuple):
-    """A request that is not known to have been refused. `path` is like `nodes/pve1/lxc/200/config`."""
+    """A request to the API. `path` is like `nodes/pve1/lxc/200/config`."""
 
     at: Instant
     user: str
@@ -27,10 +27,20 @@ class WebRequest(NamedTuple):
 
 @remembered
 def web_requests(view: TimelineIndex) -> Sequence[WebRequest]:
+    """Return the requests that are not known to have been refused, in order of time."""
+    return _each_once((*_logged_requests(view), *_collected_requests(view, "2")))
+
+
+def refused_requests(view: TimelineIndex) -> Sequence[WebRequest]:
+    """Return the collected requests that ended with an error. After a proxy's timeout (59x), the result is unknown."""
+    return _each_once(_collected_requests(view, "500"))
+
+
+def _each_once(logged: Iterable[WebRequest]) -> list[WebRequest]:
     """Return each request once, in order of time. One for another node is logged by both nodes."""
     requests = []
     last_us: dict[tuple[str, str, str], int] = {}
-    for request in sorted((*_logged_requests(view), *_collected_requests(view)), key=lambda request: request.at.us):
+    for request in sorted(logged, key=lambda request: request.at.us):
         identity = (request.user, request.method, request.path)
         if request.at.us - last_us.get(identity, 0) > SECOND:
             last_us[identity] = request.at.us
@@ -46,9 +56,9 @@ def _logged_requests(view: TimelineIndex) -> Iterator[WebRequest]:
         yield WebRequest(at, event.fields["user"], "POST", f"nodes/{event.fields['target']}/status", event.evidence[:1])
 
 
-def _collected_requests(view: TimelineIndex) -> Iterator[WebRequest]:
+def _collected_requests(view: TimelineIndex, status_prefix: str) -> Iterator[WebRequest]:
     for dump in view.dumps("web_changes"):
         for row in dump.rows:
             at = row_time(view, dump.node, row["time"])
-            if at and row["status"].startswith("2"):
+            if at and row["status"].startswith(status_prefix):
                 yield WebRequest(at, row["user"], row["method"], unquote(row["path"]), lines_of_rows(dump, row))

@@ -47,6 +47,8 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     participle = _participle(first)
     if first.is_unconfirmed_migration:
         return f"The migration of {thing}{ending} was requested{_by_whom(first)}"
+    if any(action.is_unconfirmed_reboot for action in actions):
+        return f"A reboot of {thing} was requested{_by_whom(first)}"
     if first.is_unconfirmed_start:
         return f"A start of {thing} through HA was requested{_by_whom(first)}"
     if _has_logged_actor(first):

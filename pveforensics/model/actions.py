@@ -119,6 +119,8 @@ class Action(Struct, frozen=True):
     """Whether it recurs at fixed intervals, so that a script asks for it under the name of its actor."""
     options: tuple[str, ...] = ()
     """The options of a guest that an update sets or removes."""
+    is_unconfirmed_reboot: bool = False
+    """Whether the log of a node ends before its shutdown does, so that a reset may have followed."""
 
     @property
     def is_automatic(self) -> bool:

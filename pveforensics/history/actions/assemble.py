@@ -23,6 +23,7 @@ SOURCES: tuple[Callable[[TimelineIndex], Iterable[Action]], ...] = (
     commands.find_unlocks_at_boot,
     tasks.find_tasks,
     tasks.find_aborts,
+    tasks.find_refused_requests,
     edits.find_guest_updates,
     edits.find_saved_guest_files,
     cluster.find_ha_requests,
@@ -175,6 +176,7 @@ def _as_one_action(chain: Sequence[Action]) -> Action:
             action = replace(action, node=trace.node, detail=trace.detail or action.detail)
         action = replace(action, end=trace.end or trace.at, has_succeeded=trace.has_succeeded)
         action = replace(action, is_routine=action.is_routine or trace.is_routine)
+        action = replace(action, is_unconfirmed_reboot=trace.is_unconfirmed_reboot)
     return action
 
 

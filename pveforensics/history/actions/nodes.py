@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.resources import resource_on
+from pveforensics.history.nodes.boot_ends import FINAL
 from pveforensics.history.storage.named_storages import storages_mounted_by
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
@@ -118,7 +119,10 @@ def _between_boots(view: TimelineIndex, boot: Boot, following: Boot | None) -> I
     is_reboot = any(event.kind in _REBOOT_KINDS for _, event in lines)
     for at, event in lines[:1]:
         action = Action(at, boot.node, Verb.SHUT_DOWN, resource, ActionTrace.EFFECT, event.evidence[:1], end=boot.end)
-        yield replace(action, verb=Verb.REBOOT, end=boot.next_start) if is_reboot else action
+        if is_reboot:
+            final_lines = view.events_between(boot.node, at.us, _span_us(boot)[1], *FINAL)
+            action = replace(action, verb=Verb.REBOOT, end=boot.next_start, is_unconfirmed_reboot=not final_lines)
+        yield action
     if following and following.start and not is_reboot:
         yield Action(following.start, boot.node, Verb.BOOT, resource, ActionTrace.EFFECT, following.evidence[:1])
 

@@ -13,7 +13,7 @@ from pveforensics.history.guests.lock_holders import TASK_NOUNS
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.web_requests import WebRequest, web_requests
+from pveforensics.index.web_requests import WebRequest, refused_requests, web_requests
 from pveforensics.model import Evidence
 from pveforensics.model.actions import START_AT_BOOT, SYSTEMD, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -27,6 +27,15 @@ _COMMANDS_WITH_TASKS = tuple(
     f"{tool} {verb} " for tool in ("qm", "pct") for verb in ("start", "stop", "shutdown", "reboot", "resume")
 )
 _LAUNCH_US = 5 * SECOND
+_REQUESTED_VERBS = {
+    "reboot": Verb.REBOOT,
+    "reset": Verb.RESET,
+    "resume": Verb.RESUME,
+    "shutdown": Verb.SHUT_DOWN,
+    "start": Verb.START,
+    "stop": Verb.STOP,
+}
+_GUEST_TYPES = {"lxc": "ct", "qemu": "vm"}
 
 
 class _TaskForm(Struct, frozen=True, forbid_unknown_fields=True):
@@ -92,6 +101,19 @@ def with_refusal(view: TimelineIndex, action: Action) -> Action:
     is_observed = view.times_of(action.node, "task.start").any_between(action.at.us - DAY, action.at.us + DAY)
     is_covered = view.covered(action.node, action.at, action.at.plus(_LAUNCH_US / SECOND))
     return replace(action, has_succeeded=False) if is_observed and is_covered else action
+
+
+def find_refused_requests(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the attempts to start or stop a guest that the API refused before any task, as it does without quorum."""
+    for at, user, _, path, lines in refused_requests(view):
+        match path.split("/"):
+            case ["nodes", node, kind, vmid, "status", verb] if kind in _GUEST_TYPES and verb in _REQUESTED_VERBS:
+                guest = guest_resource(f"{_GUEST_TYPES[kind]}:{vmid}")
+                attempt = Action(
+                    at, view.resolve(node), _REQUESTED_VERBS[verb], guest, ActionTrace.REQUEST, lines, user
+                )
+                if not requests_between(view, guest.name, at.us - _LAUNCH_US, at.us + SECOND):
+                    yield replace(attempt, has_succeeded=False)
 
 
 def find_aborts(view: TimelineIndex) -> Iterator[Action]:
