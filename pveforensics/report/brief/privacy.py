@@ -60,6 +60,13 @@ def _accounts_in(doc: schema.Document) -> Iterator[str]:
         yield from filter(None, fields)
 
 
+def _node_addresses_in(doc: schema.Document) -> set[str]:
+    """Return the corosync and management addresses. Nodes log in to each other, which makes neither a client's."""
+    starts = (event for event in doc.events if event.kind == "pmxcfs_started")
+    management = {start.fields.get("ip", "") for start in starts} - {""}
+    return management.union(*(node.addresses for node in doc.nodes))
+
+
 def _clients_in(doc: schema.Document) -> set[str]:
     logins = (event.fields for event in doc.events if "user" in event.fields or "rhost" in event.fields)
     origins = {fields.get(name, "") for fields in logins for name in ("address", "rhost")}
@@ -95,7 +102,7 @@ class Anonymizer:
     def __init__(self, doc: schema.Document) -> None:
         guests = list(_guests_in(doc))
         self._account = _account_pattern(doc, (name for _, name in guests))
-        self._node_addresses = {address for node in doc.nodes for address in node.addresses}
+        self._node_addresses = _node_addresses_in(doc)
         self._clients = _clients_in(doc) - self._node_addresses
         focus = doc.guest_story
         self._own_number = number_of(focus.guest) if focus else ""
