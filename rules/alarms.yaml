@@ -33,7 +33,7 @@ harmless:
   - because: the message reports that there were no errors
     match: '\b(?:0|no|without|zero)(?: \w+)? (?:error|failure|problem|conflict|crash|timeout)s?\b|\b(?:errors?|failed|failures?|aborted|missing|lost|dropped)(?:[=:]| is) ?(?:0\b|no\b|none\b)|no known data errors|\bfault +: *false'
   - because: the keyword is part of the name of a feature, counter or setting
-    match: '\berror[ -](?:correction|recovery|rate|log|report\w*|detection|injection|source|handl\w*|record)\b|errors=[\w-]+|lossless|fail-?(?:over|back|2ban|safe)\w*|deadline|dead peer detection|lost\+found|hangcheck|crash ?kernel|kdump|kexec-crash|\w*timeout(?:s| is| of|_\w+)?\s*[=:(]?\s*\d+\s*\w*|[\w.]+\+0x[0-9a-f]+/0x[0-9a-f]+|panic(?:_on_\w+|=\S+| notifier)|softlockup|error_\w+|\w+(?<!iotlb_inv)_(?:errors?|failed|timeout)\b|hung_task_timeout_secs|broken_parity|correctable errors collector|low memory corruption|max timeout of|collision detected'
+    match: '\berror[ -](?:correction|recovery|rate|log|report\w*|detection|injection|source|handl\w*|record)\b|errors=[\w-]+|failcnt|lossless|fail-?(?:over|back|2ban|safe)\w*|deadline|dead peer detection|lost\+found|hangcheck|crash ?kernel|kdump|kexec-crash|\w*timeout(?:s| is| of|_\w+)?\s*[=:(]?\s*\d+\s*\w*|[\w.]+\+0x[0-9a-f]+/0x[0-9a-f]+|panic(?:_on_\w+|=\S+| notifier)|softlockup|error_\w+|\w+(?<!iotlb_inv)_(?:errors?|failed|timeout)\b|hung_task_timeout_secs|broken_parity|correctable errors collector|low memory corruption|max timeout of|collision detected'
   - because: the value is a live migration statistic
     match: 'xbzrle.*\boverflow:? \d+'
   - because: the removal of stale data is routine cleanup

@@ -3,11 +3,12 @@
 from collections.abc import Collection, Sequence
 from pathlib import PurePosixPath
 
-from pveforensics.advice.gate import may_return_by_itself, outlasts_failure
+from pveforensics.advice.gate import DATA_AT_RISK, may_return_by_itself, outlasts_failure
 from pveforensics.advice.states.context import StateContext
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, AdvisedStep, Case, CauseBasis, Finding, Purpose, Status
+from pveforensics.model.actions import Verb
 from pveforensics.model.changes import ChangeRole
 
 _READ_TASK_LOG = "pvenode task log "
@@ -65,12 +66,25 @@ def without_search_for_known_causes(steps: Sequence[AdvisedStep], context: State
         for finding in incident.view.findings
         if not context.gate.is_open(finding) and _is_explained(finding, incident)
     }
-    explained -= {key for step in steps if step.remedy.follows_check for key in step.findings}
+    guarded = {key for step in steps if step.remedy.follows_check for key in step.findings}
+    explained -= guarded
+    cut_by_firewall = _find_cut_by_firewall(context) - guarded
 
     def is_needless(step: AdvisedStep) -> bool:
-        return step.remedy.step == "look" and not outlasts_failure(step) and explained.issuperset(step.findings)
+        if step.remedy.step != "look":
+            return False
+        if step.haste not in DATA_AT_RISK and cut_by_firewall.issuperset(step.findings):
+            return True
+        return not outlasts_failure(step) and explained.issuperset(step.findings)
 
     return tuple(step for step in steps if not is_needless(step))
+
+
+def _find_cut_by_firewall(context: StateContext) -> set[str]:
+    """Return the past losses of a connection that a firewall rule set off. No faulty NIC or cable is left to find."""
+    blocked = (each for each in context.incidents if each.trigger and each.trigger.action.verb is Verb.BLOCK)
+    findings = (finding for each in blocked if each.status is Status.RECOVERED for finding in each.view.findings)
+    return {finding.id for finding in findings if finding.class_ in ("network_failure", "quorum_loss")}
 
 
 def _is_explained(problem: Finding, incident: AssessedIncident) -> bool:

@@ -1,6 +1,6 @@
 id: leftover-low-space
 stage: leftovers
-goal: Free up more space on {name}, which is {percent}% full[[ and will fill up again in about {time_left} at its current growth]].
+goal: Free up more space on {name}[[, which is {high_percent}% full]].[[ At its current growth, it will fill up again in about {time_left}.]]
 goal_many: Free up more space on {subjects}, which will soon be full again.
 steps:
   - role: check

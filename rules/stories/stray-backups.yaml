@@ -16,6 +16,9 @@ sentences:
     covers: cfs-lock-timeout
   - role: effect
     text: "From {missed.time}, {missed}."
+  - role: effect
+    text: "The backup job {job} is now disabled, so it creates no backups."
+    when: is_disabled
 examples:
   - name: the disk was unmounted
     lines:
@@ -26,4 +29,4 @@ examples:
         Mar 14 02:13:07 alpha pmxcfs[1411]: [database] crit: commit transaction failed: database or disk is full#010
     files:
       alpha/etc/pve/storage.cfg: "dir: backup\n\tpath /mnt/backup\n\tcontent backup\n"
-    expect: {says: [Without a disk at /mnt/backup, pmxcfs could not write], never: [created]}
+    expect: {says: [Without a disk at /mnt/backup, pmxcfs could not write], never: [created, disabled]}

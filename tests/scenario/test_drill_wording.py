@@ -42,7 +42,7 @@ EFFECTS = (
     Wording("unknown whether pve1 can be reached", "lan-renumbered"),
     Wording("the management of the node", "nftables-without-web-port"),
     Wording("cluster management", "scheduler-stopped", ("nftables-without-web-port",)),
-    Wording("happened repeatedly", "open-vswitch-in-userspace", ("link-flaps-then-stays-down",)),
+    Wording("logged repeatedly before", "open-vswitch-in-userspace", ("link-flaps-then-stays-down",)),
     Wording("twice between", "corosync-switch-rebooted"),
 )
 RECOVERIES = (

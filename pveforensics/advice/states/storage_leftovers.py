@@ -97,10 +97,17 @@ def _low_space(context: StateContext, fault: StepMatch, failure: Finding) -> Ite
         return
     percent = whole_number(row["percent"].rstrip("%").partition(".")[0])
     hours = _hours_until_full(context, subject, row.source.at)
-    if hours or percent >= _NEARLY_FULL_PERCENT:
+    high_percent = str(percent) if percent >= _NEARLY_FULL_PERCENT else ""
+    if hours or high_percent:
         name = _name_of(fault)
         time_left = count_words(hours, "hour") if hours else ""
-        facts: RepairFacts = {"name": name, "node": node, "percent": str(percent), "time_left": time_left}
+        facts: RepairFacts = {
+            "name": name,
+            "node": node,
+            "percent": str(percent),
+            "high_percent": high_percent,
+            "time_left": time_left,
+        }
         yield Need("leftover-low-space", name_on_node(name, node), facts, (failure,))
 
 

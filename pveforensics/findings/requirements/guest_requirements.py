@@ -47,7 +47,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             yield _pause(view, symptom, cause)
         elif symptom.kind is not SymptomKind.WENT_DOWN and (cause or symptom.kind is not SymptomKind.STOPPED):
             yield from _missing_start(view, configuration, symptom, cause, is_managed=finder.is_managed(sid))
-        yield from (_requirement(view, configuration.guests[sid], obstacle) for obstacle in obstacles)
+        yield from (_requirement(view, finder, configuration.guests[sid], obstacle) for obstacle in obstacles)
     for sid, guest in configuration.guests.items():
         if sid not in symptoms:
             yield from _without_symptom(view, finder, guest)
@@ -77,14 +77,24 @@ def _without_symptom(view: TimelineIndex, finder: SymptomFinder, guest: Guest) -
     role = ObstacleRole.RISK if is_needed else ObstacleRole.DORMANT
     # The volumes of a guest that is being created, moved or removed are not where its configuration says.
     if guest.lock not in ("create", "clone", "migrate", "destroyed"):
-        yield from (_requirement(view, guest, Obstacle(unmet, role)) for unmet in own_unmet(dependencies, user))
+        yield from (_requirement(view, finder, guest, Obstacle(unmet, role)) for unmet in own_unmet(dependencies, user))
 
 
-def _requirement(view: TimelineIndex, guest: Guest, obstacle: Obstacle) -> Interval:
+def _do_vms_run_without_kvm(view: TimelineIndex, finder: SymptomFinder, obstacle: Obstacle) -> bool:
+    """Return whether KVM has stopped no start, and a VM that needs it runs. The firmware is then not at fault."""
+    if obstacle.unmet.key != "kvm" or obstacle.role is ObstacleRole.CAUSE:
+        return False
+    users = dependencies_of_view(view).users_of(obstacle.unmet.resource)
+    return any(finder.is_running(user.name) for user in users if user.kind is ResourceKind.GUEST)
+
+
+def _requirement(view: TimelineIndex, finder: SymptomFinder, guest: Guest, obstacle: Obstacle) -> Interval:
     unmet = obstacle.unmet
     is_unapplied = _is_unapplied_bridge(view, unmet.resource)
     correction = Correction() if is_unapplied else obstacle.correction or find_correction(guest, unmet)
     details = {"guest": guest.sid, "candidate": correction.candidate, "new_value": correction.new_value}
+    if _do_vms_run_without_kvm(view, finder, obstacle):
+        details["vms_run"] = "yes"
     if is_unapplied:
         details["unapplied"] = "yes"
     details["server"] = _server_of(view, unmet.resource)

@@ -12,6 +12,7 @@ from pveforensics.incidents.failures import (
     is_failure,
     is_only_observed,
     quoted_reason,
+    runs_twice,
 )
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
@@ -189,6 +190,9 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     if (earlier := find_earlier_fault(incident)) and not earlier.headline.because:
         clause = in_mid_sentence(describe(with_equals(incident.view, earlier), logs), logs.nodes)
         yield Statement(NarrativeRole.UNKNOWN, f"Why {clause}.")
+        # After a guest ran twice, a test would displace the check of its data from the brief.
+        tests = [] if runs_twice(root) else describe_deciding_evidence(earlier, earlier)
+        yield from (Statement(NarrativeRole.UNKNOWN, text, topic=NarrativeTopic.NEXT_TEST) for text in tests)
         return
     texts = list(_describe_open_reason(logs, incident))
     deciding = describe_deciding_evidence(incident.view.head, root)

@@ -84,6 +84,8 @@ class GeneralForm:
         first = group[0]
         is_of_next_boot = self._view.head.is_node_end and first.class_ == "service_failure"
         is_independent = (is_of_next_boot or is_failed_start(first)) and not self._view.causes_of.get(first.id)
+        if first.class_ == "network_failure" and first.headline.about == "guests":
+            return True  # The guests may have been cut off already, so the time is only that of this reason.
         return is_independent or first.class_ == "ha_failure" or self._incident.later_fault in group
 
     def tell_earlier(self, group: _Group) -> Iterator[Statement]:
@@ -154,7 +156,7 @@ class GeneralForm:
         return clause
 
     def _tell_repeats(self, group: _Group, role: NarrativeRole = NarrativeRole.TRIGGER) -> Iterator[Statement]:
-        """Yield until when a fault kept recurring, so that a long lead-up does not read like one event."""
+        """Yield until when a fault kept being logged, so that a long lead-up does not read like one event."""
         if lasting := _tell_lasting_loss(group, role):
             yield lasting
             return
@@ -167,9 +169,9 @@ class GeneralForm:
         if is_repeated and last.us - first.us >= _LEAD_UP_US:
             lines = self._logs.lines_at(last, lines_of([latest])) or latest.evidence[-1:]
             # The end of a failure that recovered is not one of its messages.
-            link = "happened repeatedly" if latest.ending is Ending.RECOVERY else "logged repeatedly"
-            subject = "This" if latest.ending is Ending.RECOVERY else "This was"
-            yield Statement(role, f"{subject} {link} until {last.utc_words()}.", lines, link).as_detail()
+            has_recovered = latest.ending is Ending.RECOVERY
+            period = f"{'before' if has_recovered else 'until'} {last.utc_words()}"
+            yield Statement(role, f"This was logged repeatedly {period}.", lines, "logged repeatedly").as_detail()
 
     def _quote(self, finding: Finding) -> Iterator[Statement]:
         """Yield the words of the log, if they add something."""
@@ -261,12 +263,17 @@ def describe_end(logs: LogContext, group: Sequence[Finding], row: OutageRow | No
     at, last = max(ends, key=lambda end: end[0])
     if at.meaning is Meaning.OUTPUT and row and row.duration_s and row.end and row.end.meaning is Meaning.ITSELF:
         at = row.end
-    elif len(last.nodes) > 1 or len({moment.us // SECOND for moment, _ in ends}) > 1:
+    elif _has_several_subjects(last) or len({moment.us // SECOND for moment, _ in ends}) > 1:
         at = at.meant_as(Meaning.DETECTED)
     clause = write_clause(group, "recovered", logs) or "The problem had ended"
     lines = last.recovery_proof or logs.lines_at(at, reversed(lines_of([last]))) or last.evidence[-1:]
     text = as_sentence(f"{clause} {sentence_time(at)}")
     return Statement(NarrativeRole.RECOVERY, text, lines, last.headline.recovered, at)
+
+
+def _has_several_subjects(finding: Finding) -> bool:
+    """Return whether a finding is about several nodes or guests. Its end is then only that of the last one."""
+    return len(finding.nodes) > 1 or (finding.headline.about == "guests" and len(finding.guests) > 1)
 
 
 def _time_of_recovery(finding: Finding) -> Instant | None:

@@ -11,6 +11,8 @@ from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
 
 _MOST_LISTED = 3
+_DEPARTURES = ("corosync-stopped", "left-cleanly", "removed-while-running", "stop-announced")
+"""These rules show that a node left the cluster, which it can do without a shutdown."""
 
 
 def tell_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -26,11 +28,15 @@ def tell_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> I
 def tell_shutdowns(incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
     """Yield the shutdowns of the repair that took guests down. Without them, the failure would seem to have done that."""
     causes = {key for outage in incident.guests for key in outage.ended_by}.difference(covered)
-    shutdowns = [shutdown for shutdown in incident.view.shutdowns_during_repair if shutdown.id in causes]
+    stops = (stop for stop in incident.view.shutdowns_during_repair if stop.id in causes)
+    shutdowns = [stop for stop in stops if stop.rule not in _DEPARTURES]
     for shutdown in shutdowns[:_MOST_LISTED]:
         if at := shutdown.start:
-            deed = "rebooted" if is_reboot(shutdown) else "shut down"
-            text = f"{opening_time(at)}, {shutdown.nodes[0]} was {deed} during the outage, which stopped its guests."
+            deed = "reboot" if is_reboot(shutdown) else "shutdown"
+            node = shutdown.nodes[0]
+            text = (
+                f"{opening_time(at)}, a {deed} of {node} began during the outage. Its guests went down with the node."
+            )
             yield Statement(NarrativeRole.EFFECT, text, lines_of([shutdown]), deed, at).as_detail()
 
 

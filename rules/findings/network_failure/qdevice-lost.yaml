@@ -47,6 +47,8 @@ fix:
   - text: "Start the QDevice server, or restore the network path to it (TCP port 5403)"
     aim: restore
     while: lasting
+prevent:
+  - text: "Monitor the connection to the QDevice, and check its vote before you shut down a node"
 why: |
   The QDevice provides the tie-breaking vote in a cluster with an even number of nodes. Without it, the cluster
   tolerates fewer node failures.

@@ -11,7 +11,7 @@ headline:
   now_many: "are down"
   recovered: "started again"
   because: "“Start at boot” was disabled"
-  lead: "That option has since been enabled."
+  lead: "The boot skipped {guests}, for which “Start at boot” has since been enabled."
 check: {name: "Guests that were missed after a reboot", fallback: true}
 course: outage
 impact: {effect: down, text: "Down"}

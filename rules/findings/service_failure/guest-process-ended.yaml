@@ -1,7 +1,7 @@
 id: guest-process-ended
 class: service_failure
 title: "{guests} went down[[ on {node}]] without a stop or shutdown task"
-summary: "The {exit.fields.type} of {guests}[[ on {node}]] ended at {exit.start} without a stop or shutdown task. The logs do not show whether the guest powered itself off, crashed or was ended by another process."
+summary: "The {exit.fields.type} of {guests}[[ on {node}]] ended at {exit.start} without a stop or shutdown task. That happens when a guest powers itself off, crashes or is ended by another process."
 phrases:
   exit.fields.type: {vm: "QEMU process", ct: "container process"}
 headline:
@@ -14,7 +14,6 @@ headline:
   recovered: "started again"
   because: "the {exit.fields.type}[[ on {node}]] ended without a stop or shutdown task"
   reason: "the {exit.fields.type} of {guests} ended"
-  lead: "The logs do not show whether the guest powered itself off, crashed or was ended by another process."
 check: "Guests that went down without a task"
 course: outage
 impact: {effect: down, text: "Process ended without a task"}

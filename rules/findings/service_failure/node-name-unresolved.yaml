@@ -23,6 +23,7 @@ diagnose:
   - text: "Check how the name resolves on the node"
     on: "{node}"
     command: "getent hosts {name.fields.name}; grep -n {name.fields.name} /etc/hosts"
+    while: lasting
 avoid: []
 fix:
   - text: "Add the name and its address to /etc/hosts on every node"

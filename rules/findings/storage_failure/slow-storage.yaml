@@ -40,10 +40,14 @@ causes:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 diagnose:
-  - text: "Check the current I/O pressure and disk latency"
+  - text: "Check the current I/O pressure"
     on: "{node}"
-    command: "cat /proc/pressure/io; timeout -k 5 20 zpool iostat -l 5 3"
+    command: "cat /proc/pressure/io"
     expect: "`full avg300` is near 0. A value above 20 means that all active processes wait for I/O more than 20% of the time. If that happens only during backups or scrubs, reschedule them."
+  - text: "Check the latency of the ZFS pools"
+    on: "{node}"
+    command: "timeout -k 5 20 zpool iostat -l 5 3"
+    where: {kind: [zfs, zfspool]}
 avoid: []
 fix: []
 why: |

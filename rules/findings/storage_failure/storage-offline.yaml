@@ -52,7 +52,7 @@ causes:
   - name: storage
     cause: storage_stall
     prior: 0.5
-    decided_by: "the log of the storage server, and whether its other clients also lost the storage"
+    decided_by: "the node's network, the storage server's log, and whether other clients lost access"
   - name: configuration
     cause: configuration
     prior: -0.5

@@ -11,6 +11,7 @@ from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryF
 
 FACTS = {
     "job": "The ID of the only job for the storage.",
+    "is_disabled": "Whether that job is disabled now.",
     "creator": "Who created that job, with the time.",
     "blocked": "The time from which pmxcfs could not write.",
     "missed": "The clause about the backups that then did not start.",
@@ -48,4 +49,4 @@ def _describe_job(context: StoryContext) -> StoryFacts:
         if first and 0 <= first.start.seconds_since(due) <= START_DELAY_S
     ]
     creator = StoryFact(fitting[0].user, fitting[0].evidence, fitting[0].at) if len(fitting) == 1 else None
-    return {"job": StoryFact(job.id, distinct_lines(job.line)), "creator": creator}
+    return {"job": StoryFact(job.id, distinct_lines(job.line)), "creator": creator, "is_disabled": not job.is_enabled}

@@ -1,0 +1,104 @@
+"""A story, a step or a piece of advice claims no more than its bundle shows."""
+
+from pathlib import Path
+
+import pytest
+from case_facts import leading_incident, time_of_day
+from pve import case
+from query_outputs import query_output
+from repair_logs import START, failed_start
+from shared_cases import shared_case
+
+from pveforensics.case.document import make_document
+from pveforensics.report.brief.privacy import Anonymizer
+
+FIXTURES = Path(__file__).parents[1] / "fixtures"
+STALL = "mixed/disk-stall-hung-tasks"
+POWER_CUT = "overnight/power-cut-one-node-returns"
+
+
+def recorded(name):
+    return shared_case(FIXTURES / f"{name}.tar.xz")
+
+
+def story(name):
+    return leading_incident(recorded(name)).narrative
+
+
+@pytest.mark.parametrize(("name", "is_unconfirmed"), [(STALL, True), (POWER_CUT, False)])
+def test_a_reboot_needs_the_end_of_its_shutdown(name, is_unconfirmed):
+    reboots = [action for action in recorded(name).history.actions if action.verb == "reboot" and not action.guest]
+    assert reboots[-1].is_unconfirmed_reboot == is_unconfirmed
+
+
+@pytest.mark.parametrize(("name", "count"), [(STALL, 1), ("tickets/repair-causes-fence", 0)])
+def test_a_stop_of_corosync_is_no_shutdown(name, count):
+    assert sum(sentence.link in ("reboot", "shutdown") for sentence in story(name)) == count
+
+
+@pytest.mark.parametrize(("second", "status", "failures"), [(500, 500, 2), (500, 596, 1), (200, 500, 1)])
+def test_a_refused_request_is_one_failed_attempt(second, status, failures):
+    request = {"user": "ada@pve", "method": "POST", "path": "nodes/alpha/qemu/100/status/start", "status": status}
+    output = query_output("alpha", "web_changes", [{"time": START.us // 10**6 + second, **request}])
+    report = case({**failed_start().files(), "alpha/commands/web-changes.txt": output})
+    assert sum(action.has_succeeded is False for action in report.history.actions) == failures
+
+
+def test_a_refused_start_is_the_first_action():
+    assert time_of_day(leading_incident(recorded(POWER_CUT)).milestones.first_action) == "23:06:37"
+
+
+def test_the_failed_starts_at_boot_include_the_first():
+    step = leading_incident(recorded("batches/networking-disabled")).response[0]
+    assert (time_of_day(step.at), step.result) == ("08:43:06", "no_effect")
+
+
+@pytest.mark.parametrize(("name", "count"), [("batches/vm-killed", 1), ("batches/installer-stops-containers", 0)])
+def test_the_end_of_a_guest_is_an_open_question_only_without_a_trigger(name, count):
+    assert sum("crashed" in sentence.text for sentence in story(name)) == count
+
+
+@pytest.mark.parametrize(
+    ("name", "command"),
+    [
+        (STALL, "zpool"),
+        (POWER_CUT, "getent hosts"),
+        (POWER_CUT, "/dev/kvm"),
+        ("batches/firewall-drops-corosync", "ip -s -s link"),
+    ],
+)
+def test_advice_needs_its_premise(name, command):
+    assert [step for step in recorded(name).steps if command in step.remedy.command] == []
+
+
+def test_a_stalled_zfs_pool_is_checked():
+    log = failed_start()
+    log.say(2000, "kernel: INFO: task txg_sync:612 blocked for more than 122 seconds.")
+    remedies = (remedy for finding in log.analyze().findings for remedy in finding.remedies)
+    assert any("zpool iostat" in remedy.command for remedy in remedies)
+
+
+@pytest.mark.parametrize(
+    ("name", "fact"),
+    [
+        ("mixed/nas-full", "by 2026-12-31 20:13:49"),
+        ("overnight/nic-renamed", "not attached"),
+        ("overnight/root-full-of-backups", "disabled"),
+        ("batches/qdevice-dead-in-maintenance", "5403"),
+    ],
+)
+def test_the_story_has_the_fact(name, fact):
+    assert any(fact in sentence.text for sentence in story(name))
+
+
+def test_the_headline_counts_guests_with_different_outcomes():
+    assert "3 guests" in recorded("overnight/thin-pool-full").summary.headline
+
+
+def test_a_counter_of_the_oom_report_is_no_lead():
+    assert not leading_incident(recorded("overnight/oom-in-container")).leads
+
+
+def test_the_brief_shows_the_management_address_of_a_node_but_no_other():
+    anonymizer = Anonymizer(make_document(recorded("mixed/wrong-bridge-port-reset")))
+    assert anonymizer.log_line("172.22.4.11 and 172.22.4.90") == "172.22.4.11 and [address]"
