@@ -45,12 +45,8 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     ending = nodes + detail if first.verb in (Verb.START, Verb.FORCE) else detail + nodes
     has_failed = first.has_succeeded is False
     participle = _participle(first)
-    if first.is_unconfirmed_migration:
-        return f"The migration of {thing}{ending} was requested{_by_whom(first)}"
-    if any(action.is_unconfirmed_reboot for action in actions):
-        return f"A reboot of {thing} was requested{_by_whom(first)}"
-    if first.is_unconfirmed_start:
-        return f"A start of {thing} through HA was requested{_by_whom(first)}"
+    if request := _name_unconfirmed_request(actions, thing, ending):
+        return f"{request} was requested{_by_whom(first)}"
     if _has_logged_actor(first):
         actor = first.actor.capitalize() if first.actor == SCHEDULER else first.actor
         past = "ran" if first.verb is Verb.RUN else participle
@@ -62,6 +58,18 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     is_name = not first.part and _begins_with_name(first.resource)
     subject = thing if is_name else thing[:1].upper() + thing[1:]
     return f"{subject} {'were' if is_plural else 'was'} {participle}{ending}"
+
+
+def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str) -> str:
+    """Return what was asked for, or an empty string if the logs show what came of it."""
+    first = actions[0]
+    if first.is_unconfirmed_migration:
+        return f"The migration of {thing}{ending}"
+    if any(action.is_unconfirmed_reboot for action in actions):
+        return f"A reboot of {thing}"
+    if first.is_unconfirmed_start:
+        return f"A start of {thing} through HA"
+    return ""
 
 
 def describe_deed(action: Action, *alike: Action, is_earlier: bool = False, names_node: bool = True) -> str:

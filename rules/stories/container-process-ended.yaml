@@ -17,8 +17,11 @@ examples:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
         Mar 14 02:09:58 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000128F:000BE618:69B4C376:vzstart:203:root@pam:
+        Mar 14 02:09:59 alpha systemd[1]: Started pve-container@203.service - PVE LXC Container: 203.
         Mar 14 02:10:02 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000128F:000BE618:69B4C376:vzstart:203:root@pam: OK
         Mar 14 02:20:00 alpha systemd[1]: pve-container@203.service: Deactivated successfully.
+        Mar 14 02:26:38 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000138F:000D6CB8:69B4C75E:vzstart:203:root@pam:
+        Mar 14 02:26:40 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000138F:000D6CB8:69B4C75E:vzstart:203:root@pam: OK
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     files:
       alpha/etc/pve/nodes/alpha/lxc/203.conf: |
