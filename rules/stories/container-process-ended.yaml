@@ -19,6 +19,7 @@ examples:
         Mar 14 02:09:58 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000128F:000BE618:69B4C376:vzstart:203:root@pam:
         Mar 14 02:09:59 alpha systemd[1]: Started pve-container@203.service - PVE LXC Container: 203.
         Mar 14 02:10:02 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000128F:000BE618:69B4C376:vzstart:203:root@pam: OK
+        Mar 14 02:20:00 alpha kernel: vmbr0: port 2(veth203i0) entered disabled state
         Mar 14 02:20:00 alpha systemd[1]: pve-container@203.service: Deactivated successfully.
         Mar 14 02:26:38 alpha pvedaemon[731]: <root@pam> starting task UPID:alpha:0000138F:000D6CB8:69B4C75E:vzstart:203:root@pam:
         Mar 14 02:26:40 alpha pvedaemon[731]: <root@pam> end task UPID:alpha:0000138F:000D6CB8:69B4C75E:vzstart:203:root@pam: OK
@@ -29,4 +30,6 @@ examples:
         hostname: wiki
         memory: 512
         onboot: 1
+        ostype: debian
+        rootfs: local-lvm:vm-203-disk-0,size=8G
     expect: {says: [went down, Whether CT 203]}
