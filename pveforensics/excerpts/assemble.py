@@ -77,15 +77,15 @@ class _Citations(NamedTuple):
 class _AlarmFilter:
     """Searches for alarming words once in all messages that differ only in their digits."""
 
-    def __init__(self, words: Iterable[str]) -> None:
-        self._words = [_without_digits(word) for word in words]
+    def __init__(self, keywords: Iterable[str]) -> None:
+        self._keywords = list(map(_without_digits, keywords))
         self._verdicts: dict[str, bool] = {}
 
     def may_match(self, message: str) -> bool:
         """Return False only if a message has none of the words."""
         text = _without_digits(message.lower())
         if text not in self._verdicts:
-            self._verdicts[text] = any(map(text.__contains__, self._words))
+            self._verdicts[text] = any(map(text.__contains__, self._keywords))
         return self._verdicts[text]
 
 

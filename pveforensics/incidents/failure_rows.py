@@ -72,11 +72,9 @@ def row_of_failures(logs: LogContext, group: Sequence[Finding]) -> OutageRow:
 
 
 def _row_from_table(index: CaseIndex, view: IncidentView, table: Sequence[OutageRow]) -> OutageRow | None:
-    """Return the row of a main failure that is an outage with a dated end. An event only occurs in an outage."""
+    """Return the row of a main failure that is an outage with a dated end."""
     head = view.head
-    is_repeated_start = head.intermittent and head.class_ == "service_failure"
-    is_event = is_failed_start(head) or (head.course is Course.EVENT and not is_repeated_start)
-    if is_event or _has_own_times(view) or any(failure.id in index.ongoing for failure in view.group):
+    if _is_event(head) or _has_own_times(view) or any(failure.id in index.ongoing for failure in view.group):
         return None
     outages = index.reported.main_outages_of(view.group)
     if not outages or not all(outage.worked_again for outage in outages):
@@ -97,6 +95,12 @@ def _lasting_row_from_table(
         return None
     rows = find_rows_of_outages(index, index.reported.main_outages_of(view.group), table)
     return next((replace(row, duration_s=None) for row in rows if row.ongoing and row.start_us < own.start_us), None)
+
+
+def _is_event(failure: Finding) -> bool:
+    """Return whether a failure only occurs within an outage. A service that keeps failing to start is the outage."""
+    is_repeated_start = failure.intermittent and failure.class_ == "service_failure"
+    return is_failed_start(failure) or (failure.course is Course.EVENT and not is_repeated_start)
 
 
 def _has_own_times(view: IncidentView) -> bool:
@@ -141,14 +145,12 @@ def _was_over(failure: Finding) -> bool:
 
 
 def _row_of_open_state(logs: LogContext, group: Sequence[Finding]) -> OutageRow | None:
-    """Return the row of a state that is shown to last. One from command output begins with that output."""
+    """Return the row of a state that is shown to last."""
     first = group[0]
     if first.course is Course.EVENT or any(failure.end or failure.recovered_by for failure in group):
         return None
     if not any(map(logs.is_from_logs, group)):
-        seen = first_seen(logs, first) if is_failure(first) else None
-        row = _unpublished(first, seen if seen and seen.meaning is Meaning.OUTPUT else None, None)
-        return replace(row, ongoing=True) if first.headline.now else None
+        return _row_of_collected_state(logs, first)
     start = min(filter(None, (failure.start for failure in group)), default=None)
     is_ongoing = all(failure.id in logs.ongoing or failure.class_ == "guest_stopped" for failure in group)
     if start is None or not is_ongoing or not first.headline.since:
@@ -156,6 +158,13 @@ def _row_of_open_state(logs: LogContext, group: Sequence[Finding]) -> OutageRow 
     if logs.end is not None and abs(logs.end.seconds_since(start)) < 1:
         return None  # The logs end with the failure, so they show nothing about the time after it.
     return replace(_unpublished(first, start, None), ongoing=True)
+
+
+def _row_of_collected_state(logs: LogContext, state: Finding) -> OutageRow | None:
+    """Return the row of a state that its rule can put in the present. It begins with the output that shows it."""
+    seen = first_seen(logs, state) if is_failure(state) else None
+    row = _unpublished(state, seen if seen and seen.meaning is Meaning.OUTPUT else None, None)
+    return replace(row, ongoing=True) if state.headline.now else None
 
 
 def _row_of_failure(failure: Finding) -> OutageRow:

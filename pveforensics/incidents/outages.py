@@ -1,6 +1,6 @@
 """Whether an incident is an outage or only a warning, and which outages it has."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import interrupts_web_interface, is_failure, is_loss_for_guests
@@ -62,10 +62,7 @@ def end_of_main_failure(
     if main.seconds and view.depth is Depth.DATA:
         ends.append(main.last.end)
     if ends:
-        # The table lacks a guest that was off before the logs begin, and one whose lost link only its repair shows.
-        cuts = (problem for problem in view.problems if problem.class_ == "network_failure" and problem.guests)
-        ends += (cut.end for cut in cuts if cut.ending is Ending.RECOVERY and cut.impact.effect == "unknown")
-        ends += (outage.restored_at for outage in outages if outage.effect is Effect.CANNOT_START)
+        ends += _returns_without_row(view, outages)
     return max(filter(None, ends), default=None)
 
 
@@ -77,3 +74,10 @@ def _working_from(index: CaseIndex, outage: Outage) -> Instant | None:
     stops = index.downtimes_of(outage.resource.name).around(end, MINUTE)
     starts = (stop.down_to for stop in stops if stop.down_to and is_restart(stop.interval, stop.down_to))
     return max([end, *starts])
+
+
+def _returns_without_row(view: IncidentView, outages: Sequence[Outage]) -> Iterator[Instant | None]:
+    """Yield the return of each guest that was off before the logs begin, or whose lost link only its repair shows."""
+    yield from (outage.restored_at for outage in outages if outage.effect is Effect.CANNOT_START)
+    cuts = (problem for problem in view.problems if problem.class_ == "network_failure" and problem.guests)
+    yield from (cut.end for cut in cuts if cut.ending is Ending.RECOVERY and cut.impact.effect == "unknown")

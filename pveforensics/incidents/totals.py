@@ -140,17 +140,17 @@ def _with_total(row: ImpactRow, total: SubjectTotal) -> ImpactRow:
     first, last = total.first, total.last
     if total.seconds is None or row.effect in ("data_lost", "unknown") or row.ongoing != last.ongoing:
         return row
-    if not (row.planned_s and row.unplanned_from == first.start):
+    begins_with_planned_stop = row.planned_s > 0 and row.unplanned_from == first.start
+    if not begins_with_planned_stop:
         row = replace(row, start=first.start, start_bound=first.start_bound)
         row = replace(row, unplanned_from=row.unplanned_from if row.omits_planned_stop else None)
     pauses_s = sum(later.start_us - earlier.end_us for earlier, later in pairwise(total.rows)) / SECOND
+    so_far_s = row.planned_s + total.seconds + pauses_s
     return replace(
         row,
         end=last.end,
         end_bound=last.end_bound,
-        duration_s=last.end.seconds_since(row.start)
-        if last.end and row.start
-        else row.planned_s + total.seconds + pauses_s,
+        duration_s=last.end.seconds_since(row.start) if last.end and row.start else so_far_s,
         uptime_s=pauses_s,
         bound=total.bound,
         outage_count=len(total.periods),

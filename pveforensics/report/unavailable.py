@@ -185,9 +185,13 @@ def _group_alike(totals: Sequence[SubjectTotal]) -> Iterator[_Group]:
     if len(groups) > _MOST_ROWS_OF_KIND and has_each_once:
         groups = list(group_by_key((manner, total) for manner, group in groups for total in group).items())
     for _, group in groups:
-        by_subject = {total.first.subject: total for total in group}
-        for rows in with_same_nodes([total.first for total in group]):
-            yield [by_subject[row.subject] for row in rows]
+        yield from _split_by_nodes(group)
+
+
+def _split_by_nodes(group: _Group) -> Iterator[_Group]:
+    by_subject = {total.first.subject: total for total in group}
+    for rows in with_same_nodes([total.first for total in group]):
+        yield [by_subject[row.subject] for row in rows]
 
 
 def _fits(total: SubjectTotal, group: _Group) -> bool:

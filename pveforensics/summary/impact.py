@@ -66,7 +66,7 @@ def describe_worst_harm(
 ) -> Iterator[str]:
     """Yield the sentence of a headline on the guests that fared worst, from its fullest form to its shortest."""
     known = [row for row in rows if row.has_known_effect]
-    are_back = bool(known and guests) and all(row.end and row.effect in _OUTAGES and not is_grave(row) for row in known)
+    are_back = bool(known and guests) and all(map(_is_back_with_its_data, known))
     if are_back and (describe_length(guests) or len(group_by_outcome(known)) > 1):
         qualifier = qualify_downtime(known, guests, is_by_reboot=is_by_reboot)
         yield from (f"{describe_guests(guests, most_names)}{qualifier}." for most_names in (_MOST_NAMES, 1))
@@ -79,6 +79,10 @@ def describe_worst_harm(
             yield from describe_impact(unexplained, most_names)[:1]
     yield from _describe_lost_storage(rows)
     yield from _describe_recent_loss(known)
+
+
+def _is_back_with_its_data(row: ImpactRow) -> bool:
+    return row.end is not None and row.effect in _OUTAGES and not row.data_age_s
 
 
 def _describe_lost_storage(rows: Sequence[ImpactRow]) -> Iterator[str]:

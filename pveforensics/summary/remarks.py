@@ -44,11 +44,14 @@ from pveforensics.summary.quotes import quote_log
 def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
     """Return the sentences that are worth more than the reason: guests are still down, or data is lost or in danger."""
     impact = incident.impact
-    urgent = remarks_on_guests(logs, incident) if any(map(is_grave, impact)) else []
-    # Data that can still be saved matters more than a downtime that is over.
-    if find_threats_to_data(incident.ongoing) and not has_old_data(impact):
-        urgent += _remaining_failure(logs, incident)
-    return urgent
+    on_guests = remarks_on_guests(logs, incident) if any(map(is_grave, impact)) else []
+    if has_old_data(impact) or not find_threats_to_data(incident.ongoing):
+        return on_guests
+    on_threat = list(_remaining_failure(logs, incident))
+    if any(row.ongoing and row.effect == "down" for row in impact):
+        return on_guests + on_threat
+    # Data that can still be saved matters more than a loss without its extent.
+    return on_guests[:1] + on_threat if on_threat else on_guests
 
 
 def _has_more_urgent_harm(incident: AssessedIncident, failures: Sequence[Finding]) -> bool:

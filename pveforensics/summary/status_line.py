@@ -109,11 +109,15 @@ def write_status(
     if at_end.at is None and not good and not bad:
         unknown = [_UNDATED]
     doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or known.guests or known.nodes))
-    # Below a headline, the heading of the status already says that the recovery is not confirmed.
-    bad += (sentence for sentence in doubt if stated is None or sentence not in (_NO_RECOVERY, _NO_FULL_RECOVERY))
+    bad += doubt if stated is None else _without_heading(doubt)
     parts = (bad, [*good, *_describe_leftovers(index, status, known)], unknown)
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
-    return [" ".join(part) for part in parts if part] or [otherwise]
+    return [" ".join(part) for part in filter(None, parts)] or [otherwise]
+
+
+def _without_heading(doubt: Sequence[str]) -> list[str]:
+    """Leave out that the recovery is not confirmed, because the heading below a headline says so."""
+    return [sentence for sentence in doubt if sentence not in (_NO_RECOVERY, _NO_FULL_RECOVERY)]
 
 
 def _describe_good_news(

@@ -25,14 +25,17 @@ def date_past_failure(total: SubjectTotal, times: TimePhrases, *, with_duration:
         return times.before(end) if end else ()
     length = describe_length([total]) if with_duration and end else ""
     if len(total.periods) > 1:
-        count = Phrase(f" {times_words(len(total.periods))}", strong=True)
-        when = (count, *times.between(start, end or total.last.start or start))
-        return (*when, Phrase(f" for {length}", strong=True)) if length else when
+        return _count_periods(len(total.periods), times.between(start, end or total.last.start or start), length)
     if end is None and start.meaning is Meaning.TASK_START:
         return (Phrase(" in a task that began"), *times.at("at", start))
     if total.seconds and (not with_duration or _is_measured(total)):
         return times.lasting(start, length)
     return times.when(start) if end is None or start.meaning is Meaning.LOG_START else times.between(start, end)
+
+
+def _count_periods(count: int, span: Sentence, length: str) -> Sentence:
+    when = (Phrase(f" {times_words(count)}", strong=True), *span)
+    return (*when, Phrase(f" for {length}", strong=True)) if length else when
 
 
 def _is_measured(total: SubjectTotal) -> bool:

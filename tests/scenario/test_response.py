@@ -207,7 +207,7 @@ def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
     assert "/srv/okrendal/bmw.img" in direct[2]
     assert '<circle class="act-ended"' in direct[1]
     assert direct[2].count("TODO") == 4
-    assert "First sign, at 02:03:2" in direct[2]
+    assert "First sign, at 02:03:0" in direct[2]
     assert outputs("render", "r.json")[1:] == direct[1:]
     private = ("wilhelmina", "bartholomew", "198.18.7.9", "zanzibar", "quixote", "xylophone", "okrendal", "bmw.img")
     for text in (*outputs("analyze", "bundle", "--redact"), *outputs("render", "r.json", "--redact")):
@@ -219,7 +219,7 @@ def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
 
 def test_the_fleet_counts_both_times_once_for_an_incident():
     rows = rows_of_document(make_document(failed_start().analyze())).findings
-    assert [(row.first_action_s, row.recovery_s) for row in rows if row.recovery_s] == [(700, 761)]
+    assert [(row.first_action_s, row.recovery_s) for row in rows if row.recovery_s] == [(719, 780)]
 
 
 def test_systemd_is_not_credited_if_its_earlier_restarts_had_failed():

@@ -258,6 +258,13 @@ def _io_on_storage(outage: Interval) -> str:
     return "blocked" if fields["kind"] in _BLOCKING_KINDS or fields["how"] == "suspended" else ""
 
 
+def _can_block_guests(outage: Interval) -> bool:
+    """Return whether a share was unreachable. A refused login leaves open files usable, but a stale mount does not."""
+    fields = outage.fields
+    affects_open_files = not fields.get("refused") or fields["how"] == "stale"
+    return outage.state == "offline" and fields.get("kind") in _BLOCKING_KINDS and affects_open_files
+
+
 def _stalled_guests(view: TimelineIndex, guests: Collection[Guest], outage: Interval) -> list[str]:
     """Return the guests that wrote nothing while pvestatd could not reach their share.
 
@@ -265,10 +272,7 @@ def _stalled_guests(view: TimelineIndex, guests: Collection[Guest], outage: Inte
     samples therefore counts only if some VM on the share stopped responding.
     """
     fields, start = outage.fields, outage.start
-    # A refused login leaves open files usable, whereas a stale mount does not.
-    can_block = not fields.get("refused") or fields["how"] == "stale"
-    is_unreachable = outage.state == "offline" and fields.get("kind") in _BLOCKING_KINDS and can_block
-    if start is None or not is_unreachable or _io_on_storage(outage):
+    if start is None or not _can_block_guests(outage) or _io_on_storage(outage):
         return []
     last = outage.end or (Instant(int(fields[LAPSED_AT])) if LAPSED_AT in fields else None)
     vmids = {guest.vmid for guest in guests}

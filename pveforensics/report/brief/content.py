@@ -1,6 +1,7 @@
 """Selects what the brief says about one incident. Every text has passed through the `Anonymizer`."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
 from typing import NamedTuple
 
 from pveforensics.case import schema
@@ -68,8 +69,6 @@ class Brief:
         self._simultaneous = [] if self._guest else report.simultaneous.during(incident)
         self.status = incident.status if self._has_own_opening else report.summary.status
         self.rows, self.omitted_rows = self._write_table()
-        self.bars = [select_bars(row, report.end_of_logs) for row in self.rows]
-        self.edges = [edge for of_row in self.bars for bar in of_row for edge in bar]
         clock = report.clock if self._is_lead or self.near is None else report.clock.for_day(self.near)
         self.clock = clock.with_rounding(is_rounded=not self._do_seconds_matter())
         self._recovery = report.recovery_of(incident) if self.status == Status.RECOVERED else None
@@ -83,6 +82,16 @@ class Brief:
         is_planned_work = not self._is_failure and not self._report.may_be_mistake(self._id)
         rows, omitted = select_rows(outages, is_planned_work=is_planned_work)
         return [row._replace(what=self._private.label(row.what)) for row in rows], omitted
+
+    @cached_property
+    def bars(self) -> list[list[tuple[int, int]]]:
+        """The periods that the chart shows for each row."""
+        return [select_bars(row, self._report.end_of_logs) for row in self.rows]
+
+    @cached_property
+    def edges(self) -> list[int]:
+        """The starts and ends of all bars."""
+        return [edge for of_row in self.bars for bar in of_row for edge in bar]
 
     def _do_seconds_matter(self) -> bool:
         """Return whether all of the incident was so short that minutes would not tell its times apart."""

@@ -1,6 +1,7 @@
 """Selects the outages that the table and the chart of a brief show."""
 
 from collections.abc import Sequence
+from operator import attrgetter
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.totals import sum_by_subject
@@ -42,7 +43,7 @@ def _select_noticeable(outages: Sequence[OutageRow]) -> Sequence[OutageRow]:
     were_guests_out = any(row.kind == "guest" and not row.planned for row in outages)
     of_nodes = group_by_key((row.subject, row) for row in outages if row.kind == "node" and not row.condition)
     losses = [row for row in outages if row.kind == "quorum" and not row.during_repair]
-    inquorate = {loss.subject for loss in losses}
+    inquorate = set(map(attrgetter("subject"), losses))
     # A row for only some of the losses of quorum would say that there were no others.
     does_quorum_add = any(not _ends_with(loss, of_nodes[loss.subject.replace("quorum:", "node:")]) for loss in losses)
 
