@@ -100,7 +100,7 @@ def test_a_pause_may_have_begun_when_the_kernel_reported_the_full_pool():
 
 def test_the_stop_of_a_hung_backup_is_a_step_although_the_task_logs_nothing():
     incident = incident_with(recorded("nfs-hang-in-backup"), "backup-task-aborted")
-    assert "The backup of CT 201" in incident.headline
+    assert any("The backup of CT 201" in sentence.text for sentence in incident.narrative)
     assert time_of_day(incident.response[0].at) == "03:52:25"
 
 

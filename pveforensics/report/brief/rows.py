@@ -66,8 +66,8 @@ def _is_detail(row: OutageRow, *, were_guests_out: bool) -> bool:
         return False
     if row.duration_s is not None and row.duration_s < _SHORTEST_S and row.bound != "at_least":
         return True
-    if row.during_repair and row.kind != "node":
-        return (row.duration_s or 0) < _REBOOT_S
+    if row.during_repair and row.kind != "node" and (row.duration_s or 0) < _REBOOT_S:
+        return True
     # The row of a failed backup lasts until the next one, which says nothing about the outage.
     is_single_run = row.kind == "backup" and (row.duration_s is None or not row.condition)
     return (is_single_run or row.kind in _INTERNALS) and (were_guests_out or row.planned)
