@@ -1,4 +1,4 @@
-"""Orders the incidents by their tier, and then the newest first. People collect a bundle soon after the trouble."""
+"""Orders the incidents by their tier, and then the newest first. People collect a bundle soon after a failure."""
 
 from collections.abc import Mapping, Sequence
 from operator import attrgetter
@@ -26,6 +26,7 @@ class _PlaceInOrder(NamedTuple):
     """The sort key of an incident. The lowest comes first."""
 
     tier: Tier
+    may_be_long_over: bool
     gives_way: bool
     mildness_in_excerpt: tuple[int, ...]
     age_us: int
@@ -83,7 +84,7 @@ class _Order:
         """Return the sort key of an incident."""
         standing, head = self._standings[incident], incident.view.head
         mildness = (incident.view.depth is None, -head.criticality.rank)
-        key = _PlaceInOrder(standing.tier, False, (), standing.age_us, mildness)
+        key = _PlaceInOrder(standing.tier, False, False, (), standing.age_us, mildness)
         if self._gives_way_to_last_week(incident, standing):
             return key._replace(tier=Tier.OLDER_FAILURE, age_us=WEEK + 1, mildness=(standing.tier, standing.age_us))
         match standing.tier:
@@ -94,7 +95,9 @@ class _Order:
             case Tier.RECENT_FAILURE | Tier.TRIFLE if self._is_excerpt:
                 return key._replace(mildness_in_excerpt=mildness)
             case Tier.RECENT_FAILURE:
-                return key._replace(gives_way=is_of_unknown_age(incident))
+                return key._replace(
+                    may_be_long_over=_is_undated_message(incident), gives_way=is_of_unknown_age(incident)
+                )
             case Tier.REQUESTED:
                 return key._replace(gives_way=not incident.is_requested_stop)
             case Tier.RISK:
@@ -108,8 +111,12 @@ class _Order:
         return standing.tier is Tier.RECENT_FAILURE and self._has_outage_of_last_week and is_mere_message(incident)
 
 
+def _is_undated_message(incident: AssessedIncident) -> bool:
+    return incident.at is None and not incident.ongoing
+
+
 def _is_excerpt(index: CaseIndex) -> bool:
-    """Return whether the input is only a short piece of logs. Its last line then says nothing about the trouble."""
+    """Return whether the input is only a short piece of logs. Its last line then says nothing about the failure."""
     is_short = index.start is None or index.end is None or index.end.us - index.start.us < DAY
     return is_short and all(source.format for source in index.case.sources)
 
