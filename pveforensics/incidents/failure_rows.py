@@ -44,8 +44,8 @@ def list_main_rows(index: CaseIndex, view: IncidentView, table: Sequence[OutageR
 def _differs_from_table(row: OutageRow, table: Sequence[OutageRow]) -> bool:
     """Return whether a reader would find only other durations in the table."""
     lengths_s = [other.duration_s for other in table if other.duration_s and not other.planned]
-    gaps_us = (abs(seconds - (row.duration_s or 0)) * SECOND for seconds in lengths_s)
-    return row.duration_s is not None and min(gaps_us, default=0) > SAME_SPAN_US
+    gaps_s = (abs(seconds - (row.duration_s or 0)) for seconds in lengths_s)
+    return row.duration_s is not None and min(gaps_s, default=0) >= 1
 
 
 def _has_one_finished_downtime(view: IncidentView) -> bool:

@@ -166,7 +166,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     @property
     def guests_of_main_rows(self) -> set[str]:
         """The guests that the main failure is about, and that were out for just as long as it lasted."""
-        seconds = self.main.seconds
+        seconds = self.main.stated_seconds
         if not seconds or self.view.head.headline.about != "guests" or self.view.head.impact.effect == "unknown":
             return set()
         named = {guest for failure in self.view.group for guest in failure.guests}

@@ -57,6 +57,11 @@ class SubjectTotal(NamedTuple):
         return self.periods[-1][-1]
 
     @property
+    def stated_seconds(self) -> float | None:
+        """Its length, unless a sentence may give only its edges."""
+        return None if self.first.condition == ONLY_EDGES else self.seconds
+
+    @property
     def has_onset(self) -> bool:
         """Whether a log dates the start of its last row. Command output shows only a state."""
         return self.last.start is not None and self.last.start.meaning is not Meaning.OUTPUT

@@ -106,12 +106,15 @@ def list_unavailable(
 ) -> list[UnavailableCells]:
     """Return the table of the full report: the periods of each guest in `impact`, the worst first, and then all others."""
     periods = _without_lost_quorum(restore_rows(outages))
-    by_subject = group_by_key(((period.incident or "", period.subject), period) for period in periods)
+    # The planned stops stay with the others, so that those of one reboot share a row.
+    failures = group_by_key(
+        ((period.incident or "", period.subject), period) for period in periods if not period.planned
+    )
     rows: list[UnavailableCells] = []
     for guest in worst_first(impact):
-        own = by_subject.pop((guest.incident, guest.guest), [])
+        own = failures.pop((guest.incident, guest.guest), [])
         rows += _add_impact(write_rows(_keep_periods(own), may_be_mistake=may_be_mistake), guest)
-    others = [period for period in periods if (period.incident or "", period.subject) in by_subject]
+    others = [period for period in periods if period.planned or (period.incident or "", period.subject) in failures]
     rows += write_rows(_keep_periods(others), may_be_mistake=may_be_mistake)
     if not any(" min" in row.duration + row.data_loss for row in rows):
         return rows
@@ -133,7 +136,7 @@ def _keep_periods(periods: Sequence[OutageRow]) -> Iterator[SubjectTotal]:
 def _add_impact(periods: Sequence[UnavailableCells], impact: schema.ImpactRow) -> list[UnavailableCells]:
     """Return the rows of a guest with what only its impact has: its restart, its lost data and its last backup."""
     cells, rows = impact_cells(impact), list(periods)
-    failures = [outage for row in rows if not row.is_planned for outage in row.totals[0].rows]
+    failures = [outage for row in rows for outage in row.totals[0].rows]
     has_condition = any(failure.condition for failure in failures)
     if not failures or (impact.effect in ("data_lost", "unknown") and not has_condition):
         # A failed task or a second instance is not an outage.

@@ -94,9 +94,9 @@ def write_headline(
 def _do_guests_give_duration(incident: AssessedIncident) -> bool:
     """Return whether the guests were out for about as long as the main failure lasted, so that one duration is enough."""
     guests, main = incident.totals.guests, incident.main
-    if not guests or not main.seconds or (main.first.start_bound == "latest" and not incident.has_relapsed):
+    if not guests or not main.stated_seconds or (main.first.start_bound == "latest" and not incident.has_relapsed):
         return False  # The first sentence then has the edges of the outage instead of its duration.
-    return math.isclose(guests[0].seconds or 0, main.seconds, rel_tol=_SAME_LENGTH)
+    return math.isclose(guests[0].seconds or 0, main.stated_seconds, rel_tol=_SAME_LENGTH)
 
 
 def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart | None:

@@ -83,3 +83,15 @@ def test_the_durations_of_a_table_have_the_same_units():
         outage("node:elm", "20:00", "22:18", duration_s=138),
     ]
     assert [row.duration for row in list_unavailable(outages)] == ["1 min 52 s", "2 min 18 s"]
+
+
+def test_the_planned_stops_before_an_outage_share_a_row():
+    guests = ("vm:100", "vm:101")
+    outages = [outage(guest, "10:00", "11:00", planned=True) for guest in guests]
+    outages += [outage(guest, "11:00", "20:00") for guest in guests]
+    rows = list_unavailable(outages, [schema.ImpactRow(guest=guest, effect="down") for guest in guests])
+    assert [(row.subjects, row.is_planned) for row in rows] == [
+        (guests[:1], False),
+        (guests[1:], False),
+        (guests, True),
+    ]
