@@ -289,7 +289,7 @@ class Outage(Struct, frozen=True, dict=True):
     @cached_property
     def last_sign_us(self) -> int:
         """Until when it is known to have lasted."""
-        return max(failure.last_us for failure in self.failures)
+        return max(self.start_us, *(failure.last_us for failure in self.failures))
 
     @cached_property
     def is_open(self) -> bool:
