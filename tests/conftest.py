@@ -49,6 +49,12 @@ def pytest_configure(config):
     os.environ[FOLDER_VARIABLE] = folder.name
 
 
+@pytest.hookimpl(wrapper=True, optionalhook=True)
+def pytest_xdist_auto_num_workers():
+    """Start one more worker than there are cores, because many tests wait for a browser, a server or a timeout."""
+    return (yield) + 1
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_collection():
     with sharing_work():
