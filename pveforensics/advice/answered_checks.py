@@ -82,8 +82,12 @@ def without_search_for_known_causes(steps: Sequence[AdvisedStep], context: State
 
 def _find_cut_by_firewall(context: StateContext) -> set[str]:
     """Return the past losses of a connection that a firewall rule set off. No faulty NIC or cable is left to find."""
-    blocked = (each for each in context.incidents if each.trigger and each.trigger.action.verb is Verb.BLOCK)
-    findings = (finding for each in blocked if each.status is Status.RECOVERED for finding in each.view.findings)
+    blocked = (
+        incident for incident in context.incidents if incident.trigger and incident.trigger.action.verb is Verb.BLOCK
+    )
+    findings = (
+        finding for incident in blocked if incident.status is Status.RECOVERED for finding in incident.view.findings
+    )
     return {finding.id for finding in findings if finding.class_ in ("network_failure", "quorum_loss")}
 
 

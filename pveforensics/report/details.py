@@ -379,7 +379,7 @@ def sources(report: ReportContent) -> Fold:
 
 
 def _count_reading_problems(damaged: Sequence[NotRead]) -> str:
-    paths = {each.path for each in damaged if not each.is_internal_error}
+    paths = {entry.path for entry in damaged if not entry.is_internal_error}
     return f"; {count_words(len(paths), 'file')} with a reading problem" if paths else ""
 
 

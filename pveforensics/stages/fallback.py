@@ -88,7 +88,9 @@ def tell_findings(case: Case, error: Exception) -> Case:
     """Return the case with an unknown status, and with cautions as its only advice."""
     # The message of the error is left out, because it can quote a secret or a name that no redaction knows.
     bug = f"{type(error).__name__} in {place_of_error(error)}"
-    case = replace(case, findings=tuple(replace(each, remedies=tuple(_cautions_of(each))) for each in case.findings))
+    case = replace(
+        case, findings=tuple(replace(finding, remedies=tuple(_cautions_of(finding))) for finding in case.findings)
+    )
     worst_first = sorted(case.counted_findings, key=_weight, reverse=True)
     end = max((end for node in case.nodes for _, end in node.coverage), default=None)
     summary = Summary(
@@ -109,7 +111,9 @@ def reduce_report(document: schema.Document, error: Exception) -> schema.Documen
     """Return a report that could not be rendered with its findings alone, and with the logs of its leading incident."""
     case = tell_findings(restore_case(document), error)
     of_lead = [excerpt for excerpt in document.log_excerpts if excerpt.incident == document.summary.incident]
-    findings = [replace(each, remedies=list(filter(_is_stored_caution, each.remedies))) for each in document.findings]
+    findings = [
+        replace(finding, remedies=list(filter(_is_stored_caution, finding.remedies))) for finding in document.findings
+    ]
     return replace(
         replace_summary(replace(document, findings=findings), case),
         complete=False,

@@ -17,10 +17,10 @@ _DOUBT = NarrativeSentence(
 def warn_about_hours(case: Case, hours: Sequence[tuple[int, int]]) -> Case:
     """Return the case with the warning in the narratives of the incidents that touch one of these hours."""
     summary = case.summary
-    doubted = {each.incident for each in summary.incidents if any(_touches(each, *hour) for hour in hours)}
+    doubted = {incident.incident for incident in summary.incidents if any(_touches(incident, *hour) for hour in hours)}
     incidents = tuple(
-        replace(each, narrative=(*each.narrative, _DOUBT)) if each.incident in doubted else each
-        for each in summary.incidents
+        replace(incident, narrative=(*incident.narrative, _DOUBT)) if incident.incident in doubted else incident
+        for incident in summary.incidents
     )
     narrative = (*summary.narrative, _DOUBT) if summary.incident in doubted else summary.narrative
     return replace(case, summary=replace(summary, incidents=incidents, narrative=narrative))

@@ -80,8 +80,8 @@ class TimePhrases:
         """Return ` between 02:16 and 02:40`, or one time if both fall within the same minute or a few seconds."""
         if first.us // MINUTE == last.us // MINUTE or last.us - first.us <= 5 * SECOND:
             return self.when(first)
-        zones = {zone_words(local_time(each, self.clock)) for each in (first, last)}
-        begin, end = (self._time(each, has_zone=len(zones) > 1) for each in (first, last))
+        zones = {zone_words(local_time(moment, self.clock)) for moment in (first, last)}
+        begin, end = (self._time(moment, has_zone=len(zones) > 1) for moment in (first, last))
         if is_same_day(first, last, self.clock):
             date = f" on {date}" if (date := self._date(first)) else ""
             text = f"{date} between {begin} and {end}"

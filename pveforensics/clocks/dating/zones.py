@@ -353,7 +353,7 @@ def _zone_of_offsets(observed: Sequence[ObservedOffset], basis: str) -> NodeZone
     if not seen:
         return None
     by_day = NodeZone(name_offsets(seen), basis, None, seen)
-    pairs = sorted((each.local, each.offset) for each in observed)
+    pairs = sorted((sample.local, sample.offset) for sample in observed)
     if len({offset for _, offset in pairs}) == 1:
         return by_day
     # Only the rules of a zone give the hour at which one offset took the place of the other.
