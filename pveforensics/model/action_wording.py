@@ -167,11 +167,13 @@ def _name_object(actions: Sequence[Action]) -> tuple[str, bool]:
     first = actions[0]
     if first.verb is Verb.RUN and first.command:
         return f"`{first.command}`", False
-    names = sort_names(name_resource(action.resource) for action in actions if action.resource and action.resource.name)
     if first.guest:
-        listed = list_guests((action.guest for action in actions), _MOST_NAMES)
+        names = {action.guest for action in actions}
+        listed = list_guests(names, _MOST_NAMES)
     else:
-        listed = join_names(names, _MOST_NAMES)
+        resources = {action.resource for action in actions}
+        names = {name_resource(resource) for resource in resources if resource and resource.name}
+        listed = join_names(sort_names(names), _MOST_NAMES)
     if first.part:
         return f"{first.part} of {listed}" if listed else first.part, False
     return listed, len(names) > 1

@@ -29,6 +29,7 @@ def name_guests(text: str) -> str:
     return _GUEST_ID.sub(lambda found: f"{found[1].upper()} {found[2]}" if found[1] else found[0], text)
 
 
+@functools.lru_cache(maxsize=2**12)
 def guest_label(guest: str, name: str = "") -> str:
     """Return `VM 105`, or `VM 105 (web)` if the name is known."""
     label = name_guests(guest)
@@ -64,8 +65,10 @@ def list_nodes(names: Iterable[str], cluster_size: int = 0) -> str:
 
 def list_guests(guests: Iterable[str], most: int = 3) -> str:
     """Return `VM 105`, `CT 200 and VM 105` or `12 guests`."""
-    labels = [guest_label(guest) for guest in sort_names(guests)]
-    return join_names(labels, None) if len(labels) <= most else count_words(len(labels), "guest")
+    distinct = set(guests)
+    if len(distinct) > most:
+        return count_words(len(distinct), "guest")
+    return join_names([guest_label(guest) for guest in sort_names(distinct)], None)
 
 
 def count_words(count: int, singular: str) -> str:
@@ -78,6 +81,7 @@ def start_with_nodes(text: str) -> str:
     return re.sub(r"^all(?= \d+ nodes\b)", "All", text) if text.startswith("all ") else text
 
 
+@functools.lru_cache(maxsize=2**6)  # Each form of a headline asks for the same times.
 def local_time(moment: Instant, clock: WallClock = WallClock()) -> datetime.datetime:
     """Return the time that the wall clock shows at a moment."""
     utc = moment.as_datetime()
