@@ -102,7 +102,7 @@ states:
     will_fail: {fields: user needs purpose defect guest changed lacks moment, shown_by: interfaces guest_config}
   node:
     running: {fields: boot_id kernel kernel_package}
-    ended: {fields: manner by outcome carried_out who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with boot_to_select collected, start_is_bound: true}
+    ended: {fields: manner by outcome carried_out completed who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with boot_to_select collected, start_is_bound: true}
     emergency: {fields: closed_by}
     ended_unarmed: {}
     left_watchdog_running: {}
@@ -219,7 +219,7 @@ states:
     wait_for_quorum: {fields: armed regained to closed_by}
 
   guest:
-    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to moved unseen_on actor request unrequested id_reused left_out stays_down removed removed_by, seen_by: any, start_is_bound: true}
+    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to moved on_own_disks unseen_on actor request unrequested id_reused left_out stays_down removed removed_by, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}
     outbound_only: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
     disconnected: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}

@@ -373,6 +373,8 @@ def _fields_of_end(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Mapp
         "by": ending.by,
         "outcome": _outcome(life, ending),
         "carried_out": "yes" if _is_carried_out(life, ending) else "",
+        # A shutdown that hangs until somebody resets the node is also followed by a boot, and can have a wtmp record.
+        "completed": "yes" if _is_carried_out(life, ending) and FINAL.intersection(ending.markers) else "",
         "who": ending.who,
         "trigger": _trigger(life, ending),
         "silent_ups": _silent_ups(view, life) if ending.who == "its UPS" else "",
@@ -410,7 +412,7 @@ def _trigger(life: NodeLife, ending: BootEnd) -> str:
 
 
 def _is_carried_out(life: NodeLife, ending: BootEnd) -> bool:
-    """Return whether a clean shutdown was not only requested, but also completed."""
+    """Return whether a clean shutdown was not only requested, but the node also went down."""
     return ending.manner == BootManner.CLEAN and not ending.is_only_requested and _is_shutdown_finished(life, ending)
 
 
@@ -430,7 +432,7 @@ def _outcome(life: NodeLife, ending: BootEnd) -> str:
 
 
 def _is_shutdown_finished(life: NodeLife, ending: BootEnd) -> bool:
-    """Return whether a later boot, a final message or a wtmp record shows that the shutdown completed."""
+    """Return whether a later boot, a final message or a wtmp record shows that the shutdown is over."""
     return life.next is not None or not {*FINAL, "wtmp_shutdown"}.isdisjoint(ending.markers)
 
 

@@ -1,7 +1,7 @@
 id: orderly-shutdown
 class: planned_shutdown
-title: "{node} was {end.fields.outcome}[[ {end.fields.carried_out}]]"
-summary: "{node} was {end.fields.outcome}[[ {end.fields.carried_out}]].[[ The shutdown {asked.fields.stage}.]][[ It was requested by {end.fields.who}.]][[ The last record of that boot is from {end.start}.]][[ The node booted again at about {end.end}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]]"
+title: "{node} was {end.fields.outcome}[[ {end.fields.completed}]]"
+summary: "{node} was {end.fields.outcome}[[ {end.fields.completed}]].[[ The shutdown {asked.fields.stage}.]][[ It was requested by {end.fields.who}.]][[ The last record of that boot is from {end.start}.]][[ The node booted again at about {end.end}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]]"
 headline:
   says: "was {end.fields.outcome} {end.fields.trigger}"
   many: "were {end.fields.outcome} {end.fields.trigger}"
@@ -22,7 +22,7 @@ phrases:
     unknown_requested: "asked to shut down"
     services_stopped: "stopping services"
   asked.fields.stage: {begun: "was under way at {asked.start}", requested: "itself is not in the log"}
-  end.fields.carried_out: {"yes": "cleanly"}
+  end.fields.completed: {"yes": "cleanly"}
   end.fields.who: {logind: "a user or program through logind", "power button": "the power button", "a job of cron": "a cron job", "the kernel, for heat": "the kernel, because of overheating"}
   end.fields.trigger:
     "": "as planned"
