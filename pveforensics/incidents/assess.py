@@ -22,7 +22,7 @@ from pveforensics.incidents.causes.root_cause import (
     find_risks,
 )
 from pveforensics.incidents.causes.triggers import Trigger, find_origin
-from pveforensics.incidents.failure_rows import list_main_rows
+from pveforensics.incidents.failure_rows import list_kept_out_rows, list_main_rows, list_restored_rows
 from pveforensics.incidents.failures import (
     failure_time,
     is_failure,
@@ -55,7 +55,6 @@ from pveforensics.incidents.notable import (
 )
 from pveforensics.incidents.outage_rows import OutageTable, tabulate_outages
 from pveforensics.incidents.outages import (
-    end_of_main_failure,
     is_management_outage,
     is_outage,
     outages_of_incident,
@@ -65,7 +64,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
 from pveforensics.incidents.status import status_of_incident
-from pveforensics.incidents.totals import sum_periods, sum_rows, with_times_of_rows
+from pveforensics.incidents.totals import last_return, sum_periods, sum_rows, with_times_of_rows
 from pveforensics.model import (
     Case,
     Criticality,
@@ -96,7 +95,7 @@ def assess_case(case: Case) -> Assessment:
     views = [*view_incidents(index), *view_requested_stops(index)]
     impacts = {view: find_impact(index, view) for view in views}
     table = tabulate_outages(index, views, list_downtimes(index, chain.from_iterable(impacts.values())))
-    impacts = {view: with_times_of_rows(impacts[view], table.rows_of(view.incident.id)) for view in views}
+    impacts = {view: with_times_of_rows(impacts[view], table.unplanned_rows_of(view.incident.id)) for view in views}
     views += view_undone_stops(index)
     incidents = [assess_incident(index, view, table, impact=impacts.get(view)) for view in views]
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
@@ -177,7 +176,9 @@ def assess_incident(
     risks = with_risks_of_holdup(index, holdup, find_risks(index, view))
     rows = table.rows_of(view.incident.id)
     main = sum_periods(list_main_rows(index, view, rows))
-    totals = sum_rows(rows, end_of_main_failure(index, view, outages, main))
+    totals = sum_rows(
+        rows, last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
+    )
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = main.first.start if main.seconds else first_sign
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]

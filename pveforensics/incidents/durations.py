@@ -1,13 +1,9 @@
 """Durations with the bounds that follow from the meaning of their edges."""
 
 from collections.abc import Sequence
-from itertools import pairwise
 
 from pveforensics.model import ImpactRow
 from pveforensics.timebase import Instant, Meaning, duration_words, lower_bound_words, upper_bound_words
-
-_DETECTION_S = 15
-"""Peers form a new membership within this time after a node has gone down."""
 
 
 def bound_of(meaning: Meaning) -> str:
@@ -49,29 +45,6 @@ def duration_between(start: Instant, end: Instant) -> str:
     return bounded_duration(end.seconds_since(start), bound_of_span(start, end))
 
 
-def uptime_between(downtimes: Sequence[ImpactRow]) -> float:
-    """Return the seconds for which a guest is known to have run between consecutive downtimes."""
-    seconds = 0.0
-    for earlier, later in pairwise(downtimes):
-        if earlier.end is None or later.start is None:
-            continue
-        if earlier.end_bound == "earliest" or later.start_bound == "latest":
-            continue
-        margin_s = _DETECTION_S if later.start_bound == "detected" else 0
-        seconds += max(later.start.seconds_since(earlier.end) - margin_s, 0)
-    return seconds
-
-
-def duration_of(row: ImpactRow) -> str:
-    """Return the one wording of a row's duration, such as `81 s` or `at least 2 h 3 min`; empty if unknown."""
-    if row.duration_s is None:
-        return ""
-    if not _is_estimate(row):
-        return bounded_duration(row.affected_s, row.bound)
-    estimate = f"about {duration_words(row.affected_s)}"
-    return f"{estimate} so far" if row.ongoing else estimate
-
-
 def bound_of_duration(row: ImpactRow) -> str:
     """Return how a row's duration is to be read: `exact`, `at_least`, `at_most` or `about`."""
     return "about" if _is_estimate(row) else row.bound
@@ -86,11 +59,6 @@ def _is_estimate(row: ImpactRow) -> bool:
         return row.start_bound == "detected" and row.end_bound != "latest"
     # A second instance may have outlived the last line of its node.
     return row.bound == "about" or row.restart == "doubled"
-
-
-def is_age_of_last_start(row: ImpactRow) -> bool:
-    """Return False for a second start by a person. The guest may have lost its changes by a return to its own disk."""
-    return row.outage_count == 1 or row.restarted_by == "ha" or bool(row.newer_data_on)
 
 
 def joint_data_age(rows: Sequence[ImpactRow]) -> str:

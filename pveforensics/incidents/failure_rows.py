@@ -12,14 +12,15 @@ from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of, bound_of_edges
 from pveforensics.incidents.failures import failure_time, interrupts_web_interface, is_failed_start, is_failure
+from pveforensics.incidents.impact.downtime import is_restart
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.linking.relapses import way_of_failing
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.outage_rows import find_rows_of_outages
 from pveforensics.incidents.start_times import first_seen
-from pveforensics.incidents.totals import ONLY_EDGES
-from pveforensics.model import Course, Ending, Finding, OutageRow
-from pveforensics.model.outages import Depth, Effect
+from pveforensics.incidents.totals import ONLY_EDGES, SubjectTotal
+from pveforensics.model import Course, Ending, Finding, GuestOutage, OutageRow
+from pveforensics.model.outages import Aspect, Depth, Effect, Outage
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 SAME_SPAN_US = 15 * SECOND
@@ -39,6 +40,39 @@ def list_main_rows(index: CaseIndex, view: IncidentView, table: Sequence[OutageR
     if is_failed_start(view.head) and _has_one_finished_downtime(view):
         return [_unpublished(view.head, row.start, row.start)]  # The span of the attempts would read as the downtime.
     return [replace(row, condition=ONLY_EDGES) if _differs_from_table(row, table) else row]
+
+
+def list_restored_rows(view: IncidentView, outages: Sequence[Outage], main: SubjectTotal) -> list[OutageRow]:
+    """Return the last row of everything that the main failure broke, if a success dates the end of each."""
+    broken = {seen.capability for failure in view.group for seen in failure.observations}
+    last_of_each = {outage.capability: outage for outage in outages if outage.capability in broken}
+    rows = [_row_until_success(view.head, outage) for outage in last_of_each.values()]
+    restored = rows if all(row.end for row in rows) else []
+    return [*restored, main.last] if main.seconds and view.depth is Depth.DATA else restored
+
+
+def list_kept_out_rows(index: CaseIndex, view: IncidentView, outages: Sequence[Outage]) -> list[OutageRow]:
+    """Return a row for each guest that could not start, needed a restart, or whose lost link only its repair shows.
+
+    The incident has no row for one that was off before the logs begin, was stopped on request or was only likely cut off.
+    """
+    rows = [_row_until_success(view.head, outage) for outage in outages if outage.effect is Effect.CANNOT_START]
+    cuts = (problem for problem in view.problems if problem.class_ == "network_failure" and problem.guests)
+    rows += (_row_of_failure(cut) for cut in cuts if cut.ending is Ending.RECOVERY and cut.impact.effect == "unknown")
+    restarts = (stop for outage in outages for stop in _restarts_that_ended(index, outage))
+    return [*rows, *(_unpublished(view.head, stop.down_from, stop.down_to) for stop in restarts)]
+
+
+def _restarts_that_ended(index: CaseIndex, outage: Outage) -> list[GuestOutage]:
+    """Return the restart during which a guest first obeyed a command again."""
+    if outage.capability.aspect is not Aspect.OPERABLE or outage.restored_at is None:
+        return []
+    stops = index.downtimes_of(outage.resource.name).around(outage.restored_at)
+    return [stop for stop in stops if stop.down_to and is_restart(stop.interval, stop.down_to)]
+
+
+def _row_until_success(failure: Finding, outage: Outage) -> OutageRow:
+    return _unpublished(failure, outage.failures[0].at, outage.restored_at)
 
 
 def _differs_from_table(row: OutageRow, table: Sequence[OutageRow]) -> bool:

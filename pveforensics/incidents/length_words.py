@@ -26,8 +26,15 @@ def describe_length(totals: Sequence[SubjectTotal]) -> str:
     return f"{length} in all" if any(len(total.periods) > 1 for total in totals) else length
 
 
+def describe_length_so_far(totals: Sequence[SubjectTotal]) -> str:
+    """Return the same for a table or a chart, which also says that an estimate is still growing."""
+    length = describe_length(totals)
+    is_growing = all(total.last.ongoing and total.bound != "at_least" and len(total.periods) == 1 for total in totals)
+    return f"{length} so far" if length and is_growing else length
+
+
 def joint_duration(rows: Sequence[ImpactRow]) -> str:
-    """Return the same for the guests of these rows."""
+    """Return the length for the guests of these rows."""
     return describe_length(list(map(total_of_impact, rows))) if rows else ""
 
 

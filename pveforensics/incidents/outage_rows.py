@@ -75,6 +75,10 @@ class OutageTable:
         """Return the rows of the incident with this ID in order of time."""
         return self._by_incident.get(incident, ())
 
+    def unplanned_rows_of(self, incident: str) -> list[OutageRow]:
+        """Return those of its rows that nobody had planned."""
+        return [row for row in self.rows_of(incident) if not row.planned]
+
     def may_have_downtime(self, first_us: int, last_us: int) -> bool:
         """Return whether any guest was or may have been out in a period, for whatever reason."""
         return bool(self._downtimes_by_time.touching(first_us, last_us))
@@ -111,7 +115,7 @@ def list_outages(
     rows = [*_join_overlaps((*observed, *_rows_of_collected_state(index, owners))), *_planned_rows(index, owners)]
     by_subject = group_by_key((row.subject, row) for row in rows)
     rows = [part for own in by_subject.values() for part in _one_state_at_a_time(index, own)]
-    rows += (_row_of_guest(index, row, owners) for row in downtimes if row.effect != "unknown")
+    rows += (row_of_guest(index, row, owners) for row in downtimes if row.effect != "unknown")
     return tuple(sorted(_mark_close_bounds(rows), key=lambda row: row.start.us if row.start else FOREVER_US))
 
 
@@ -318,7 +322,7 @@ def _planned_row(
     yield _with_times(index, row, start.meant_as(Meaning.LAST_LINE) if is_cut_short else start, periods[-1].end)
 
 
-def _row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, str]) -> OutageRow:
+def row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, str]) -> OutageRow:
     """Return a row of the downtime table. Only its own log would prove that a guest hung or could not be reached."""
     is_inferred = downtime.presumed or bool(downtime.disk_access) or downtime.effect == "unreachable"
     return OutageRow(

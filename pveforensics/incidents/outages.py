@@ -1,15 +1,13 @@
 """Whether an incident is an outage or only a warning, and which outages it has."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import interrupts_web_interface, is_failure, is_loss_for_guests
-from pveforensics.incidents.impact.downtime import is_restart
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.incidents.totals import SubjectTotal
-from pveforensics.model import Course, Ending, Finding, GuestOutage, ImpactRow
-from pveforensics.model.outages import Aspect, Capability, Depth, Effect, Outage
-from pveforensics.timebase import FOREVER_US, MINUTE, Instant
+from pveforensics.model import Course, Finding, GuestOutage, ImpactRow
+from pveforensics.model.outages import Aspect, Capability, Outage
+from pveforensics.timebase import FOREVER_US, MINUTE
 
 
 def outages_of_incident(index: CaseIndex, view: IncidentView) -> list[Outage]:
@@ -48,36 +46,3 @@ def _has_lasted(failure: Finding) -> bool:
     if failure.end is None:
         return failure.course is not Course.EVENT
     return failure.start is not None and failure.end.us - failure.start.us >= MINUTE
-
-
-def end_of_main_failure(
-    index: CaseIndex, view: IncidentView, outages: Sequence[Outage], main: SubjectTotal
-) -> Instant | None:
-    """Return when all that the main failure broke was working again, if the logs date that."""
-    broken = {seen.capability for failure in view.group for seen in failure.observations}
-    last_of_each = {
-        outage.capability: _working_from(index, outage) for outage in outages if outage.capability in broken
-    }
-    ends = list(last_of_each.values()) if all(last_of_each.values()) else []
-    if main.seconds and view.depth is Depth.DATA:
-        ends.append(main.last.end)
-    if ends:
-        ends += _returns_without_row(view, outages)
-    return max(filter(None, ends), default=None)
-
-
-def _working_from(index: CaseIndex, outage: Outage) -> Instant | None:
-    """Return when an outage was over. If the stop of a restart showed that, its guest worked only from the start."""
-    end = outage.restored_at
-    if end is None or outage.capability.aspect is not Aspect.OPERABLE:
-        return end
-    stops = index.downtimes_of(outage.resource.name).around(end, MINUTE)
-    starts = (stop.down_to for stop in stops if stop.down_to and is_restart(stop.interval, stop.down_to))
-    return max([end, *starts])
-
-
-def _returns_without_row(view: IncidentView, outages: Sequence[Outage]) -> Iterator[Instant | None]:
-    """Yield the return of each guest that was off before the logs begin, or whose lost link only its repair shows."""
-    yield from (outage.restored_at for outage in outages if outage.effect is Effect.CANNOT_START)
-    cuts = (problem for problem in view.problems if problem.class_ == "network_failure" and problem.guests)
-    yield from (cut.end for cut in cuts if cut.ending is Ending.RECOVERY and cut.impact.effect == "unknown")

@@ -134,22 +134,25 @@ def _sum(periods: Sequence[Sequence[OutageRow]]) -> SubjectTotal:
     return SubjectTotal(periods, sum(lengths) if is_known else None, bound)
 
 
-def with_times_of_rows(impact: Sequence[ImpactRow], rows: Sequence[OutageRow]) -> list[ImpactRow]:
-    """Return the impact of an incident with the sum of each guest that has several rows in it."""
-    of_guests = (row for row in rows if row.kind == "guest" and row.effect != "failing" and not row.planned)
+def with_times_of_rows(impact: Sequence[ImpactRow], rows: Iterable[OutageRow]) -> list[ImpactRow]:
+    """Return the impact with the sum of each guest that has several of these rows."""
+    of_guests = (row for row in rows if row.kind == "guest" and row.effect != "failing")
     totals = {total.first.subject: total for total in sum_by_subject(of_guests) if len(total.rows) > 1}
     return [_with_total(row, totals[row.guest]) if row.guest in totals else row for row in impact]
 
 
 def _with_total(row: ImpactRow, total: SubjectTotal) -> ImpactRow:
     first, last = total.first, total.last
-    if total.seconds is None or row.effect in ("data_lost", "unknown") or row.ongoing != last.ongoing:
+    if row.effect in ("data_lost", "unknown"):
         return row
+    row = replace(row, outage_count=len(total.periods))
+    if total.seconds is None or row.ongoing != last.ongoing:
+        return replace(row, uptime_s=_pauses_s(total, row.start_us, row.end_us)) if row.duration_s else row
     begins_with_planned_stop = row.planned_s > 0 and row.unplanned_from == first.start
     if not begins_with_planned_stop:
         row = replace(row, start=first.start, start_bound=first.start_bound)
         row = replace(row, unplanned_from=row.unplanned_from if row.omits_planned_stop else None)
-    pauses_s = sum(later.start_us - earlier.end_us for earlier, later in pairwise(total.rows)) / SECOND
+    pauses_s = _pauses_s(total, first.start_us, last.end_us)
     so_far_s = row.planned_s + total.seconds + pauses_s
     return replace(
         row,
@@ -158,8 +161,13 @@ def _with_total(row: ImpactRow, total: SubjectTotal) -> ImpactRow:
         duration_s=last.end.seconds_since(row.start) if last.end and row.start else so_far_s,
         uptime_s=pauses_s,
         bound=total.bound,
-        outage_count=len(total.periods),
     )
+
+
+def _pauses_s(total: SubjectTotal, first_us: int, last_us: int) -> float:
+    """Return the dated time between the rows of a subject that lies within a period."""
+    pauses = ((earlier.end_us, later.start_us) for earlier, later in pairwise(total.rows))
+    return sum(end_us - start_us for start_us, end_us in pauses if first_us <= start_us <= end_us <= last_us) / SECOND
 
 
 def total_of_impact(impact: ImpactRow) -> SubjectTotal:
@@ -190,6 +198,13 @@ def _find_end(rows: Sequence[OutageRow], main_end: Instant | None) -> Instant | 
     shows_end = main_end is not None or not all(row.during_repair for row in awaited)
     returns = [_return_of(total.last) for total in sum_by_subject(awaited if shows_end else rows)]
     return max(filter(None, returns), default=None) if all(returns) else None
+
+
+def last_return(needed: Sequence[OutageRow], further: Sequence[OutageRow]) -> Instant | None:
+    """Return when the subjects of all these rows worked again, unless that is unknown for a `needed` one."""
+    if not needed or not all(map(_return_of, needed)):
+        return None
+    return max(filter(None, map(_return_of, (*needed, *further))))
 
 
 def _as_dated_by_rows(moment: Instant, rows: Sequence[OutageRow]) -> Instant:

@@ -269,6 +269,8 @@ class ImpactRow(Struct, frozen=True):
     newer_data_on: str = ""
     """The node on which renamed volumes preserve the data that the guest wrote after its last sync."""
     newer_data_presumed: bool = False
+    data_lost_earlier: bool = False
+    """True if `data_age_s` is a period of lost changes, and not the age of the data with which the guest last started."""
     restarted_by: str = ""
     """`ha` or `node` (its start at boot), if the logs show that one of them started the guest again."""
     pool: str = ""

@@ -9,7 +9,7 @@ from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import join_names
 from pveforensics.model.wording import guest_label
-from pveforensics.report.impact_table import duration_text, worst_first
+from pveforensics.report.impact_table import duration_text, model_row, worst_first
 from pveforensics.timebase import upper_bound_words
 
 MOST_UNGROUPED = 8
@@ -92,7 +92,7 @@ class GuestGroup(NamedTuple):
         effects = {row.text for row in self.rows}
         if self.outcome is ImpactOutcome.UNKNOWN and len(effects) == 1 and all(effects):
             return f"{effects.pop()}."
-        longest = duration_text(max(self.rows, key=lambda row: row.duration_s or 0))
+        longest = duration_text(max(self.rows, key=lambda row: model_row(row).affected_s))
         return f"Longest: {longest}." if longest and self.outcome is not ImpactOutcome.UNKNOWN else ""
 
 

@@ -4,7 +4,9 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.incidents.durations import bound_of, duration_of
+from pveforensics.incidents.durations import bound_of
+from pveforensics.incidents.length_words import describe_length_so_far
+from pveforensics.incidents.totals import total_of_impact
 from pveforensics.model import ImpactRow
 from pveforensics.model.wording import guest_label
 from pveforensics.report.clock import timestamp
@@ -58,11 +60,11 @@ def filled_columns(rows: Sequence[object], cells: Iterable[str] = _COLUMNS) -> d
 
 
 def model_row(row: schema.ImpactRow) -> ImpactRow:
-    """Return a row of the JSON report as the model's `ImpactRow`, with all that qualifies its duration."""
+    """Return a row of the JSON report as the model's `ImpactRow`, with its unplanned duration and the bounds of that."""
     return ImpactRow(
         row.guest,
         row.incident,
-        duration_s=row.duration_s,
+        duration_s=None if row.duration_s is None else row.duration_s - _planned_s(row),
         uptime_s=row.uptime_s,
         bound=row.bound,
         start_bound=row.start_bound,
@@ -74,7 +76,15 @@ def model_row(row: schema.ImpactRow) -> ImpactRow:
 
 def duration_text(row: schema.ImpactRow) -> str:
     """Return how long a guest was affected, worded as in the rest of the report, or an empty string if unknown."""
-    return duration_of(model_row(row))
+    return describe_length_so_far([total_of_impact(model_row(row))])
+
+
+def _planned_s(row: schema.ImpactRow) -> float:
+    """Return the length of the planned stop with which a row begins."""
+    if row.unplanned_from is None:
+        return 0
+    start_us, failed_us = time_us(row.start), time_us(row.unplanned_from)
+    return (failed_us - start_us) / SECOND if start_us and failed_us else 0
 
 
 def impact_cells(row: schema.ImpactRow) -> ImpactCells:
@@ -83,7 +93,7 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
         guest=guest_label(row.guest),
         name=row.name,
         labels=", ".join(dict.fromkeys(filter(None, (row.pool, *row.tags)))),
-        seconds=round(row.duration_s or 0),
+        seconds=round(model_row(row).affected_s),
         effect=_effect_cell(row),
         start=time_cell(row.start, row.start_bound),
         until=ONGOING if row.ongoing else time_cell(row.end, row.end_bound),
@@ -95,14 +105,13 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
 
 
 def _duration_cell(row: schema.ImpactRow) -> str:
-    """Return the duration, with how it relates to a planned stop that the failure prolonged."""
+    """Return the duration, with a planned stop that the failure prolonged."""
     duration = duration_text(row)
-    start_us, failed_us = time_us(row.start), time_us(row.unplanned_from)
-    if not duration or start_us is None or failed_us is None:
+    if not duration or row.unplanned_from is None:
         return duration or UNKNOWN
-    if start_us == failed_us:
-        return f"{duration} (after a planned stop)"
-    return f"{duration} (including a planned stop of {duration_words((failed_us - start_us) / SECOND)})"
+    planned_s = _planned_s(row)
+    length = f" of {duration_words(planned_s)}" if planned_s else ""
+    return f"{duration} (after a planned stop{length})"
 
 
 def _effect_cell(row: schema.ImpactRow) -> str:
@@ -147,6 +156,6 @@ def worst_first(rows: Sequence[schema.ImpactRow]) -> list[schema.ImpactRow]:
 
     def seriousness(row: schema.ImpactRow) -> tuple[bool, bool, float]:
         has_lost_data = bool(row.data_age_s) or row.effect == "data_lost"
-        return row.ongoing, has_lost_data, row.duration_s or 0
+        return row.ongoing, has_lost_data, model_row(row).affected_s
 
     return sorted(rows, key=seriousness, reverse=True)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.case.restore import restore_rows
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.length_words import describe_length
+from pveforensics.incidents.length_words import describe_length_so_far
 from pveforensics.incidents.totals import KINDS, SubjectTotal, sum_by_subject, sum_periods
 from pveforensics.model import OutageRow
 from pveforensics.model.wording import count_words, guest_label
@@ -217,17 +217,11 @@ def _write_row(group: _Group, intent: str) -> UnavailableCells:
         effect=_describe_effect(group[0], intent),
         start=time_cell(first.start.iso() if first.start else None, first.start_bound),
         until=ONGOING if last.ongoing else time_cell(last.end.iso() if last.end else None, last.end_bound),
-        duration=_describe_duration(group),
+        duration=describe_length_so_far(group) or UNKNOWN,
         subjects=tuple(total.first.subject for total in group),
         times=tuple(edge.us for edge in (first.start, last.end) if edge),
         totals=group,
     )
-
-
-def _describe_duration(group: _Group) -> str:
-    length = describe_length(group)
-    is_growing = all(total.last.ongoing and total.bound != "at_least" and len(total.periods) == 1 for total in group)
-    return f"{length} so far" if length and is_growing else length or UNKNOWN
 
 
 def _describe_effect(total: SubjectTotal, intent: str) -> str:

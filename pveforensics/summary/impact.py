@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import is_age_of_last_start, joint_data_age
+from pveforensics.incidents.durations import joint_data_age
 from pveforensics.incidents.length_words import describe_length, joint_duration
 from pveforensics.incidents.totals import SubjectTotal
 from pveforensics.model import ImpactRow
@@ -203,7 +203,7 @@ def _outcome(row: ImpactRow) -> str:
     if row.effect != "down":
         return _outcome_while_running(row)
     if row.end is not None:
-        loss = "old_data" if is_age_of_last_start(row) else "lost_changes"
+        loss = "lost_changes" if row.data_lost_earlier else "old_data"
         return loss if row.data_age_s else "was_down"
     if row.stays_down == "removed":
         return "removed"

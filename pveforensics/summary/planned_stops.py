@@ -4,11 +4,12 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import bound_of_span, bounded_duration
+from pveforensics.incidents.impact.downtime_rows import row_of_outage
+from pveforensics.incidents.length_words import joint_duration
 from pveforensics.model import Evidence, Phrase, StoryRow
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.timebase import DAY, MINUTE, Instant
+from pveforensics.timebase import DAY, Instant
 
 _PURPOSES = {
     "backup": "it was backed up in stop mode",
@@ -20,21 +21,15 @@ _MOST_ROWS = 8
 
 
 class PlannedStop(NamedTuple):
-    """A stop that was requested and is over."""
+    """A stop that was requested and is over. Its length omits the shutdown and the boot of the guest."""
 
     guest: str
     purpose: str
     node: str
     start: Instant
-    end: Instant
+    seconds: float
+    duration: str
     evidence: tuple[Evidence, ...]
-
-    @property
-    def duration(self) -> str:
-        """Its length. That omits the shutdown and the boot of the guest, which can take longer than a short stop."""
-        seconds, bound = self.end.seconds_since(self.start), bound_of_span(self.start, self.end)
-        is_understated = bound == "exact" and self.end.us - self.start.us < MINUTE
-        return bounded_duration(seconds, "at_least" if is_understated else bound)
 
 
 def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
@@ -42,23 +37,26 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
     if index.end is None:
         return []
     stops = []
-    for down in index.case.history.intervals:
-        purpose = _PURPOSES.get(down.fields.get("request", ""))
-        if down.qualified_state != "guest.down" or purpose is None or not down.is_planned or "id_reused" in down.fields:
+    for outage in index.case.guest_outages:
+        purpose = _PURPOSES.get(outage.interval.fields.get("request", ""))
+        is_recent = outage.down_from is not None and outage.down_from.us >= index.end.us - DAY
+        if purpose is None or not outage.planned or not is_recent:
             continue
-        if down.start and down.end and down.start.us >= index.end.us - DAY:
-            guest = guest_label(down.subject_name, index.name_of_guest(down.subject_name))
+        row = row_of_outage(index, outage)
+        if row.start and row.end and row.duration_s is not None:
+            guest = guest_label(row.guest, row.name)
+            duration = joint_duration([row])
             stops.append(
-                PlannedStop(guest, purpose, down.fields["node_before"], down.start, down.end, down.evidence[:1])
+                PlannedStop(guest, purpose, row.node_before, row.start, row.duration_s, duration, row.evidence[:1])
             )
-    return sorted(stops, key=lambda stop: stop.start.us - stop.end.us)
+    return sorted(stops, key=lambda stop: -stop.seconds)
 
 
 def describe_planned_stops(times: TimePhrases, stops: Sequence[PlannedStop]) -> list[Sentence]:
     """Return the sentence on the longest stop, with and without a count of the others."""
     longest, *others = stops
     when = times.lasting(longest.start, longest.duration)
-    statement = (Phrase(f" {longest.guest} was down"), *when, Phrase(f" because {longest.purpose}."))
+    statement = (Phrase(f" {longest.guest} was off"), *when, Phrase(f" because {longest.purpose}."))
     count = Phrase(f" The logs show {count_words(len(others), 'shorter planned stop')}.")
     return [(*statement, count), statement] if others else [statement]
 
@@ -67,6 +65,6 @@ def list_planned_stops(stops: Sequence[PlannedStop]) -> tuple[StoryRow, ...]:
     """Return the rows of the timeline for the longest stops."""
     rows = []
     for stop in sorted(stops[:_MOST_ROWS], key=lambda stop: stop.start):
-        text = f"{stop.guest} was down for {stop.duration} because {stop.purpose}."
+        text = f"{stop.guest} was off for {stop.duration} because {stop.purpose}."
         rows.append(StoryRow(stop.start, "", "", text, (stop.node,), evidence=stop.evidence))
     return tuple(rows)

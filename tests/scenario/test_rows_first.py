@@ -7,7 +7,15 @@ from case_facts import leading_incident, leading_rows
 from invariants import LAWS_OF_ROWS
 from msgspec.structs import replace
 from shared_cases import shared_case
+from small_cases import account, chain, downtime, reset
 from storage_logs import CFG, NODE, THIN, analyzed, polls, task
+
+from pveforensics.case.document import make_document
+from pveforensics.incidents.length_words import joint_duration
+from pveforensics.report.content import ReportContent
+from pveforensics.report.drawing.lanes import guest_spans
+from pveforensics.report.impact_table import duration_text
+from pveforensics.timebase import SECOND
 
 FIXTURES = Path(__file__).parents[1] / "fixtures"
 ON_SHARE = {
@@ -97,3 +105,28 @@ def with_earlier_starts(report):
 def test_each_law_finds_the_rows_that_break_it(name, damage, law):
     damaged = damage(recording(name))
     assert law in {check.__name__ for check in LAWS_OF_ROWS if any(check(damaged))}
+
+
+@pytest.mark.parametrize(("ages", "is_earlier"), [(("300", ""), True), (("", "300"), False)])
+def test_an_age_is_that_of_the_last_start_only_if_that_was_on_the_old_data(ages, is_earlier):
+    resets = reset("alpha", 600, 720), reset("beta", 1000, 1120)
+    first = downtime("vm:100", 600, 750, data_age_s=ages[0])[0]
+    second = downtime("vm:100", 1000, 1150, node_before="beta", data_age_s=ages[1])
+    (row,) = account(*resets, intervals=[first, *second], incidents=chain(*resets)).impact
+    assert (row.data_age_s, row.data_lost_earlier) == (300, is_earlier)
+
+
+def test_only_a_shutdown_that_ran_to_its_end_is_completed():
+    intervals = recording("mixed/disk-stall-hung-tasks").history.intervals
+    shutdowns = [end for end in intervals if end.qualified_state == "node.ended" and end.fields["carried_out"]]
+    *earlier, hung = (bool(end.fields["completed"]) for end in shutdowns)
+    assert (set(earlier), hung) == ({True}, False)
+
+
+def test_every_view_leaves_the_planned_stop_out_of_a_downtime():
+    case = recording("batches/data-disk-not-mounted")
+    (unplanned,) = (row for row in case.downtimes if row.incident == case.summary.incident and not row.planned)
+    (span,) = guest_spans(ReportContent(make_document(case)))
+    assert span.row.duration_s > unplanned.duration_s + 30
+    assert (span.end - span.start) / SECOND == pytest.approx(unplanned.duration_s, abs=0.01)
+    assert duration_text(span.row) == joint_duration([unplanned])

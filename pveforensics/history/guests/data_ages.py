@@ -47,8 +47,10 @@ class RecoveredGuest(NamedTuple):
     """When it ran on `before` again, if it got there without a migration and so without its disks."""
     intact_by: tuple[Evidence, ...] = ()
     """The lines that prove that no replication had touched its disks on `before` by then."""
+    is_return: bool = False
+    """Whether this move is such a return."""
     away_s: float | None = None
-    """If this move is such a return to intact disks, how long it ran on the replica. It lacks only those writes."""
+    """After a return to intact disks, how long it ran on the replica. It lacks only those writes."""
 
     @property
     def age(self) -> float | None:
@@ -78,6 +80,8 @@ def find_data_ages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterat
     for down, recovered in follow_returns(view, recoveries):
         if recovered.age is not None and not recovered.intact_by:
             yield positions[id(down)], {"data_age_s": str(math.ceil(recovered.age))}
+        if recovered.is_return:
+            yield positions[id(down)], {"on_own_disks": "yes"}
 
 
 def follow_returns(view: TimelineIndex, recoveries: Iterable[Recovery]) -> Iterator[Recovery]:
@@ -100,6 +104,7 @@ def _with_return(
     if not is_return:
         return found, later
     found = found._replace(back_at=later.left_by)
+    later = later._replace(is_return=not found.is_return)
     # A guest that leaves its own disks a second time is on the replica again.
     proof = _proof_of_intact_disks(view, found) if found.away_s is None else ()
     if not proof or stopped is None or found.moved_at is None:

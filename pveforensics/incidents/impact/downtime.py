@@ -6,7 +6,6 @@ from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import starter_of
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import uptime_between
 from pveforensics.model import Finding, GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
 from pveforensics.model.wording import list_nodes
 from pveforensics.timebase import MINUTE, Instant, Meaning
@@ -57,7 +56,7 @@ def _with_network_loss(index: CaseIndex, row: ImpactRow, outage: GuestOutage) ->
 
 
 def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRow:
-    """Return one row for outages of the same guest and incident, which are in order of time."""
+    """Return one row that spans consecutive outages of a guest. Their sum comes from `totals.with_times_of_rows`."""
     last = outages[-1]
     row = ImpactRow(
         guest=last.guest,
@@ -72,14 +71,14 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
         restarted_by=_restarted_by(last),
     )
     row = _with_preserved_data(index, row, outages)
+    if row.data_age_s and not row.newer_data_on:
+        row = replace(row, data_lost_earlier=not last.data_age_s or "on_own_disks" in last.interval.fields)
     row = _with_end(index, row, last)
     has_gaps = len(outages) > 1 and row.end is not None
     first = outages[0] if has_gaps else last
     row = replace(row, presumed=first.presumed and not _has_failed_over(index, first))
     row = _with_start_of(index, row, first, has_gaps=has_gaps)
     row = _with_bound(row, has_gaps=has_gaps)
-    if has_gaps and row.start is not None:
-        row = replace(row, uptime_s=uptime_between([row_of_outages(index, [outage]) for outage in outages]))
     if row.restart == "unknown":
         return replace(row, text=_describe_unseen_restart(last.interval))
     row = replace(row, text=_describe_effect(row, outages, first))

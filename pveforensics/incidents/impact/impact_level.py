@@ -6,13 +6,13 @@ from typing import NamedTuple
 from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import is_age_of_last_start, joint_data_age
+from pveforensics.incidents.durations import joint_data_age
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_risk, is_undone_stop
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.outage_rows import OutageTable
 from pveforensics.model import Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
-from pveforensics.model.outages import Capability
+from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.wording import count_words
 from pveforensics.resources import read_table
 from pveforensics.timebase import Instant
@@ -140,7 +140,7 @@ def _is_quorum_lost_everywhere(index: CaseIndex) -> bool:
 def _lost_writes(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
     """Return a sentence on the guests that were started from an older replica or backup, or nothing."""
     if aged := [row for row in rows if row.data_age_s]:
-        if not any(map(is_age_of_last_start, aged)):
+        if all(row.data_lost_earlier for row in aged):
             return f"{_count_guests(aged, 'lost', 'lost')} {joint_data_age(aged)} of changes."
         return f"{_count_guests(aged, 'was', 'were')} restarted with data that was {joint_data_age(aged)} old."
     downtimes = (failure for failure in failures if failure.impact.effect == "down")
@@ -223,6 +223,9 @@ def _rate_without_downtime(
         service = _interrupted_service(index, harmful)
         effect = f"The failure disrupted {service}." if service else "An operation failed."
         return ImpactRating(ImpactLevel.MINOR, effect)
+    outages = (outage for failure in failures for outage in index.reported.of_finding(failure))
+    if any(outage.capability.aspect is Aspect.PROCESSES for outage in outages):
+        return ImpactRating(ImpactLevel.UNKNOWN, "Only the guest's own log shows the effect of a killed process.")
     return ImpactRating(ImpactLevel.UNKNOWN, UNKNOWN_EFFECT)
 
 

@@ -23,7 +23,7 @@ from pveforensics.model import (
     Interval,
 )
 from pveforensics.model.wording import sort_names
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import Instant
 
 
 def find_impact(index: CaseIndex, view: IncidentView) -> list[ImpactRow]:
@@ -77,23 +77,16 @@ def _row_of_stopped_guest(
     periods = sorted((*impairments, *(row for row in downtimes if row.start)), key=lambda row: row.start_us)
     was_only_restarted = all(stop.is_repair and stop.down_to for stop in stops) and not down.data_age_s
     if was_only_restarted or impairments[-1].ongoing:
-        return _sum_periods(replace(impairments[-1], data_age_s=down.data_age_s), periods)
+        return _spanning(replace(impairments[-1], data_age_s=down.data_age_s), periods)
     if impairments[0].start_us < down.start_us and not down.lost_network_first:
         text = f"{impairments[0].effect.capitalize()}, then {down.text[:1].lower()}{down.text[1:]}"
         down = replace(down, text=text, lost_network_first=True)
-    return _sum_periods(down, periods)
+    return _spanning(down, periods)
 
 
-def _sum_periods(row: ImpactRow, periods: Sequence[ImpactRow]) -> ImpactRow:
-    """Return a row from the first start to the last end, which leaves the pauses out of the affected time."""
-    last = periods[0]
-    pauses_us = []
-    for period in periods[1:]:
-        if period.start_us > last.end_us + SECOND:
-            pauses_us.append(period.start_us - last.end_us)
-        last = max(last, period, key=lambda row: row.end_us)
-    total = with_edges(row, periods[0], last)
-    return replace(total, outage_count=len(pauses_us) + 1, uptime_s=sum(pauses_us) / SECOND)
+def _spanning(row: ImpactRow, periods: Sequence[ImpactRow]) -> ImpactRow:
+    """Return a row from the first start to the last end. Its pauses come from `totals.with_times_of_rows`."""
+    return with_edges(row, periods[0], max(periods, key=lambda period: period.end_us))
 
 
 def are_operations(findings: Sequence[Finding]) -> bool:
@@ -185,7 +178,7 @@ def _row_of_named_guest(
     periods = find_impairments(index, row.incident, guest, findings)
     has_later_state = row.ongoing and not any(period.ongoing for period in periods)
     if periods and row.effect in (*IMPAIRMENTS, "unknown") and not has_later_state:
-        return _sum_periods(periods[-1], periods)
+        return _spanning(periods[-1], periods)
     if row.effect == "data_lost":
         return _with_age_of_replica(row, findings)
     if row.effect == "unknown":

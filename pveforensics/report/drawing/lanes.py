@@ -227,7 +227,7 @@ def guest_spans(report: ReportContent) -> list[GuestSpan]:
     """Return the guests to draw: the one that was down longest, those still affected, and the rest by duration."""
     spans = []
     for row in report.impacts[report.lead_id]:
-        start = time_us(row.start)
+        start = time_us(row.unplanned_from or row.start)
         end = report.end_of_logs if row.ongoing else time_us(row.end)
         if start is not None and end is not None and row.duration_s is not None:
             spans.append(GuestSpan(row, start, end))

@@ -6,13 +6,13 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.root_cause import Explanation
-from pveforensics.incidents.durations import duration_of
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.downtime import has_node_survived, is_loss_inferred, network_loss_before
 from pveforensics.incidents.impact.exposed_guests import find_node_outages
 from pveforensics.incidents.impact.guest_outages import has_ended_boot
 from pveforensics.incidents.impact.guest_surroundings import has_failed_to_start
 from pveforensics.incidents.impact.impact_rows import are_operations
+from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
 from pveforensics.model.wording import count_words, guest_label, name_guests
@@ -149,7 +149,8 @@ class GuestHeadline:
             return (Phrase(f"{self._label} was{presumably} stopped", strong=True), *self._times.when(row.start))
         change = "went down" if state == "down" else f"became {state}"
         statement = Phrase(f"{self._label}{presumably} {change}", strong=True)
-        return (statement, *self._times.lasting(row.start, duration_of(row)))
+        beyond_plan = " longer than planned" if row.planned_s and row.duration_s else ""
+        return (statement, *self._times.lasting(row.start, joint_duration([row]) + beyond_plan))
 
     def _may_have_kept_running(self, outage: GuestOutage) -> bool:
         """Return whether only HA's records show a downtime, and the log of the guest's node shows no reset."""
@@ -261,7 +262,7 @@ class GuestHeadline:
         if row.ongoing and state:
             verb, when = ("has been", self._times.since(row.start)) if row.start else ("is", ())
             return (Phrase(f"{self._label} {verb} {state}", strong=True), *when)
-        when = self._times.lasting(row.start, duration_of(row)) if row.start else ()
+        when = self._times.lasting(row.start, joint_duration([row])) if row.start else ()
         return (Phrase(f"{self._label} {past}", strong=True), *when)
 
     def without_downtime(self, group: Sequence[Finding]) -> Sentence:

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import is_age_of_last_start, joint_data_age
+from pveforensics.incidents.durations import joint_data_age
 from pveforensics.incidents.failures import failure_time, quoted_reason
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.record import AssessedIncident
@@ -245,7 +245,7 @@ def _describe_old_data(rows: _Rows) -> str:
     if not outdated:
         return ""
     age = joint_data_age(outdated)
-    if not any(map(is_age_of_last_start, outdated)):
+    if all(row.data_lost_earlier for row in outdated):
         return f" {list_guests(row.guest for row in outdated)} lost {age} of changes."
     if len(outdated) < len(rows):
         return f" The data of {list_guests(row.guest for row in outdated)} was {age} old."

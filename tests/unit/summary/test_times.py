@@ -3,8 +3,8 @@
 import pytest
 from small_cases import account, finding
 
-from pveforensics.incidents.durations import duration_of
-from pveforensics.incidents.length_words import joint_duration
+from pveforensics.incidents.length_words import describe_length_so_far, joint_duration
+from pveforensics.incidents.totals import total_of_impact
 from pveforensics.model import Course, Event, GuestEffect, ImpactRow
 
 
@@ -24,7 +24,7 @@ def row(seconds, **keys):
     ],
 )
 def test_a_duration_is_a_bound_or_an_estimate_but_not_both(keys, words):
-    assert duration_of(row(81.3, **keys)) == words
+    assert describe_length_so_far([total_of_impact(row(81.3, **keys))]) == words
 
 
 def test_one_duration_for_several_guests_is_true_of_each():
@@ -54,7 +54,7 @@ def test_the_headline_and_the_timeline_agree_on_whether_a_start_is_a_bound(keys,
 
 def test_the_impact_table_agrees_with_the_headline_on_a_failure_that_was_detected_late():
     case = account(finding(class_="storage_failure", guests=("vm:100",), impact=GuestEffect("hung")))
-    assert [(row.start_bound, duration_of(row)) for row in case.impact] == [("latest", "at least 60 s")]
+    assert [(row.start_bound, joint_duration([row])) for row in case.impact] == [("latest", "at least 60 s")]
 
 
 def test_a_failure_that_was_detected_at_its_end_has_no_duration():
