@@ -82,7 +82,7 @@ def assignment_of(scenario, seed):
 
 @pytest.fixture(params=[1, 2, 3])
 def truth_of(request, tmp_path):
-    def play(scenario, *conditions):
+    def play(scenario, *conditions, unrepaired=False):
         episode = Episode(LAB.with_site(SITE), request.param, tmp_path, collects_during=False)
         cluster = ToyCluster(episode.probe)
         with pytest.MonkeyPatch.context() as patch:
@@ -93,7 +93,7 @@ def truth_of(request, tmp_path):
             patch.setattr(time, "monotonic", lambda: cluster.now)
             for machine in SITE.machines:
                 episode.lab.admit(machine)
-            play_scenario(episode, SCENARIOS[scenario], conditions, LATE_S)
+            play_scenario(episode, SCENARIOS[scenario], conditions, LATE_S, unrepaired=unrepaired)
         episode.logbook.collected_at["cluster"] = cluster.now
         truth = conclude(assignment_of(scenario, request.param), SITE, episode.logbook, episode.probe.changes)
         assert truth.doubts == []
@@ -142,6 +142,24 @@ def test_a_forgotten_guest_comes_back_long_after_the_others(truth_of, conditions
     assert "forgotten" in truth.traits
     assert roles_of(truth, "pct shutdown") == shutdowns
     assert forgotten.end - outages_of(truth, "vm:310")[-1].end > LATE_S / 2
+
+
+def test_an_unrepaired_fault_stays_and_nobody_waits_for_it(truth_of):
+    truth = truth_of("nas-dies", unrepaired=True)
+    assert truth.traits == ["unfinished"]
+    assert truth.broken_at_end["vm:310"] == "hung"
+    assert "repair" not in {action.role for action in truth.actions}
+    assert truth.after_at - truth.fault.at < 150
+
+
+def test_the_recovery_skips_what_a_scenario_leaves_broken(truth_of, monkeypatch):
+    def play(episode):
+        episode.begin_fault("ash", "two guests are stopped")
+        episode.admin.run("ash", "qm shutdown 310; pct shutdown 420")
+        episode.logbook.leave_broken("The VM was overlooked.", "vm:310")
+
+    monkeypatch.setitem(SCENARIOS, "toy", SCENARIOS["vm-killed"]._replace(play=play))
+    assert truth_of("toy").broken_at_end == {"vm:310": "down"}
 
 
 def test_three_quarters_of_all_nights_have_chronic_problems_and_these_vary():

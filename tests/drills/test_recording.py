@@ -10,7 +10,7 @@ from drill.command_line import main
 from drill.conclusion import add_to_history, conclude
 from drill.errors import UnmarkedNodeError
 from drill.lab import MARKER, Lab
-from drill.logbook import EpisodeLabel, Logbook, Plan
+from drill.logbook import EpisodeLabel, Interlude, Logbook, Plan
 from drill.probe.readings import ProbeChange
 from drill.recording import record
 from drill.settings import LabSettings, fill_command, read_toml
@@ -178,7 +178,43 @@ def test_an_episode_is_invalid_without_its_effect_or_with_an_unexplained_outage(
     assert not truth_after().valid
     assert not truth_after(*EARLY_STOP, *HANG).valid
     assert truth_after(*EARLY_STOP, *HANG, plans=[Plan(["ct:420"], 499, 510)]).valid
-    assert truth_after(*EARLY_STOP, *HANG, older=[Plan(["ct:420"], 499, 545)]).valid
+
+
+def test_another_incident_has_its_own_outages_and_must_have_one():
+    interludes = [Interlude("crash", TrueFault(499, "ash", "it crashed"), Plan(["ct:420"], 499, 545))]
+    truth = truth_after(*EARLY_STOP, *HANG, interludes=interludes)
+    assert truth.valid
+    assert [outage.subject for outage in truth.other_incidents[0].outages] == ["ct:420"]
+    assert "ct:420" not in {outage.subject for outage in truth.outages}
+    assert not truth_after(*HANG, interludes=interludes).valid
+
+
+def test_the_repair_of_another_incident_is_routine_for_the_ticket():
+    logbook = Logbook(role="repair")
+    with logbook.belonging_to("crash"):
+        logbook.act("root", "ash", "ssh", "pct start 420", "ct:420", lambda: None)
+    logbook.act("root", "ash", "ssh", "qm start 310", "vm:310", lambda: None)
+    actions = truth_after(*HANG, actions=logbook.actions).actions
+    assert [(action.role, action.effect, action.belongs_to) for action in actions] == [
+        ("routine", "unrelated chore", "setup"),
+        ("routine", "repair", "crash"),
+        ("repair", "repair", None),
+    ]
+
+
+def test_what_is_left_broken_must_still_be_broken_at_the_end():
+    truth = truth_after(HANG[0], left_broken={"vm:310"}, healthy_at_end=True)
+    assert (truth.valid, truth.healthy_at_end, truth.broken_at_end) == (True, False, {"vm:310": "hung"})
+    assert not truth_after(*HANG, left_broken={"vm:310"}).valid
+
+
+@pytest.mark.parametrize(
+    ("ticket", "subject"), [("mail froze at TIME", "vm:310"), ("dns was slow at TIME", "node:ash")]
+)
+def test_the_ticket_has_a_subject_that_failed_and_a_local_time(ticket, subject):
+    truth = truth_after(*HANG, label=EpisodeLabel("", ticket, expected=["quorum:ash", "vm:310"]))
+    assert (truth.ticket_subject, truth.ticket_time) == (subject, "1970-01-01T01:15:00+01:00")
+    assert truth.ticket.endswith("01:15")
 
 
 def test_a_guest_that_goes_on_from_its_replica_has_lost_data():

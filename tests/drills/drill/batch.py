@@ -5,10 +5,10 @@ from typing import Annotated
 
 import msgspec
 
-from .conditions import Condition, draw_conditions
+from .conditions import OF_A_REPAIR, Condition, draw_conditions
 from .errors import DrillError
 from .needs import MANUAL_GUESTS
-from .older_outage import OLDER_OUTAGE_NEEDS
+from .other_outages import OTHER_OUTAGES, OtherKind
 from .scenarios import SCENARIOS
 from .settings import LabSettings, read_toml
 from .site import Site, read_site
@@ -18,14 +18,24 @@ _LATE_RESPONSE_S = 1800
 
 
 class BatchEntry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """One episode in the file. `recorder` and `firewall` turn those on, and `older_outage` adds an unrelated crash."""
+    """One episode in the file. `recorder` and `firewall` turn those on."""
 
     scenario: str
     base: str
     seed: int
-    older_outage: bool = False
+    older_outage: OtherKind | bool = False
+    """What fails before the fault, for an unrelated reason. `true` means a VM."""
     recorder: bool = False
     firewall: bool = False
+    newer_outage: OtherKind | None = None
+    """What fails after the repair, for an unrelated reason."""
+    unrepaired: bool = False
+    """The last bundle is collected after the false starts, and no repair follows."""
+
+    @property
+    def older_kind(self) -> OtherKind | None:
+        """The kind of the older outage, if there is one."""
+        return "vm" if self.older_outage is True else self.older_outage or None
 
 
 class BatchFile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -57,7 +67,10 @@ class Assignment(msgspec.Struct, frozen=True):
 
 
 def _conditions_of(entry: BatchEntry) -> list[Condition]:
-    return draw_conditions(entry.seed, SCENARIOS[entry.scenario].without)
+    impossible = SCENARIOS[entry.scenario].without
+    if entry.unrepaired:
+        impossible += OF_A_REPAIR
+    return draw_conditions(entry.seed, impossible)
 
 
 def read_batch(path: Path) -> list[Assignment]:
@@ -93,11 +106,10 @@ def find_obstacles(entry: BatchEntry, site: Site) -> list[str]:
     scenario = SCENARIOS[entry.scenario]
     if scenario.kind == HEALTHY and site.past_failures:
         return [f"The base {entry.base} has had a failure, which would rightly lead the report."]
-    needs = scenario.needs
-    if entry.older_outage:
-        if scenario.kind == HEALTHY:
-            return ["An episode with an older outage is not healthy."]
-        needs += OLDER_OUTAGE_NEEDS
+    others = [OTHER_OUTAGES[kind] for kind in (entry.older_kind, entry.newer_outage) if kind]
+    if scenario.kind == HEALTHY and (others or entry.unrepaired):
+        return ["An episode with an unrelated or unrepaired outage is not healthy."]
+    needs = (*scenario.needs, *(need for other in others for need in other.needs))
     if "forgotten" in _conditions_of(entry):
         needs += (MANUAL_GUESTS,)
     return [f"It needs {need.text}, unlike the base {entry.base}." for need in needs if not need.is_met(site)]

@@ -1,6 +1,7 @@
 """Draws the truth of an episode from its logbook and from what the probe saw."""
 
 import math
+import re
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -10,12 +11,12 @@ from msgspec.structs import replace
 from .batch import Assignment
 from .chronic import ChronicProblem
 from .episode import FAULT_MARGIN_S
-from .logbook import Logbook
+from .logbook import Interlude, Logbook
 from .probe.folding import fold
 from .probe.readings import OK, ProbeChange
 from .scenarios import SCENARIOS
 from .site import Site, SiteGuest
-from .truth import TrueOutage, Truth
+from .truth import EFFECTS, OtherIncident, TrueAction, TrueOutage, Truth
 
 _SHORTEST_STUCK_LOCK_S = 30
 _TICKET_ROUNDING_S = 300
@@ -30,25 +31,37 @@ def conclude(
 ) -> Truth:
     """Return the truth. It is invalid if an expected effect is missing, or if something failed without the fault."""
     measured = fold(changes)
-    own = [*_episode_outages(measured, logbook), *logbook.inferred]
-    unplanned = [outage for outage in own if not outage.planned and not _is_older(outage, logbook)]
+    recent = [*_episode_outages(measured, logbook), *logbook.inferred]
+    others = [_other_incident(interlude, recent) for interlude in logbook.interludes]
+    own = [outage for outage in recent if not any(outage in other.outages for other in others)]
+    unplanned = [outage for outage in own if not outage.planned]
+    after_at = logbook.collected_at["cluster"]
+    broken = {outage.subject: outage.effect for outage in own if outage.start <= after_at and outage.end is None}
     doubts = [*logbook.doubts, *_find_doubts(unplanned, logbook)]
+    doubts += [f"the other outage {other.id} had no effect" for other in others if not other.outages]
+    doubts += [f"{subject} did not stay broken" for subject in sorted(logbook.left_broken - broken.keys())]
     if logbook.fault is None:
         doubts += [f"{outage.subject} was {outage.effect} on an earlier day" for outage in site.past_failures]
     chronic = [*site.chronic, *(subject for problem in problems for subject in problem.subjects)]
     label = logbook.label
+    ticket_time = _ticket_time(unplanned, logbook, site)
     return Truth(
         id=assignment.name,
         kind=SCENARIOS[assignment.entry.scenario].kind,
         sentence=" ".join([label.sentence, *logbook.sequels]),
-        ticket=label.ticket.replace("TIME", _ticket_time(unplanned, logbook, site)),
+        ticket=label.ticket.replace("TIME", f"{ticket_time:%H:%M}"),
+        ticket_subject=_ticket_subject(unplanned, logbook, site),
+        ticket_time=ticket_time.isoformat() if logbook.fault else None,
+        timezone=site.timezone,
         fault=logbook.fault,
         cause_words=list(label.cause_words),
         outages=sorted([*_past_outages(site, measured), *own], key=lambda outage: outage.start),
-        actions=[*site.past_actions, *logbook.actions],
+        actions=list(_labeled_actions(site, logbook, own)),
         during_at=logbook.collected_at.get("during"),
-        after_at=logbook.collected_at["cluster"],
-        healthy_at_end=logbook.healthy_at_end,
+        after_at=after_at,
+        healthy_at_end=logbook.healthy_at_end and not broken,
+        broken_at_end=broken,
+        other_incidents=others,
         data_lost=_guests_with_lost_data(site, logbook, changes),
         load=max(logbook.loads, default=None),
         timeouts=logbook.timeouts,
@@ -105,8 +118,19 @@ def _is_lock_at_work(outage: TrueOutage, logbook: Logbook) -> bool:
     return outage.subject not in logbook.label.expected or outage.duration_s < _SHORTEST_STUCK_LOCK_S
 
 
-def _is_older(outage: TrueOutage, logbook: Logbook) -> bool:
-    return any(prelude.covers(outage) for prelude in logbook.older)
+def _other_incident(interlude: Interlude, outages: list[TrueOutage]) -> OtherIncident:
+    sentence = f"In an unrelated outage that was soon repaired, {interlude.fault.text}."
+    return OtherIncident(interlude.name, sentence, interlude.fault, list(filter(interlude.period.covers, outages)))
+
+
+def _labeled_actions(site: Site, logbook: Logbook, outages: list[TrueOutage]) -> Iterator[TrueAction]:
+    for action in site.past_actions:
+        yield replace(action, effect=action.effect or EFFECTS[action.role], belongs_to=action.belongs_to or "setup")
+    fault_at = logbook.fault.at if logbook.fault else math.inf
+    for action in logbook.actions:
+        ends = (outage.end_or_never for outage in outages if outage.subject == action.subject)
+        may_have_met_fault = action.role == "routine" and any(fault_at <= action.at <= end for end in ends)
+        yield action if action.effect or may_have_met_fault else replace(action, effect=EFFECTS[action.role])
 
 
 def _find_doubts(unplanned: list[TrueOutage], logbook: Logbook) -> Iterator[str]:
@@ -120,10 +144,19 @@ def _find_doubts(unplanned: list[TrueOutage], logbook: Logbook) -> Iterator[str]
             yield f"{outage.subject} was {outage.effect} without the fault"
 
 
-def _ticket_time(unplanned: list[TrueOutage], logbook: Logbook, site: Site) -> str:
+def _ticket_subject(unplanned: list[TrueOutage], logbook: Logbook, site: Site) -> str | None:
+    """Return the failed guest that the ticket names, or else the first thing that the fault was meant to break."""
+    failed, words = {outage.subject for outage in unplanned}, re.findall(r"[\w-]+", logbook.label.ticket)
+    named = [guest.subject for guest in site.guests if guest.name in words and guest.subject in failed]
+    # Users see that a node has failed, but not that its link or quorum is the reason.
+    expected = [re.sub("^(link|quorum):", "node:", subject) for subject in logbook.label.expected]
+    return next(iter(named + expected), None)
+
+
+def _ticket_time(unplanned: list[TrueOutage], logbook: Logbook, site: Site) -> datetime:
     starts = (outage.start for outage in unplanned if outage.subject in logbook.label.expected)
     rounded = round(min(starts, default=logbook.ready_at) / _TICKET_ROUNDING_S) * _TICKET_ROUNDING_S
-    return f"{datetime.fromtimestamp(rounded, ZoneInfo(site.timezone)):%H:%M}"
+    return datetime.fromtimestamp(rounded, ZoneInfo(site.timezone))
 
 
 def _guests_with_lost_data(site: Site, logbook: Logbook, changes: Sequence[ProbeChange]) -> list[str]:

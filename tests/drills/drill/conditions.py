@@ -9,6 +9,8 @@ Condition = Literal["chronic", "late", "reboot", "forgotten", "relapse"]
 _ODDS: dict[Condition, float] = {"chronic": 0.75, "late": 0.5, "reboot": 0.4, "forgotten": 0.25, "relapse": 0.25}
 
 OF_A_FAULT: tuple[Condition, ...] = ("late", "reboot", "forgotten", "relapse")
+OF_A_REPAIR: tuple[Condition, ...] = ("reboot", "forgotten", "relapse")
+"""These need a complete repair, or could bring one about."""
 
 
 def draw_conditions(seed: int, impossible: Collection[Condition] = ()) -> list[Condition]:

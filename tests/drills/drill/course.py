@@ -4,14 +4,21 @@ from collections.abc import Collection
 from contextlib import suppress
 
 from .conditions import Condition
-from .detours import RepairedByReboot, stop_bystander, try_reboot
+from .detours import LeftUnrepaired, RepairedByReboot, give_up, stop_bystander, try_reboot
 from .episode import Episode
 from .recovery import recover
 from .scenarios.registry import DrillScenario
 from .truth import HEALTHY
 
 
-def play_scenario(episode: Episode, scenario: DrillScenario, conditions: Collection[Condition], late_s: float) -> None:
+def play_scenario(
+    episode: Episode,
+    scenario: DrillScenario,
+    conditions: Collection[Condition],
+    late_s: float,
+    *,
+    unrepaired: bool = False,
+) -> None:
     """Cause the fault and repair it. A forgotten guest and a relapse wait half as long as a late response."""
     if scenario.kind == HEALTHY:
         scenario.play(episode)
@@ -22,8 +29,12 @@ def play_scenario(episode: Episode, scenario: DrillScenario, conditions: Collect
         episode.detours.append(try_reboot)
     if "forgotten" in conditions:
         episode.detours.append(stop_bystander)
+    if unrepaired:
+        episode.detours.append(give_up)
     choices = episode.random.getstate()
     _play_once(episode, scenario)
+    if unrepaired:
+        return
     recover(episode, late_s / 2 if "forgotten" in conditions else 0)
     if "relapse" in conditions and _return_to_normal(episode):
         episode.pause(late_s / 2)
@@ -37,7 +48,7 @@ def play_scenario(episode: Episode, scenario: DrillScenario, conditions: Collect
 
 def _play_once(episode: Episode, scenario: DrillScenario) -> None:
     episode.admin.hand_over()
-    with suppress(RepairedByReboot):
+    with suppress(RepairedByReboot, LeftUnrepaired):
         scenario.play(episode)
     episode.detours.clear()
 

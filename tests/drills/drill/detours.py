@@ -13,6 +13,18 @@ class RepairedByReboot(Exception):  # noqa: N818 - It is no error.
     """Ends a scenario whose own repair is no longer needed."""
 
 
+class LeftUnrepaired(Exception):  # noqa: N818 - It is no error.
+    """Ends a scenario before its repair."""
+
+
+def give_up(episode: Episode) -> bool:
+    """Leave everything as it is, to ask for help."""
+    broken = {*episode.symptoms(), *episode.probe.troubles(), *episode.logbook.still_failing()}
+    episode.logbook.require(bool(episode.symptoms()), "nothing was left to repair")
+    episode.logbook.leave_broken("Nobody had repaired it by the last collection.", *broken)
+    raise LeftUnrepaired
+
+
 def stop_bystander(episode: Episode) -> bool:
     """Shut down a guest to rule it out, unless the fault has already left one to forget."""
     candidates = episode.site.manual_guests

@@ -46,7 +46,8 @@ def play_earlier_day(lab: Lab, assignment: Assignment, folder: Path) -> tuple[Si
 
 def _set_up(episode: Episode, assignment: Assignment) -> list[ChronicProblem]:
     planters = draw_planters(assignment.entry.seed, episode.site) if "chronic" in assignment.conditions else []
-    problems = [plant(episode) for plant in planters]
+    with episode.logbook.belonging_to("chronic"), episode.logbook.as_role("fault"):
+        problems = [plant(episode) for plant in planters]
     if assignment.entry.firewall:
         booting.enable_firewall(episode)
     if assignment.recorder:

@@ -142,10 +142,19 @@ class Episode:
         return wait_for_state(self.probe, subject, state, limit_s)
 
     def is_healthy(self, prefixes: tuple[str, ...] = ("",)) -> bool:
-        """Return whether all subjects with these prefixes work, including those not judged right after a boot."""
+        """Return whether all subjects with these prefixes work, including those not judged right after a boot.
+
+        What is chronic or was left broken does not count, so nobody waits for it.
+        """
         mounts = [storage.subject_on(node) for storage in self.site.shares for node in self.nodes]
-        subjects = {*self.probe.latest, *self.on_each_node("web:"), *mounts}.difference(self.site.chronic)
+        subjects = {*self.probe.latest, *self.on_each_node("web:"), *mounts}.difference(
+            self.site.chronic, self.logbook.left_broken
+        )
         return all(self.probe.state(subject) == OK for subject in subjects if subject.startswith(prefixes))
+
+    def needs_repair(self, subject: str) -> bool:
+        """Return whether a subject does not work, and is not meant to stay that way."""
+        return self.probe.state(subject) != OK and subject not in self.logbook.left_broken
 
     def symptoms(self) -> set[str]:
         """Return what the fault was meant to break and does not work now."""

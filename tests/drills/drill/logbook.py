@@ -10,7 +10,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from .lab import Outcome
-from .truth import Channel, Role, TrueAction, TrueFault, TrueOutage
+from .truth import EFFECTS, Channel, Role, TrueAction, TrueFault, TrueOutage
 
 log = logging.getLogger("drill")
 
@@ -44,6 +44,14 @@ class Plan(NamedTuple):
         return outage.subject in self.subjects and is_in_period
 
 
+class Interlude(NamedTuple):
+    """An outage that is not on the ticket. `period` covers what failed."""
+
+    name: str
+    fault: TrueFault
+    period: Plan
+
+
 @dataclass
 class Logbook:
     """The record of one episode. `role` is that of the next action."""
@@ -57,8 +65,9 @@ class Logbook:
     inferred: list[TrueOutage] = field(default_factory=list)
     cut_off_with: dict[str, list[str]] = field(default_factory=dict)
     """The guests without an address that are unreachable whenever a node is."""
-    older: list[Plan] = field(default_factory=list)
-    """The outages before the fault that belong to the episode."""
+    interludes: list[Interlude] = field(default_factory=list)
+    left_broken: set[str] = field(default_factory=set)
+    """The subjects that nobody repairs before the last collection."""
     lost_at_boot: dict[str, str] = field(default_factory=dict)
     """For an inferred outage whose cause does not survive a reboot, the node that has the cause."""
     traits: list[str] = field(default_factory=list)
@@ -82,8 +91,11 @@ class Logbook:
         """Carry out an action, and record it."""
         at = time.time()
         outcome = action() or Outcome(True)
-        self.actions.append(TrueAction(at, time.time(), actor, node, channel, text, subject, self.role, outcome.ok))
-        verdict = "ok" if outcome.ok else f"FAILED: {outcome.text[-300:]}"
+        error = None if outcome.ok else outcome.text[-300:]
+        self.actions.append(
+            TrueAction(at, time.time(), actor, node, channel, text, subject, self.role, outcome.ok, output=error)
+        )
+        verdict = "ok" if outcome.ok else f"FAILED: {error}"
         log.info("%s by %s on %s (%s): %s -> %s", self.role, actor, node, channel, text, verdict)
         return outcome
 
@@ -96,6 +108,11 @@ class Logbook:
         log.info("%s: %s", trait, sentence)
         self.traits.append(trait)
         self.sequels.append(sentence)
+
+    def leave_broken(self, sentence: str, *subjects: str) -> None:
+        """Declare that the repair ends without these subjects. The episode is valid only if they stay broken."""
+        self.left_broken.update(subjects)
+        self.note("unfinished", sentence)
 
     def infer(
         self, subject: str, effect: str, start: float | None = None, *, until_boot_of: str | None = None
@@ -140,3 +157,13 @@ class Logbook:
         previous, self.role = self.role, role
         yield
         self.role = previous
+
+    @contextmanager
+    def belonging_to(self, matter: str) -> Iterator[None]:
+        """Assign the actions in the block to another matter. For the ticket, they are routine."""
+        first = len(self.actions)
+        yield
+        self.actions[first:] = [
+            replace(action, role="routine", effect=EFFECTS[action.role], belongs_to=matter)
+            for action in self.actions[first:]
+        ]

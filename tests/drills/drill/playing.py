@@ -14,7 +14,7 @@ from .earlier_day import play_earlier_day
 from .episode import Episode
 from .lab import Lab
 from .logbook import log
-from .older_outage import play_older_outage
+from .other_outages import OTHER_OUTAGES, QUIET_S
 from .probe.readings import CHANGES_FILE, write_changes
 from .routine import do_chores
 from .scenarios import SCENARIOS
@@ -49,8 +49,14 @@ def _play_last_day(episode: Episode, assignment: Assignment, problems: list[Chro
         booting.wait_until_up(episode)
         with background_activity(episode):
             _lead_up(episode, assignment, problems)
-            play_scenario(episode, scenario, assignment.conditions, assignment.late_response_s)
-            _wind_down(episode)
+            play_scenario(
+                episode,
+                scenario,
+                assignment.conditions,
+                assignment.late_response_s,
+                unrepaired=assignment.entry.unrepaired,
+            )
+            _wind_down(episode, assignment)
         if assignment.recorder:
             booting.require_recorder(episode)
         episode.logbook.require(episode.probe.is_intact(), "the probe failed")
@@ -61,17 +67,21 @@ def _play_last_day(episode: Episode, assignment: Assignment, problems: list[Chro
 
 def _lead_up(episode: Episode, assignment: Assignment, problems: list[ChronicProblem]) -> None:
     episode.pause(25, 40)
-    if assignment.entry.older_outage:
-        play_older_outage(episode)
+    if kind := assignment.entry.older_kind:
+        OTHER_OUTAGES[kind].play(episode)
+        episode.pause(QUIET_S)
     do_chores(episode, episode.random.randint(2, 3))
     episode.logbook.doubts += missing_symptoms(episode, problems)
     if assignment.entry.firewall:
         booting.require_firewall(episode)
 
 
-def _wind_down(episode: Episode) -> None:
+def _wind_down(episode: Episode, assignment: Assignment) -> None:
     logbook = episode.logbook
     episode.wait_until(episode.is_healthy, 300)
+    if kind := assignment.entry.newer_outage:
+        episode.pause(QUIET_S)
+        OTHER_OUTAGES[kind].play(episode)
     episode.pause(15, 25)
     do_chores(episode, episode.random.randint(1, 2))
     logbook.healthy_at_end = episode.wait_until(episode.is_healthy, 30) and not logbook.still_failing()

@@ -1,7 +1,6 @@
 """Brings back what is still out once the cause is repaired, which depends on the detours that were taken."""
 
 from .episode import Episode
-from .probe.readings import OK
 from .scenarios.steps import retry_replication, wait_for_ha_state
 from .site import SiteGuest
 
@@ -30,14 +29,14 @@ def recover(episode: Episode, forgotten_s: float = 0) -> None:
 
 
 def _out_of_order(episode: Episode, guests: list[SiteGuest]) -> list[SiteGuest]:
-    return [guest for guest in guests if episode.probe.state(guest.subject) != OK]
+    return [guest for guest in guests if episode.needs_repair(guest.subject)]
 
 
 def _bring_back(episode: Episode, guest: SiteGuest) -> bool:
     """Return whether a guest needed help."""
-    state = episode.probe.state(guest.subject)
-    if state == OK:
+    if not episode.needs_repair(guest.subject):
         return False
+    state = episode.probe.state(guest.subject)
     if guest.ha and state == "down":
         return _clear_ha_error(episode, guest)
     if state != "down":
@@ -58,6 +57,6 @@ def _clear_ha_error(episode: Episode, guest: SiteGuest) -> bool:
 
 def _repeat_jobs(episode: Episode) -> None:
     for guest in episode.site.guests:
-        if f"backup:{guest.subject}" in episode.logbook.still_failing():
+        if f"backup:{guest.subject}" in episode.logbook.still_failing() - episode.logbook.left_broken:
             episode.guests.back_up(guest)
     retry_replication(episode)

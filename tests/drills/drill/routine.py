@@ -81,6 +81,9 @@ def do_chores(episode: Episode, count: int) -> None:
     """Let different people do up to `count` of the chores that the base allows."""
     episode.logbook.role = "routine"
     possible = [chore for chore, needs in _CHORES.items() if all(need.is_met(episode.site) for need in needs)]
+    if episode.logbook.left_broken:
+        # The other chores could run into what is broken, or repair it by accident.
+        possible = [_add_user]
     for chore in episode.random.sample(possible, min(count, len(possible))):
         episode.admin.hand_over()
         chore(episode)

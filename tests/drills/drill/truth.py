@@ -21,6 +21,13 @@ Role = Literal["routine", "fault", "false_start", "repair"]
 Channel = Literal["ssh", "sudo", "api", "console", "physical"]
 Content = TypeVar("Content")
 
+EFFECTS: dict[Role, str] = {
+    "routine": "unrelated chore",
+    "fault": "fault",
+    "false_start": "useless",
+    "repair": "repair",
+}
+
 _TIME_KEYS = frozenset({"at", "until", "start", "end", "during_at", "after_at"})
 
 
@@ -50,7 +57,7 @@ class TrueOutage(msgspec.Struct, frozen=True):
         return self.subject.partition(":")[0]
 
 
-class TrueAction(msgspec.Struct, frozen=True):
+class TrueAction(msgspec.Struct, frozen=True, omit_defaults=True):
     """Something that was done to the lab. `ok` says that the command succeeded, not that it helped."""
 
     at: float
@@ -62,6 +69,12 @@ class TrueAction(msgspec.Struct, frozen=True):
     subject: str | None
     role: Role
     ok: bool
+    effect: str | None = None
+    """What it did for the matter to which it belongs. Routine work that may have run into the fault has none."""
+    belongs_to: str | None = None
+    """`setup`, `chronic` or the ID of another incident. The role is then `routine`."""
+    output: str | None = None
+    """The error that the administrator saw."""
 
 
 class TrueFault(msgspec.Struct, frozen=True):
@@ -72,6 +85,16 @@ class TrueFault(msgspec.Struct, frozen=True):
     text: str
 
 
+class OtherIncident(msgspec.Struct, frozen=True):
+    """An unrelated outage. Its rows are not among the `outages` of the truth."""
+
+    id: str
+    sentence: str
+    fault: TrueFault | None
+    outages: list[TrueOutage]
+    on_ticket: bool = False
+
+
 class Truth(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """Everything that a report is compared with."""
 
@@ -79,6 +102,10 @@ class Truth(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     kind: str
     sentence: str
     ticket: str
+    ticket_subject: str | None = None
+    ticket_time: str | None = None
+    """The time on the ticket, with its date and its offset from UTC."""
+    timezone: str | None = None
     fault: TrueFault | None
     cause_words: list[str]
     outages: list[TrueOutage]
@@ -86,6 +113,9 @@ class Truth(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     during_at: float | None
     after_at: float
     healthy_at_end: bool
+    broken_at_end: dict[str, str] = {}
+    """The state of each subject that did not work at the last collection, without the chronic ones."""
+    other_incidents: list[OtherIncident] = []
     data_lost: list[str]
     load: float | None
     timeouts: int | None = None

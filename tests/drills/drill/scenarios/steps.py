@@ -4,7 +4,6 @@ from collections.abc import Iterable
 
 from drill.episode import Episode
 from drill.needs import GUEST, WITH_REPLICA
-from drill.probe.readings import OK
 from drill.site import SiteGuest
 
 
@@ -41,7 +40,7 @@ def retry_replication(episode: Episode) -> None:
         episode.wait_for(subject, limit_s=150)
     episode.pause(15, 20)
     for guest in replicated:
-        if episode.probe.state(guest.replication) != OK:
+        if episode.needs_repair(guest.replication):
             episode.guests.replicate(guest)
 
 

@@ -65,7 +65,7 @@ class Comparison:
     def incident(self) -> Json | None:
         """The leading incident, if it is the one of the fault."""
         leader = self.leader
-        if leader is None or leader["category"] == "risk" or self._is_chronic(leader):
+        if leader is None or leader["category"] == "risk" or self._is_chronic(leader) or self._is_unrelated(leader):
             return None
         is_called_planned = self.status == "no_failure" or leader["category"] == "planned"
         if is_called_planned and not self.truth.requested:
@@ -85,6 +85,11 @@ class Comparison:
             return True
         first_sentence = incident["headline"].partition(". ")[0]
         return bool(self.chronic_names_in(first_sentence))
+
+    def _is_unrelated(self, incident: Json) -> bool:
+        subjects = self.subjects_of(incident)
+        unrelated = {outage.subject for other in self.truth.other_incidents for outage in other.outages}
+        return bool(subjects) and subjects <= unrelated - {outage.subject for outage in self.outages}
 
     def _began_with_fault(self, incident: Json) -> bool:
         first = min([self.fault_at, *(outage.start for outage in self.outages)])

@@ -32,14 +32,19 @@ def _has_nothing_new(comparison: Comparison) -> bool:
 
 
 def check_over(comparison: Comparison) -> Complaints:
-    """The incident is recovered, and no repair is printed, except for leftovers, backups, data and chronic faults."""
+    """The incident is recovered, and no repair is printed, except for leftovers, backups, data and chronic faults.
+
+    After an unfinished repair, neither the incident nor what is still broken may have ended.
+    """
+    if comparison.truth.broken_at_end:
+        return list(_false_all_clears(comparison))
     if not comparison.truth.healthy_at_end:
         return None
     if comparison.incident is None:
         return [ANOTHER_LEAD]
     status, repairs = comparison.status, comparison.report["repairs"]
-    if comparison.chronic:
-        # The status and the repairs of the whole report include the chronic problems.
+    if comparison.chronic or comparison.truth.other_incidents:
+        # The status and the repairs of the whole report include the unrelated problems.
         status = comparison.incident["status"]
         repairs = [repair for repair in repairs if repair["incident"] == comparison.incident["incident"]]
     complaints = [repair["goal"] for repair in repairs if not _STILL_USEFUL.search(repair["procedure"])]
@@ -47,6 +52,19 @@ def check_over(comparison: Comparison) -> Complaints:
     if status not in true_statuses:
         complaints.append(f"the status is {status}")
     return complaints
+
+
+def _false_all_clears(comparison: Comparison) -> Iterator[str]:
+    if comparison.incident is None:
+        yield ANOTHER_LEAD
+        return
+    if comparison.incident["status"] == "recovered":
+        yield "the status is recovered"
+    for outage in comparison.since_fault:
+        rows = _overlapping_rows(comparison, outage)
+        is_said_to_be_over = rows and all(row["end"] and row.get("end_bound") != "earliest" for row in rows)
+        if outage.end is None and is_said_to_be_over:
+            yield f"{outage.subject} is still {outage.effect}"
 
 
 def check_guests(comparison: Comparison) -> Complaints:
