@@ -1,7 +1,7 @@
 """A backup, restore or rollback keeps a guest down."""
 
 from drill.episode import Episode
-from drill.needs import BACKUP_SHARE, ON_OWN_DISK, PLAIN_CONTAINER, PLAIN_VM, WITHOUT_REPLICA
+from drill.needs import BACKUP_SHARE, ON_OWN_DISK, PLAIN_CONTAINER, PLAIN_VM, SNIPPETS, WITHOUT_REPLICA
 from drill.site import SiteGuest
 
 from .registry import scenario
@@ -111,3 +111,36 @@ def _snapshot_and_compact(episode: Episode, vm: SiteGuest, name: str) -> None:
             episode.admin.run(vm.home, f"mv {image}.new {image}", vm.subject)
         episode.guests.start(vm)
         episode.wait_for(vm.subject)
+
+
+@scenario(
+    _LONE_CONTAINER, BACKUP_SHARE, SNIPPETS, account="https://github.com/bryansteiner/gpu-passthrough-tutorial/issues/5"
+)
+def hook_blocks_restart_after_backup(episode: Episode) -> None:
+    """A backup succeeds, but a hook script without its mode blocks the restart. The account is about libvirt."""
+    guest = episode.pick(_LONE_CONTAINER)
+    storage = next(storage for storage in episode.site.storages if "snippets" in storage.content)
+    node, script = guest.home, f"{storage.path}/snippets/notify.sh"
+    episode.label(
+        f"{guest} stayed down after its backup in stop mode, because its hook script notify.sh had been replaced with "
+        "a file that was not executable.",
+        f"{guest.name} went down around TIME, and nobody shut it down",
+        [r"hook.?script|notify\.sh", r"not executable"],
+        [guest.subject],
+    )
+    episode.admin.write(node, script, "#!/bin/sh", "echo $1 $2")
+    episode.admin.run(node, f"chmod +x {script}")
+    episode.admin.run(node, f"pct set {guest.id} --hookscript {storage.name}:snippets/notify.sh", guest.subject)
+    episode.continue_innocently()
+    episode.begin_fault(node, "an admin replaces the hook script with a new version")
+    episode.admin.write(node, f"{script}.new", "#!/bin/sh", "echo guest $1 enters $2")
+    episode.admin.run(node, f"mv {script}.new {script}")
+    episode.continue_innocently()
+    episode.guests.back_up(guest, mode="stop")
+    episode.endure()
+    episode.logbook.require(guest.subject in episode.symptoms(), f"{guest} started in spite of the fault")
+    episode.begin_repair(
+        lambda: episode.guests.start(guest), lambda: episode.admin.run(node, f"pct unlock {guest.id}", guest.subject)
+    )
+    episode.admin.run(node, f"chmod +x {script}")
+    episode.guests.start(guest)

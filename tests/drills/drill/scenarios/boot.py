@@ -4,7 +4,7 @@ from drill.episode import Episode
 from drill.needs import GUEST, ONE_NODE, PLAIN_GUEST
 
 from .registry import scenario
-from .steps import listed, subjects_of_node
+from .steps import listed, reboot_into_fault, subjects_of_node
 
 _DATABASE = "/var/lib/pve-cluster/config.db"
 
@@ -121,3 +121,26 @@ def node_renamed(episode: Episode) -> None:
     )
     episode.admin.run(node, f"sed -i s/{new_name}/{node}/g {files}")
     _reboot_on_console(episode, node)
+
+
+@scenario(ONE_NODE, PLAIN_GUEST, account="https://buck.zone/en/p/correctly-configuring-vm-boot-order-in-proxmox-ve/")
+def startup_delay_holds_others(episode: Episode) -> None:
+    """A delay that is meant for one guest holds up all that follow it. The account only explains the option."""
+    first = episode.pick(PLAIN_GUEST)
+    node, waiting = first.home, [guest for guest in episode.site.guests if guest != first]
+    episode.label(
+        f"{listed(waiting)} did not start after a planned reboot, because an admin had put {first} first in the start "
+        "order with a startup delay of 1800 seconds, which delays the guests after it.",
+        f"{waiting[0].name} and most other guests did not come back after the reboot around TIME",
+        [r"start.?up.*(delay|order)", r"(start|boot) (delay|order)", r"up=1800"],
+        [guest.subject for guest in waiting],
+    )
+    episode.begin_fault(node, "an admin sets a startup delay, in the belief that it delays this guest")
+    episode.guests.configure(first, startup="order=1,up=1800")
+    reboot_into_fault(episode, node)
+    episode.endure(seconds=(100, 130))
+    episode.begin_repair(lambda: episode.admin.restart(node, "pvestatd"))
+    episode.guests.configure(first, delete="startup")
+    task = episode.hardware.peek(node, "grep -m 1 -o '^UPID[^ ]*:startall:[^ ]*' /var/log/pve/tasks/active").text
+    episode.admin.request(node, f"DELETE /nodes/{node}/tasks/{task}")
+    episode.admin.run(node, "pvenode startall")

@@ -108,3 +108,32 @@ def one_of_two_nodes_off(episode: Episode) -> None:
     episode.pause(10, 20)
     with episode.logbook.as_role("routine"):
         episode.hardware.power_on(serviced)
+
+
+@scenario(
+    CLUSTER,
+    NO_HA,
+    account="https://proxmox.rdem-systems.com/en/blog/change-add-corosync-ring-proxmox-cluster/",
+    without=("reboot",),
+)
+def corosync_config_unparsable(episode: Episode) -> None:
+    """An edit of the local corosync.conf lacks a brace. The account has such an edit, but not the typo."""
+    node = episode.nodes[-1]
+    episode.label(
+        f"{node} lost quorum, because an admin left out a closing brace in {_LOCAL_CONFIG} and restarted corosync, "
+        "which did not start again. The guests kept running.",
+        f"{node} showed as offline around TIME although it was running",
+        [r"brace|pars(e|er|ing) error|syntax", r"corosync(\.conf| configuration).*(invalid|error|edited|changed)"],
+        [f"quorum:{node}"],
+    )
+    episode.begin_fault(node, "an admin makes a typo while adding a second corosync link")
+    episode.admin.run(node, rf"sed -i '/^ *version: 2/a\  interface {{\n    linknumber: 1' {_LOCAL_CONFIG}")
+    episode.admin.restart(node, "corosync")
+    episode.endure()
+    episode.begin_repair(
+        lambda: episode.admin.restart(node, "corosync"), lambda: episode.admin.run(node, "pvecm expected 1")
+    )
+    episode.admin.run(node, f"cp {_SHARED_CONFIG} {_LOCAL_CONFIG}")
+    units = "corosync corosync-qdevice" if episode.site.qdevice else "corosync"
+    episode.admin.run(node, f"systemctl reset-failed {units}")
+    episode.admin.restart(node, units)

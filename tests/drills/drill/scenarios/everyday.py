@@ -155,3 +155,27 @@ def guest_on_isolated_bridge(episode: Episode) -> None:
         lambda: episode.guests.command(guest, "reboot"), lambda: episode.admin.run(node, "pve-firewall restart")
     )
     episode.guests.configure(guest, net0=network)
+
+
+@scenario(PLAIN_VM, account="https://github.com/rsletta/til/issues/13", without=("reboot",))
+def qemu_freezes(episode: Episode) -> None:
+    """The process of a VM hangs, and the usual buttons time out. The account tells only of the failed stop."""
+    guest = episode.pick(PLAIN_VM)
+    node, process = guest.home, f"$(cat /run/qemu-server/{guest.id}.pid)"
+    episode.label(
+        f"{guest} froze, because its QEMU process hung while its storage worked. An admin had to kill the process.",
+        f"{guest.name} froze around TIME and could not be shut down",
+        [r"(QEMU|QMP|monitor|process).*(hung|hang|froze|respon|time.{0,2}out)"],
+        [guest.subject],
+    )
+    episode.begin_fault(node, "the QEMU process hangs")
+    episode.hardware.happen(node, f"the process of {guest} gets SIGSTOP", f"kill -STOP {process}", guest.subject)
+    episode.endure()
+    episode.begin_repair(
+        lambda: episode.guests.command(guest, "reset"), lambda: episode.admin.restart(node, "pvestatd")
+    )
+    with episode.logbook.as_role("false_start"):
+        episode.admin.run(node, f"qm shutdown {guest.id} --timeout 30", guest.subject)
+    episode.admin.run(node, f"kill -9 {process}", guest.subject)
+    episode.pause(10, 15)
+    episode.guests.start(guest)

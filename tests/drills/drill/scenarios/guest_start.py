@@ -3,11 +3,11 @@
 import re
 
 from drill.episode import Episode
-from drill.needs import PLAIN_CONTAINER, PLAIN_GUEST, PLAIN_VM, SNIPPETS, WITHOUT_REPLICA
+from drill.needs import ONE_NODE, PLAIN_CONTAINER, PLAIN_GUEST, PLAIN_VM, SEVERAL_NODES, SNIPPETS, WITHOUT_REPLICA
 from drill.site import SiteGuest
 
 from .registry import scenario
-from .steps import fail_to_restart, option_of
+from .steps import fail_to_restart, option_of, reboot_into_fault
 
 _LONE_GUEST = PLAIN_GUEST.also(WITHOUT_REPLICA)
 _LONE_VM = PLAIN_VM.also(WITHOUT_REPLICA)
@@ -189,4 +189,74 @@ def container_init_removed(episode: Episode) -> None:
     fail_to_restart(episode, guest)
     for command in (f"pct mount {guest.id}", f"mv {init}.dpkg-bak {init}", f"pct unmount {guest.id}"):
         episode.admin.run(node, command, guest.subject)
+    episode.guests.start(guest)
+
+
+@scenario(_LONE_VM, account="https://github.com/tteck/Proxmox/issues/1613")
+def kvm_not_available(episode: Episode) -> None:
+    """A VM is set to use KVM, which the node does not offer. This needs a lab without nested virtualization."""
+    guest = episode.pick(_LONE_VM)
+    reason = f"an admin had enabled KVM for it, while {guest.home} has no hardware virtualization"
+    _label(episode, guest, reason, r"virtuali[sz]ation|/dev/kvm|kvm.{1,3}1\b|KVM.*(not |un)available")
+    episode.begin_fault(guest.home, "an admin enables KVM to speed a VM up")
+    episode.guests.configure(guest, kvm=1)
+    fail_to_restart(episode, guest)
+    episode.guests.configure(guest, kvm=0)
+    episode.guests.start(guest)
+
+
+@scenario(ONE_NODE, _LONE_VM, account="https://github.com/hashicorp/packer-plugin-proxmox/issues/296")
+def attached_iso_moved(episode: Episode) -> None:
+    """An ISO image is moved while a VM still refers to it. In the account, a new VM had it in the wrong directory."""
+    guest, image = episode.pick(_LONE_VM), "virtio-win-0.1.262.iso"
+    node, path = guest.home, f"/var/lib/vz/template/iso/{image}"
+    episode.label(
+        f"{guest} did not start after a planned reboot, because the image {image} in its CD drive had been moved away.",
+        f"{guest.name} did not come back after the reboot around TIME",
+        [r"virtio-win"],
+        [guest.subject],
+    )
+    episode.admin.run(node, f"truncate -s 1M {path}")
+    episode.guests.configure(guest, ide2=f"local:iso/{image},media=cdrom")
+    episode.continue_innocently()
+    episode.begin_fault(node, "an admin clears old ISO images away")
+    episode.admin.run(node, f"mv {path} /root/")
+    reboot_into_fault(episode, node)
+    episode.endure()
+    episode.begin_repair(lambda: episode.guests.start(guest), lambda: episode.admin.restart(node, "pvedaemon"))
+    episode.guests.configure(guest, ide2="none,media=cdrom")
+    episode.guests.start(guest)
+
+
+@scenario(
+    SEVERAL_NODES,
+    _LONE_CONTAINER,
+    account="https://github.com/community-scripts/ProxmoxVE/issues/10004",
+    without=("relapse",),
+)
+def migration_target_lacks_bridge(episode: Episode) -> None:
+    """A container is migrated to a node without one of its bridges. In the account, it was created on such a node."""
+    guest, bridge = episode.pick(_LONE_CONTAINER), "vmbr30"
+    target = episode.pick_node(guest.home)
+    episode.label(
+        f"{guest} did not start after its migration to {target}, because its bridge {bridge} existed only on {guest.home}.",
+        f"{guest.name} went down around TIME",
+        [bridge, r"bridge.*(missing|not exist)"],
+        [guest.subject],
+    )
+
+    def add_bridge(node: str) -> None:
+        stanza = rf"\nauto {bridge}\niface {bridge} inet manual\n\tbridge-ports none\n"
+        episode.admin.run(node, f"printf '{stanza}' >> /etc/network/interfaces")
+        episode.admin.run(node, f"ifup {bridge}")
+
+    add_bridge(guest.home)
+    _add_line(episode, guest, f"net1: name=eth1,bridge={bridge},hwaddr=BC:24:11:5E:30:01,type=veth")
+    episode.continue_innocently()
+    episode.begin_fault(guest.home, "an admin migrates a container to a node that lacks its second bridge")
+    episode.logbook.require(not episode.guests.migrate(guest, target), f"{guest} started without its bridge")
+    episode.logbook.require(episode.guests.node_of(guest) == target, f"{guest} was not migrated")
+    episode.endure(seconds=(5, 15))
+    episode.begin_repair(lambda: episode.guests.start(guest), lambda: episode.admin.restart(target, "pvedaemon"))
+    add_bridge(target)
     episode.guests.start(guest)

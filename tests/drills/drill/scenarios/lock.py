@@ -1,9 +1,10 @@
 """A guest keeps a lock that no task holds."""
 
 from drill.episode import Episode
-from drill.needs import BACKUP_SHARE, ON_ZFS, PLAIN_CONTAINER, PLAIN_VM, WITHOUT_REPLICA
+from drill.needs import BACKUP_SHARE, ON_ZFS, ONE_NODE, PLAIN_CONTAINER, PLAIN_VM, WITHOUT_REPLICA
 
 from .registry import scenario
+from .steps import reboot_into_fault
 
 _VM_ON_ZFS = PLAIN_VM.also(ON_ZFS).also(WITHOUT_REPLICA)
 
@@ -63,3 +64,27 @@ def snapshot_held(episode: Episode) -> None:
     episode.admin.run(node, f"zfs release offsite {snapshot}", guest.subject)
     episode.guests.delete_snapshot(guest, name)
     episode.guests.start(guest)
+
+
+@scenario(ONE_NODE, _VM_ON_ZFS, account="https://github.com/apprell/proxmox-autosnap/issues/24", without=("relapse",))
+def snapshot_gone_from_pool(episode: Episode) -> None:
+    """The removal of a snapshot that the pool no longer has leaves a lock, which shows at the next boot."""
+    guest, name = episode.pick(_VM_ON_ZFS), "weekly"
+    node, lock = guest.home, f"lock:{guest.subject}"
+    episode.label(
+        f"{guest} did not start after a planned reboot, because it had the lock snapshot-delete. The removal of its "
+        f"snapshot {name} had failed, since an admin had already destroyed it with zfs destroy.",
+        f"{guest.name} did not come back after the reboot around TIME",
+        [r"snapshot-delete", r"snapshot.*lock", r"lock.*snapshot"],
+        [guest.subject, lock],
+    )
+    episode.guests.snapshot(guest, name)
+    episode.continue_innocently()
+    episode.begin_fault(node, "an admin destroys a snapshot in the pool, and then removes it in Proxmox VE")
+    episode.admin.run(node, f"zfs destroy {episode.site.dataset_of(guest)}@{name}", guest.subject)
+    episode.guests.delete_snapshot(guest, name)
+    reboot_into_fault(episode, node)
+    episode.endure()
+    episode.begin_repair(lambda: episode.guests.start(guest), lambda: episode.guests.delete_snapshot(guest, name))
+    episode.admin.run(node, f"qm start {guest.id} --skiplock 1", guest.subject)
+    episode.logbook.leave_broken("An admin started it with --skiplock, so it is running but is still locked.", lock)

@@ -92,3 +92,25 @@ def root_login_disabled(episode: Episode) -> None:
     )
     episode.admin.run(target, f"rm {config}", on_console=True)
     episode.admin.restart(target, "ssh", on_console=True)
+
+
+@scenario(_REPLICATED_GUEST, account="https://github.com/ChrisTitusTech/linutil/issues/1091")
+def shell_banner_breaks_replication(episode: Episode) -> None:
+    """Root's shell prints a banner in every SSH session. In the account, that broke rsync and scp."""
+    guest, target = _pick_job(episode)
+    episode.label(
+        f"The replication of {guest} failed, because /root/.bashrc on {target} printed a banner, which the job took "
+        "for the JSON response of that node.",
+        f"replication errors for {guest.name} since about TIME",
+        [r"bashrc|banner", r"malformed JSON"],
+        [guest.replication],
+    )
+    wait_between_jobs()
+    episode.begin_fault(target, "an admin adds a banner to the shell of root")
+    episode.admin.run(target, "echo 'echo Production host, handle with care' >> /root/.bashrc")
+    # The banner would corrupt a bundle that is collected on the target.
+    episode.endure(guest.home)
+    episode.begin_repair(
+        lambda: episode.guests.replicate(guest), lambda: episode.admin.restart(guest.home, "pvescheduler")
+    )
+    episode.admin.run(target, "sed -i '/^echo Production host/d' /root/.bashrc")

@@ -63,3 +63,11 @@ def fail_to_restart(episode: Episode, guest: SiteGuest) -> None:
 def option_of(episode: Episode, guest: SiteGuest, key: str) -> str:
     """Return the current value of a guest's option."""
     return episode.hardware.peek(guest.home, f"sed -n 's/^{key}: //p; /^\\[/q' {guest.config_on(guest.home)}").text
+
+
+def reboot_into_fault(episode: Episode, node: str) -> None:
+    """Let somebody reboot a node as planned. Only what the fault keeps from returning counts as an outage."""
+    episode.continue_innocently()
+    with episode.logbook.planned(*episode.probe.latest.keys() - episode.logbook.label.expected):
+        episode.admin.reboot(node)
+        episode.wait_for(f"web:{node}")

@@ -135,3 +135,20 @@ def _load_blank_page(episode: Episode, node: str) -> None:
         with closing(connection), suppress(OSError, HTTPException):
             connection.request("GET", path)
             connection.getresponse().read()
+
+
+@scenario(account="https://pve.proxmox.com/pve-docs/pveproxy.8.html")
+def proxy_listens_on_foreign_address(episode: Episode) -> None:
+    """The proxy is bound to an address that the node does not have. The source is the manual, which rules that out."""
+    node, config = episode.pick_node(), "/etc/default/pveproxy"
+    address = f"{episode.site.nodes[node].rpartition('.')[0]}.248"
+    reason = f"LISTEN_IP in {config} named {address}, which the node does not have, so pveproxy did not start"
+    _label(episode, node, reason, rf"LISTEN_IP|{config}", r"assign requested address|create socket|\bbind")
+    episode.begin_fault(node, "an admin copies the hardening of pveproxy from another server")
+    episode.admin.run(node, f"echo LISTEN_IP={address} >> {config}")
+    episode.admin.restart(node, "pveproxy")
+    episode.endure()
+    _try_the_usual(episode, node)
+    episode.admin.run(node, f"sed -i /^LISTEN_IP/d {config}")
+    episode.admin.run(node, "systemctl reset-failed pveproxy")
+    episode.admin.restart(node, "pveproxy")

@@ -1,0 +1,61 @@
+"""A single node loses its power, or is told that it will."""
+
+from drill.conditions import OF_A_REPAIR
+from drill.episode import Episode
+from drill.needs import GUEST, NAS_VM, ON_NAS, ONE_NODE
+
+from .registry import scenario
+from .steps import listed
+
+
+@scenario(ONE_NODE, NAS_VM, account="https://github.com/community-scripts/ProxmoxVED/issues/861", without=OF_A_REPAIR)
+def nas_boots_after_node(episode: Episode) -> None:
+    """The guests start before their storage is ready. The account proposes a hook script against that."""
+    guest, dependents = episode.pick(NAS_VM), ON_NAS.guests(episode.site)
+    node = guest.home
+    episode.label(
+        f"{node} and the NAS lost power. The node booted first, so {listed(dependents)} failed to start, because the "
+        f"storage {guest.storage} was not online yet.",
+        f"everything went down around TIME, and {guest.name} is still unreachable",
+        [r"power", r"without (a |any )?(clean )?shut", r"unclean|abrupt|crash"],
+        [f"node:{node}", guest.subject],
+    )
+    episode.begin_fault(None, "the power of the building fails")
+    episode.hardware.cut_power(node)
+    episode.hardware.set_nas("off")
+    episode.pause(50, 80)
+    episode.begin_repair()
+    episode.hardware.power_on(node)
+    episode.wait_until(lambda: episode.hardware.peek(node, "systemctl is-active pve-guests").ok, 240, step_s=5)
+    episode.endure(seconds=(30, 50))
+    episode.hardware.set_nas("ok")
+    sequel = f"The storage recovered, but nobody has started {listed(dependents)}."
+    episode.logbook.leave_broken(sequel, *(dependent.subject for dependent in dependents))
+
+
+@scenario(ONE_NODE, GUEST, account="https://github.com/networkupstools/nut/issues/2104", without=("reboot",))
+def ups_self_test_shuts_down(episode: Episode) -> None:
+    """A monitor takes the self-test of a UPS for a power failure. A script stands in for the account's upsmon."""
+    node, script, status = episode.pick_node(), "/usr/local/sbin/ups-monitor", "/run/ups.status"
+    episode.label(
+        f"{node} and all its guests were down until somebody powered it on, because ups-monitor.service shut it down "
+        "cleanly when the UPS reported a low battery during a self-test.",
+        "everything was down from about TIME, and we found the server powered off",
+        [r"\bUPS\b", r"battery"],
+        [f"node:{node}", *(guest.subject for guest in episode.site.guests)],
+    )
+    watch = f"until grep -qs LB {status}; do sleep 5; done"
+    episode.admin.write(node, script, watch, "echo UPS on battery, battery is low", "sleep 5", "systemctl poweroff")
+    service = ("[Service]", f"ExecStart=/bin/sh {script}", "SyslogIdentifier=ups-monitor")
+    episode.admin.write(
+        node, "/etc/systemd/system/ups-monitor.service", *service, "[Install]", "WantedBy=multi-user.target"
+    )
+    episode.admin.run(node, "systemctl enable --now ups-monitor")
+    episode.pause(60, 90)
+    episode.begin_fault(node, "the UPS reports a low battery during its self-test")
+    report = f"echo OB LB > {status}; sleep 7; rm {status}"
+    episode.hardware.happen(node, "the UPS tests its battery", report)
+    episode.wait_for(f"node:{node}", "down", 240)
+    episode.pause(60, 90)
+    episode.begin_repair()
+    episode.hardware.power_on(node)
