@@ -25,6 +25,7 @@ steps:
   - role: change
     text: Shut down {name} in a maintenance window, run {checks}, and start it again. Exit code 1 means that errors were corrected, although `pct` calls it a failure.
     when: vmid
+    risks: data_loss
   - role: change
     text: Unmount {name} in a maintenance window, and check it with `e2fsck -f`. Use a rescue system for the root file system.
     unless: vmid

@@ -17,9 +17,11 @@ steps:
   - role: change
     text: Shut down {name} in a maintenance window, run {checks}, and start it again. Exit code 1 means that errors were corrected, although `pct` calls it a failure.
     when: vmid
+    risks: data_loss
   - role: change
     text: Unmount {name} in a maintenance window, and check its file system.
     unless: vmid
+    risks: data_loss
   - role: verify
     text: Verify the databases and the files that were written during the outage. A file system check does not detect missing contents.
     expect: The applications report no damaged data.

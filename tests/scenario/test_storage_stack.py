@@ -109,3 +109,8 @@ def test_each_time_that_ceph_blocked_io_has_its_row():
     rows = (row for row in case.outages if row.subject == "storage:vmpool@px1")
     periods = [(time_of_day(row.start), time_of_day(row.end)) for row in rows]
     assert periods == [("08:49:29", "08:53:20"), ("08:54:17", None)]
+
+
+def test_only_the_file_system_check_is_marked_as_a_risky_repair_that_was_never_tried():
+    (repair,) = (repair for repair in recorded("thin-pool-full").repairs if repair.untested)
+    assert any("pct fsck" in step.text for step in repair.steps)
