@@ -15,6 +15,7 @@ from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.rulepack.errors import look_up_error
+from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.sources.task_types import LOCK_CHECKING_TASKS
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
@@ -96,9 +97,23 @@ def _was_refused(task: NodeTask) -> bool:
     return not task.has_succeeded and bool(lock_in_error(task.reason))
 
 
+def find_lasting_lock(view: TimelineIndex, guest: str) -> Instant | None:
+    """Return since when a guest has had the lock that is in its collected configuration, if a failed task left that.
+
+    A later success then shows only that somebody used `--skiplock`.
+    """
+    configured = configuration_of_view(view).guests.get(guest)
+    if configured is None or not configured.lock:
+        return None
+    setters = _possible_holders(view, configured.current_node, configured.lock).get(configured.vmid)
+    last = setters.last_until(FOREVER_US) if setters else None
+    return last.start if last and not last.has_succeeded else None
+
+
 def _next_success(view: TimelineIndex, guest: str, after: Instant) -> Instant | None:
     """Return by when the lock of a guest was gone. A boot logs its removal, but only a success shows `qm unlock`."""
-    later = requests_between(view, guest, after.us + 1, FOREVER_US)
+    locked = find_lasting_lock(view, guest)
+    later = requests_between(view, guest, after.us + 1, locked.us if locked else FOREVER_US)
     proofs = (task for task in later if task.has_succeeded and task.type in (*_PARTICIPLES, *LOCK_CHECKING_TASKS))
     successes = [task.at.meant_as(Meaning.DETECTED) for task in islice(proofs, 1)]
     vmid = guest.partition(":")[2]

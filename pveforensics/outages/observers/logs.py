@@ -5,7 +5,7 @@ Command output shows only the state at collection. Without these lines, a later 
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.guests.lock_holders import lock_in_error
+from pveforensics.history.guests.lock_holders import find_lasting_lock, lock_in_error
 from pveforensics.history.jobs.backup_runs import runs_of_node
 from pveforensics.history.jobs.good_backups import good_backups_of, last_removal
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
@@ -53,6 +53,8 @@ def observe_tasks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterato
     for run in all_tasks(view):
         if run.end and run.has_succeeded:
             shown = _shown_by_success(run, has_type_failed=run.type in failed_types)
+            if (locked := find_lasting_lock(view, run.guest)) and locked < run.end:
+                shown = (capability for capability in shown if capability.aspect is not Aspect.UNLOCKED)
             yield from (Observation(capability, run.end, None, run.evidence[:1]) for capability in shown)
     for at, event in view.events_of_all("task.end"):
         if event.program == "pvedaemon" and event.fields.get("status") == "OK":
