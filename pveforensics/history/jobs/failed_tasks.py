@@ -60,8 +60,18 @@ _RESTART_RETRY_US = MINUTE
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return the intervals `task:<type>:<id>@<n>` failed and breaks_off, and `lock:<guest>@<n>` met."""
-    return (*_failed_tasks(view, node), *_logs_without_end(view, node), *blocking_locks(view, node))
+    """Return the intervals `task:<type>:<id>@<n>` failed, breaks_off and left_guest_off, and `lock:<guest>@<n>` met."""
+    finders = (_failed_tasks, _logs_without_end, _backups_without_restart, blocking_locks)
+    return tuple(interval for find in finders for interval in find(view, node))
+
+
+def _backups_without_restart(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield each successful backup that could not start its guest again. vzdump only warns of that."""
+    for task in tasks_of_node(view, node):
+        if task.details.get("left_stopped") and task.has_succeeded and not is_outside_window(view, task):
+            fields = {key: task.details.get(key, "") for key in ("left_stopped", "restart_reason")}
+            subject = f"task:{task.type}:{task.tid}@{node}"
+            yield Interval(subject, "left_guest_off", task.start, task.end, fields, task.evidence)
 
 
 def _logs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:

@@ -16,12 +16,13 @@ confidence: 0.95
 per: node
 breaks: "running:{left_stopped}"
 find:
-  - {as: task, state: task.failed, where: {left_stopped: {not: ""}}, on: same}
+  - {as: task, state: [task.failed, task.left_guest_off], where: {left_stopped: {not: ""}}, on: same}
 guests: "{task.fields.left_stopped}"
 diagnose:
   - text: "Check whether the guest is running"
     on: "{node}"
     command: "{tool} status {vmid}"
+    while: down
 avoid: []
 fix:
   - text: "Start {guests} once the cause is fixed"
@@ -51,6 +52,17 @@ examples:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: true}
+  - name: only the restart fails, so the task succeeds
+    files:
+      alpha/task.log: |
+        INFO: starting new backup job: vzdump 101 --mode stop --storage local
+        INFO: Starting Backup of VM 101 (lxc)
+        INFO: Backup started at 2026-03-14 02:13:00
+        INFO: restarting vm
+        startup for container '101' failed
+        INFO: Finished Backup of VM 101 (00:00:12)
+        TASK OK
     expect: {fires: true}
   - name: the restart succeeds
     files:

@@ -55,6 +55,10 @@ _CONTAINER = LazyPattern(
 )
 _LIKE_A_VMID = LazyPattern(r"\d{3}(?!\.\d [KMGT]iB/s)")
 """Every mention of a guest has these digits. This quick search spares progress reports the slow one for guests."""
+_FAILED_CONTAINER_START = LazyPattern(
+    r"^(?:hookscript error for|startup for container) '?(?P<vmid>\d+)(?: on pre-start|' failed)"
+)
+"""vzdump starts a container in its own process, so no failed command names it."""
 _FAILED_START = LazyPattern(
     r"command '(?P<tool>qm|pct|lxc-start|systemctl)\b\D*(?P<vmid>\d{3,9})\b[^']*' failed: exit code"
 )
@@ -419,6 +423,8 @@ def failed_restart(lines: Sequence[str]) -> tuple[str, str]:
             output = [each.removeprefix("INFO: ") for each in lines[restart_index + 1 : index]]
             reason = find_reason(output).text
             return f"{'vm' if failed['tool'] == 'qm' else 'ct'}:{failed['vmid']}", "" if is_vague(reason) else reason
+        elif restart_index is not None and (failed := _FAILED_CONTAINER_START.match(line)):
+            return f"ct:{failed['vmid']}", "" if is_vague(line) else line
     return "", ""
 
 
