@@ -9,8 +9,9 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import Episode, NodeEpisodes
 from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.by_node import for_every_node
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event, Interval
+from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
 WINDOW_US = 15 * MINUTE
@@ -52,7 +53,9 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
         guest = f"vm:{vmid}"
         episodes = NodeEpisodes(view, node, WINDOW_US, is_polled=True, is_grave=is_grave)
         last_pause_us = 0
+        starts = SortedTimes.build(at for at, _ in view.events_with(node, "vmid", vmid, "task.vm_started"))
         for at, event in own:
+            _end_with_process(episodes, starts, at)
             episodes.close_if_over((f"guest:{guest}@{node}", "unresponsive"), at)
             previous_timeout_at = next((episode.last for episode in episodes.going_on.values()), None)
             episode = episodes.add(at, event, f"guest:{guest}@{node}", "unresponsive", {"guest": guest})
@@ -68,6 +71,13 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
             # A silence that is no longer than the pause before it does not show that the timeouts have stopped.
             episode.quiet_us = max(QUIET_US, last_pause_us + _ROUND_US)
         yield from episodes.close()
+
+
+def _end_with_process(episodes: NodeEpisodes, starts: SortedTimes, timeout: Instant) -> None:
+    """End the open episode of a VM if its next timeout is that of a new QEMU process."""
+    for key, episode in list(episodes.going_on.items()):
+        if episode.last and starts.any_between(episode.last.us + 1, timeout.us):
+            episodes.end(key, episode.last, ClosedBy.QUIET)
 
 
 def _extend_if_repeated(episode: Episode, node_times: Sequence[int]) -> None:

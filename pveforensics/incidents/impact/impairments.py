@@ -41,11 +41,12 @@ def find_impairments(index: CaseIndex, incident: str, guest: str, failures: Sequ
 
 
 def _parts_about(guest: str, failure: Finding) -> list[Finding]:
-    """Return a finding about several guests that have recovered as one finding for each period of this guest."""
-    if len(failure.guests) == 1 or failure.ending is not Ending.RECOVERY:
-        return [failure]
+    """Return a finding about several recovered guests, or several hangs, as one finding for each period of this guest."""
     states = [match.first for match in failure.facts if match.first.fields.get("guest") == guest]
-    if not states or not all(state.start and state.end for state in states):
+    has_recovered_guests = len(failure.guests) > 1 and failure.ending is Ending.RECOVERY
+    has_hung_again = len(states) > 1 and failure.impact.effect == "hung"
+    are_dated = bool(states) and all(state.start and state.end for state in states)
+    if not are_dated or not (has_recovered_guests or has_hung_again):
         return [failure]
     return [replace(failure, guests=(guest,), start=state.start, end=state.end, intermittent=False) for state in states]
 

@@ -28,7 +28,8 @@ find:
     absence:
       any:
         - {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [silent.start - 1m, silent.start + 5m]}
-        - {state: task.failed, where: {how: {not: backup}, guest: "{silent.fields.guest}"}, on: same, between: [silent.start - 10m, silent.start + 1m]}
+        # A reset or a shutdown that fails is a result of the hang, and does not explain it.
+        - {state: task.failed, where: {how: {not: backup}, type: {not: [qmreset, qmshutdown]}, guest: "{silent.fields.guest}"}, on: same, between: [silent.start - 10m, silent.start + 1m]}
     coverage: best_effort
   - as: backup_server
     all:
