@@ -84,7 +84,7 @@ TRACKERS = (
     lock_renewal.track,
     lost_votes.track,
     downtimes.track,
-    guest_changes.track,
+    guest_changes.find_second_instances,
     second_copies.track,
     ha_dumps.track,
     lrm_restarts.track,

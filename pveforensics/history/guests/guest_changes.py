@@ -293,7 +293,8 @@ RECOVERY_US = 15 * MINUTE
 """A recovered guest is started within this time."""
 
 
-def track(view: TimelineIndex) -> tuple[Interval, ...]:
+@remembered
+def find_second_instances(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return `guest:<sid>@<second node>` doubled, from the start on the second node to the end on the first.
 
     The fields are `guest`, `vmid`, `other` (the first node) and `by`, which is `recovery` if HA recovered the guest

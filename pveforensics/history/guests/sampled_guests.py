@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from pveforensics.history.cluster.membership import losses_by_start
 from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.backup_processes import backup_at
+from pveforensics.history.guests.guest_changes import find_second_instances
 from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
 from pveforensics.history.nodes.states import NodeDeath, may_have_gone_down
 from pveforensics.index.evidence import distinct_lines
@@ -217,7 +218,7 @@ class SampledGuest:
             fields |= {"state": "node", "planned": "no", "start_basis": "node_end", "lag_s": str(death.lag_s)}
             start = death.at
             lines = (*death.evidence[:1], *lines)
-        elif gap.stopped is None:
+        elif gap.stopped is None or self._was_running_elsewhere(gap, node):
             return None
         elif reboot := self._reboot_at(gap.stopped.at) or self._reboot_before(gap.stopped.at, gap):
             fields |= {"state": "stopped", "start_basis": "sampled", "planned": "yes", "request": "reboot"}
@@ -231,6 +232,12 @@ class SampledGuest:
             start = gap.stopped.at.meant_as(Meaning.DETECTED)
         down = Interval(f"guest:{self._guest}", "down", start, None, fields, lines)
         return self._ended_by(down, start, gap.after) if gap.after else down
+
+    def _was_running_elsewhere(self, gap: _SampleBreak, node: str) -> bool:
+        """Return whether a break ends with a second instance. The samples in it are those of its new node."""
+        own = (twice for twice in find_second_instances(self._view) if twice.fields["guest"] == self._guest)
+        starts = (twice.start for twice in own if twice.start and twice.fields["other"] == node)
+        return any(gap.before.at.us < start.us <= gap.end_us + _ROUND_US for start in starts)
 
     def _reboot_at(self, stopped: Instant) -> GuestRequest | None:
         """Return the successful reboot in which a sample was taken. That of a container logs no stop of its own."""

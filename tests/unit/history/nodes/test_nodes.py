@@ -164,7 +164,7 @@ def test_a_peer_was_running_at_its_loss_only_if_its_log_covers_that_time(own, ho
 def test_a_fenced_node_kept_its_guests_only_if_its_boot_is_older_than_the_reset(own, is_doubled):
     recovered = "pve-ha-crm: recover service 'vm:140' from fenced node 'alpha' to node 'beta'"
     peer = (0, 2000, *joins(100), *vanishes(1000), (1120, FENCED), (1120, recovered), (1130, GUEST_STARTED))
-    assert bool(guest_changes.track(view_of(alpha=own, beta=peer))) == is_doubled
+    assert bool(guest_changes.find_second_instances(view_of(alpha=own, beta=peer))) == is_doubled
 
 
 def periods_of(view, node):
