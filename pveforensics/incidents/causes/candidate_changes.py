@@ -28,6 +28,7 @@ _SETTLING_US = 5 * MINUTE
 _LATENT_US = 7 * DAY
 """A bug in new software can wait this long for the load that triggers it."""
 
+_READ_WHEN_USED = ("file:/etc/pve/", "file:/etc/subuid", "file:/etc/subgid")
 _ONLY_AT_BOOT = ("package:kernel", "package:pve-firmware", "package:intel-micro", "package:amd64-micro")
 _ALSO_AT_BOOT = ("file:", "package:", "apt:", "interface:", "host:", "storage:", "dataset:")
 _NETWORK_FILE = ("file:/etc/network/interfaces", "interface:")
@@ -295,12 +296,13 @@ def _significant(changes: Iterable[Change]) -> list[_Dated]:
 def _can_wait_for_boot(candidate: CandidateChange, prerequisites: Prerequisites) -> bool:
     """Return whether a much later boot can still make a change relevant.
 
-    Most files in /etc/pve apply at once. A file's time alone is no reason to blame it for a full or silent resource.
+    Most files in /etc/pve apply at once, and each start of a container reads the ID maps.
+    A file's time alone is no reason to blame it for a full or silent resource.
     """
     subject = candidate.change.subject
     if candidate.change.key or not subject.startswith("file:"):
         return True
-    applies_at_once = subject.startswith("file:/etc/pve/") and not subject.endswith("corosync.conf")
+    applies_at_once = subject.startswith(_READ_WHEN_USED) and not subject.endswith("corosync.conf")
     return not applies_at_once and not (prerequisites.need and prerequisites.has_wear)
 
 
