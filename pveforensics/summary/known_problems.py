@@ -16,7 +16,7 @@ from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, first_
 from pveforensics.summary.times import TimePhrases
 from pveforensics.timebase import Instant
 
-NOTHING_NEW = HeadlinePart((Phrase("Nothing new has failed.", strong=True), Phrase(" ")))
+NOTHING_NEW = HeadlinePart((Phrase("Nothing new was found.", strong=True), Phrase(" ")))
 
 
 def write_own_headline(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart:

@@ -58,7 +58,7 @@ def screen_of(case):
 
 def test_without_news_the_headline_says_so_and_counts_the_failed_nights():
     screen = screen_of(analyze(*failed_backups(range(10))))
-    assert screen.startswith("Nothing new has failed.")
+    assert screen.startswith("Nothing new was found.")
     assert "on 10 different days, starting on 4 Mar" in " ".join(screen.split())
     assert "No new failure as of" in screen
 
@@ -221,4 +221,4 @@ def test_a_restart_of_a_guest_beside_a_known_problem_is_nothing_new(tmp_path):
     logs = files_with(*failed_backups(range(10)), *task(200, "qmstart"), *task(2.2, "qmstop"), *task(2.1, "qmstart"))
     case = case_on_disk(tmp_path, logs | {"alpha/etc/pve/nodes/alpha/qemu-server/150.conf": "memory: 512\nonboot: 1\n"})
     assert main_failure(case).guests == ("vm:150",)
-    assert case.summary.headline.startswith("Nothing new has failed.")
+    assert case.summary.headline.startswith("Nothing new was found.")

@@ -107,7 +107,7 @@ def test_a_guest_has_one_row_with_a_bar_for_each_period(first, again, cells, bar
 @pytest.mark.slow
 def test_a_known_problem_is_not_presented_as_the_outage_of_a_quiet_night(fenced):
     incidents = [replace(incident, long_standing=True, status="ongoing") for incident in fenced.summary.incidents]
-    summary = replace(fenced.summary, incidents=incidents, news_status="no_failure", headline="Nothing new has failed.")
+    summary = replace(fenced.summary, incidents=incidents, news_status="no_failure", headline="Nothing new was found.")
     brief = brief_of(replace(fenced, summary=summary))
     assert (brief.headline, brief.status, brief.rows, brief.story) == ([summary.headline], "no_failure", [], [])
 
