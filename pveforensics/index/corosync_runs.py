@@ -37,6 +37,7 @@ DISCONNECTED = "pmxcfs_corosync_disconnected"
 UNREACHABLE = "pmxcfs_corosync_unreachable"
 
 UNIT_STARTED = "service.started"
+_START_FAILED = "service.start_failed"
 _UNIT_DESCRIPTION = "Corosync Cluster Engine"
 
 _LATE_LINES_US = 90 * SECOND  # For this long after a stop, a line still belongs to the run that has stopped.
@@ -107,6 +108,12 @@ class _RunReader(Struct):
         """Open a run with an unknown start if this event is the first evidence of corosync in the boot."""
         if self.open is None and self.stopped is None:
             self.begin(None, event)
+
+    def fail_restart(self, at: Instant, event: Event) -> None:
+        """Add a run that failed at once, if corosync did not return from a clean stop. It may exit before it logs."""
+        if self.open is None and self.done and self.done[-1].ended == "clean":
+            self.begin(at, event)
+            self.finish(at, "crash", event)
 
     def finish(self, at: Instant, ended: str, event: Event | None = None) -> None:
         """Close the open run, if there is one, and record when corosync stopped."""
@@ -179,6 +186,8 @@ def corosync_runs(view: TimelineIndex, node: str) -> tuple[CorosyncRun, ...]:
         elif is_unit_failure(event):
             reader.assume_running(event)
             reader.finish(at, "crash", event)
+        elif event.kind == _START_FAILED:
+            reader.fail_restart(at, event)
         elif event.kind == UNIT_STARTED:
             if reader.open is None:
                 reader.begin(at, event)
@@ -206,11 +215,11 @@ def _steps_in_order(view: TimelineIndex, node: str, own_lines: Sequence[tuple[In
     for at, event in view.dated_events(node, DISCONNECTED, "service_failed"):
         if event.kind == DISCONNECTED or is_unit_failure(event):
             steps.append(_Step(at, 0, event))
-    if not own_lines:
-        # If only systemd's lines are available, the start of the unit is the only evidence that corosync is back.
-        for at, event in view.dated_events(node, UNIT_STARTED):
-            if _UNIT_DESCRIPTION in event.fields.get("desc", ""):
-                steps.append(_Step(at, 0, event))
+    # If only systemd's lines are available, the start of the unit is the only evidence that corosync is back.
+    kinds = (_START_FAILED,) if own_lines else (_START_FAILED, UNIT_STARTED)
+    for at, event in view.dated_events(node, *kinds):
+        if _UNIT_DESCRIPTION in event.fields.get("desc", ""):
+            steps.append(_Step(at, 0, event))
     steps.extend(_boot_ends(view, node))
     return sorted(steps, key=lambda step: (step.at.us, step.rank, step.event.seq if step.event is not None else 0))
 
@@ -254,7 +263,8 @@ def _read_lost_connection(view: TimelineIndex, reader: _RunReader, at: Instant, 
 
 def _read_own_line(view: TimelineIndex, reader: _RunReader, at: Instant, event: Event) -> None:
     """Start or end a run according to a line that corosync itself wrote."""
-    if _is_exit_of_other_process(reader, event):
+    is_futile_attempt = event.kind == "corosync_config_error" and reader.stopped is not None
+    if is_futile_attempt or _is_exit_of_other_process(reader, event):
         return
     if event.kind in STARTING:
         _read_startup_line(reader, at, event)

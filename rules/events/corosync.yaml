@@ -931,7 +931,7 @@
   kind: corosync_config_error
   says: Corosync cannot start because its configuration is invalid.
   program: [corosync]
-  match: '\[MAIN *\] (?:parse error in config: |parser error: )(?P<error>.+)'
+  match: '(?:\[MAIN *\] )?(?:parse error in config: |parser error: )(?P<error>.+)'
   versions: all
   source: 'corosync/corosync:exec/totemconfig.c, coroparse.c, main.c'
   severity: err
@@ -939,6 +939,9 @@
     - line: 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] parse error in config: No interfaces defined'
       fields:
         error: 'No interfaces defined'
+    - line: 'Mar 14 02:13:07 alpha corosync[1532]: parser error: /etc/corosync/corosync.conf:31: Missing closing brace'
+      fields:
+        error: '/etc/corosync/corosync.conf:31: Missing closing brace'
   not:
     - 'Mar 14 02:13:07 alpha corosync[2027]:  [TOTEM ] The network interface is down.'
 - id: main.already_running
