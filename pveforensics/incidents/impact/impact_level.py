@@ -60,7 +60,7 @@ def rate_impact(
 
 def _why_no_failure(findings: Sequence[Finding]) -> str:
     if findings and all(map(is_undone_stop, findings)):
-        return "Nothing failed, and the logs do not show whether the downtime was intended."
+        return "No failure was found, and the logs do not show whether the downtime was intended."
     if findings and all(map(is_lasting_stop, findings)):
         return "The stop was requested, but the logs do not show whether it was meant to last."
     is_only_risk = bool(findings) and all(map(is_risk, findings))
@@ -140,9 +140,7 @@ def _is_quorum_lost_everywhere(index: CaseIndex) -> bool:
 def _lost_writes(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
     """Return a sentence on the guests that were started from an older replica or backup, or nothing."""
     if aged := [row for row in rows if row.data_age_s]:
-        if all(row.data_lost_earlier for row in aged):
-            return f"{_count_guests(aged, 'lost', 'lost')} {joint_data_age(aged)} of changes."
-        return f"{_count_guests(aged, 'was', 'were')} restarted with data that was {joint_data_age(aged)} old."
+        return _describe_data_age(aged)
     downtimes = (failure for failure in failures if failure.impact.effect == "down")
     replaced = {guest for down in downtimes if _does_harm(down, FailureHarm.OVERWRITES_DATA) for guest in down.guests}
     # The age of a replica can be unknown, but the guest still lacks what it wrote after the last sync.
@@ -150,6 +148,12 @@ def _lost_writes(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
     if lost := [row for row in rows if row.effect == "data_lost" or row.guest in replaced]:
         return f"{_count_guests(lost, 'lost', 'lost')} data."
     return ""
+
+
+def _describe_data_age(rows: Sequence[ImpactRow]) -> str:
+    if all(row.data_lost_earlier for row in rows):
+        return f"{_count_guests(rows, 'lost', 'lost')} {joint_data_age(rows)} of changes."
+    return f"{_count_guests(rows, 'was', 'were')} restarted with data that was {joint_data_age(rows)} old."
 
 
 def _large_outage(outages: Sequence[ImpactRow]) -> str:
@@ -223,10 +227,14 @@ def _rate_without_downtime(
         service = _interrupted_service(index, harmful)
         effect = f"The failure disrupted {service}." if service else "An operation failed."
         return ImpactRating(ImpactLevel.MINOR, effect)
-    outages = (outage for failure in failures for outage in index.reported.of_finding(failure))
-    if any(outage.capability.aspect is Aspect.PROCESSES for outage in outages):
+    if _have_killed_process(index, failures):
         return ImpactRating(ImpactLevel.UNKNOWN, "Only the guest's own log shows the effect of a killed process.")
     return ImpactRating(ImpactLevel.UNKNOWN, UNKNOWN_EFFECT)
+
+
+def _have_killed_process(index: CaseIndex, failures: Sequence[Finding]) -> bool:
+    outages = (outage for failure in failures for outage in index.reported.of_finding(failure))
+    return any(outage.capability.aspect is Aspect.PROCESSES for outage in outages)
 
 
 def _have_limited_effect(index: CaseIndex, failures: Sequence[Finding], status: Status) -> bool:

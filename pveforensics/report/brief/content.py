@@ -7,7 +7,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.model import CauseBasis, IncidentCategory, Status, join_names
 from pveforensics.model.case import CAUSE
-from pveforensics.model.wording import count_words, guest_label
+from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
 from pveforensics.report.brief.log_lines import find_proofs, select_lines
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
@@ -271,4 +271,4 @@ def _name_unresolved(first: str, count: int) -> str:
 
 
 def _name_guests(rows: Sequence[schema.ImpactRow]) -> str:
-    return join_names(list(dict.fromkeys(guest_label(row.guest, row.name) for row in rows)), _MOST_NAMED_GUESTS)
+    return join_names(sort_names(guest_label(row.guest, row.name) for row in rows), _MOST_NAMED_GUESTS)

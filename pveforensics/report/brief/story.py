@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.model import CauseBasis, NarrativeRole, NarrativeTopic
+from pveforensics.model import LIKELY, CauseBasis, NarrativeRole, NarrativeTopic
 from pveforensics.report.brief.privacy import split_sentences
 
 _MOST_SENTENCES = 8
@@ -113,5 +113,6 @@ def select_causes(cause: schema.IncidentCause) -> list[str]:
         return [cause.brief]
     if cause.origin is None:
         return split_sentences(cause.conclusion)[cause.basis == CauseBasis.LINKED :]
-    has_own_reason = cause.basis in (CauseBasis.STATED, CauseBasis.WEIGHED)
+    is_likely = cause.basis == CauseBasis.WEIGHED and (cause.confidence or 0) >= LIKELY
+    has_own_reason = cause.basis == CauseBasis.STATED or is_likely
     return [cause.brief if has_own_reason else "", cause.origin]

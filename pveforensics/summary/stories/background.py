@@ -17,7 +17,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Course, Finding, NarrativeRole, NarrativeTopic
+from pveforensics.model import LIKELY, Course, Finding, NarrativeRole, NarrativeTopic
 from pveforensics.model.actions import Action
 from pveforensics.model.wording import list_guests, list_nodes, without_parentheses
 from pveforensics.summary.accepted_findings import mark_if_accepted
@@ -230,7 +230,8 @@ def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Itera
     if _has_cause_elsewhere(incident.view, root):
         return
     yield _ask_why(logs, incident)
-    if causes := claimed_causes(root):
+    # A reason that is only possible mostly rests on another fault of that time, so it stays in the findings.
+    if (causes := claimed_causes(root)) and causes[0].confidence >= LIKELY:
         names = " or ".join(cause_name(cause.cause) for cause in causes)
         yield f"{confidence_word(causes[0].confidence).capitalize()} reason: {names}."
 

@@ -5,7 +5,7 @@ summary: "{guests} was down[[ on {node}]] from {stop.start} to {stop.end} becaus
 phrases:
   stop.fields.why:
     request: "{stop.fields.actor} stopped it"
-    no_onboot: "“Start at boot” was not enabled when the node rebooted"
+    no_onboot: "“Start at boot” was not enabled when the node booted"
 headline:
   subject: "{guests}"
   says: "went down"

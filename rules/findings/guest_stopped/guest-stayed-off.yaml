@@ -4,7 +4,7 @@ title: "{guests} stayed off[[ on {node}]]"
 summary: "{guests} was running[[ on {node}]] until {off.start}. It is still stopped because {off.fields.why}."
 phrases:
   off.fields.why:
-    no_onboot: "“Start at boot” was not enabled when the node rebooted"
+    no_onboot: "“Start at boot” was not enabled when the node booted"
     guest: the operating system in the guest powered off
 headline:
   subject: "{guests}"
