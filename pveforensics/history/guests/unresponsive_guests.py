@@ -53,7 +53,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
         guest = f"vm:{vmid}"
         episodes = NodeEpisodes(view, node, WINDOW_US, is_polled=True, is_grave=is_grave)
         last_pause_us = 0
-        starts = SortedTimes.build(at for at, _ in view.events_with(node, "vmid", vmid, "task.vm_started"))
+        starts = _starts_of_vm(view, node, vmid)
         for at, event in own:
             _end_with_process(episodes, starts, at)
             episodes.close_if_over((f"guest:{guest}@{node}", "unresponsive"), at)
@@ -71,6 +71,10 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
             # A silence that is no longer than the pause before it does not show that the timeouts have stopped.
             episode.quiet_us = max(QUIET_US, last_pause_us + _ROUND_US)
         yield from episodes.close()
+
+
+def _starts_of_vm(view: TimelineIndex, node: str, vmid: str) -> SortedTimes:
+    return SortedTimes.build(at for at, _ in view.events_with(node, "vmid", vmid, "task.vm_started"))
 
 
 def _end_with_process(episodes: NodeEpisodes, starts: SortedTimes, timeout: Instant) -> None:

@@ -52,9 +52,7 @@ def observe_tasks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterato
         yield from _of_failed_replacement(task, intervals)
     for run in all_tasks(view):
         if run.end and run.has_succeeded:
-            shown = _shown_by_success(run, has_type_failed=run.type in failed_types)
-            if (locked := find_lasting_lock(view, run.guest)) and locked < run.end:
-                shown = (capability for capability in shown if capability.aspect is not Aspect.UNLOCKED)
+            shown = _shown_by_success(view, run, has_type_failed=run.type in failed_types)
             yield from (Observation(capability, run.end, None, run.evidence[:1]) for capability in shown)
     for at, event in view.events_of_all("task.end"):
         if event.program == "pvedaemon" and event.fields.get("status") == "OK":
@@ -75,8 +73,12 @@ def _of_failed_replacement(task: Interval, intervals: Sequence[Interval]) -> Ite
             yield Observation(running, task.end, Effect.CANNOT_START, task.evidence[:1], node=task.node)
 
 
-def _shown_by_success(task: NodeTask, *, has_type_failed: bool) -> Iterator[Capability]:
-    yield from (Capability(aspect, task.guest) for aspect, types in _SHOWN_BY_TASKS.items() if task.type in types)
+def _shown_by_success(view: TimelineIndex, task: NodeTask, *, has_type_failed: bool) -> Iterator[Capability]:
+    locked = find_lasting_lock(view, task.guest)
+    has_skipped_lock = locked is not None and task.end is not None and locked < task.end
+    for aspect, types in _SHOWN_BY_TASKS.items():
+        if task.type in types and not (aspect is Aspect.UNLOCKED and has_skipped_lock):
+            yield Capability(aspect, task.guest)
     if has_type_failed and task.guest:
         yield Capability(Aspect.TASK, f"{task.type}:{task.guest}")
     elif has_type_failed:
