@@ -1,0 +1,102 @@
+"""The reports of the batch `briefs` agree with what was measured. `fixtures/briefs/README.md` describes the recordings."""
+
+import json
+from pathlib import Path
+
+import pytest
+from case_facts import leading_incident, leading_rows
+from drill.scoring.verdicts import COMBINED, judge_reports
+from drill.truth import Truth, read_json
+from invariants import find_contradictions
+from shared_cases import shared_case
+
+from pveforensics.case.document import document_json, make_document
+from pveforensics.timebase import SECOND
+
+FOLDER = Path(__file__).parents[1] / "fixtures" / "briefs"
+NAMES = sorted(path.name.removesuffix(".tar.xz") for path in FOLDER.glob("*.tar.xz"))
+
+UNMET_CHECKS = {
+    # The journal has no line about the packet filter, or about the restart that failed.
+    "bridged-traffic-filtered": {"lead"},
+    "hook-blocks-restart-after-backup": {"lead"},
+    # Both pass for planned work: a startup delay that has ended, and a shutdown by an unknown UPS script.
+    "startup-delay-holds-others": {"lead"},
+    "ups-self-test-shuts-down": {"lead"},
+    # A newer outage leads, and on a healthy day a trifle from the installation does.
+    "proxy-listens-on-foreign-address": {"lead"},
+    "busy-day": {"lead"},
+    # A plain bundle shows no successful replication, no network configuration and no web request.
+    "both-copies-run": {"guests", "over"},
+    "cable-pulled": {"guests"},
+    "fenced-after-corosync-stop": {"over"},
+    "ha-local-directory": {"over", "trigger"},
+    "shell-banner-breaks-replication": {"over"},
+    # The migrated container has no dated downtime, and the stop of another one passes for planned.
+    "migration-target-lacks-bridge": {"guests"},
+}
+
+
+def case_of(name):
+    return shared_case(FOLDER / f"{name}.tar.xz")
+
+
+def truth_of(name):
+    return read_json(FOLDER / f"{name.removesuffix('-collected')}.truth.json", Truth)
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_the_report_agrees_with_the_truth(name):
+    report = json.loads(document_json(make_document(case_of(name))))
+    verdicts = judge_reports(truth_of(name), report, None)
+    # The other checks are about the leading incident.
+    checks = ("lead",) if verdicts["lead"] else COMBINED["whole"]
+    complaints = {check: verdicts[check] for check in checks if verdicts.get(check)}
+    assert set(complaints) == UNMET_CHECKS.get(name, set()), complaints
+    assert find_contradictions(case_of(name)) == []
+
+
+@pytest.mark.parametrize(
+    ("name", "is_locked"),
+    [("snapshot-gone-from-pool", True), ("snapshot-gone-from-pool-collected", True), ("snapshot-held", False)],
+)
+def test_a_success_ends_no_lock_that_is_still_in_the_configuration(name, is_locked):
+    case = case_of(name)
+    commands = [step.command for repair in case.repairs for step in repair.steps if step.command]
+    assert (leading_incident(case).status == "ongoing") is is_locked
+    assert any("qm unlock 134" in command for command in commands) is is_locked
+    assert any(row.end and row.end_bound != "earliest" for row in case.outages if row.kind == "lock") is not is_locked
+
+
+def test_only_the_guest_that_a_successful_backup_did_not_restart_has_an_outage():
+    case = case_of("hook-blocks-restart-after-backup-collected")
+    assert leading_incident(case).kind == "guest-not-restarted-by-backup"
+    assert [row.guest for row in case.downtimes if not row.planned] == ["ct:244"]
+
+
+def test_a_vm_that_froze_twice_did_not_hang_between_its_two_processes():
+    measured = [outage for outage in truth_of("qemu-freezes").outages if outage.effect == "hung"]
+    hangs = [row for row in leading_rows(case_of("qemu-freezes")) if row.effect == "hung"]
+    assert len(hangs) == 2
+    for row, outage in zip(hangs, measured, strict=True):
+        assert outage.start <= row.start_us / SECOND < row.end_us / SECOND <= outage.end + 5
+
+
+def test_the_lost_changes_include_the_time_in_which_both_instances_ran():
+    case = case_of("both-copies-run-collected")
+    (twice,) = (interval for interval in case.history.intervals if interval.state == "doubled")
+    (age_s,) = (row.data_age_s for row in case.impact if row.data_age_s)
+    assert age_s > twice.end.seconds_since(twice.start)
+
+
+def test_the_id_maps_are_no_suspect_after_a_boot_in_which_the_container_started():
+    changes = case_of("wrong-guest-destroyed-collected").history.changes
+    assert {bool(change.role) for change in changes if change.subject.startswith("file:/etc/sub")} == {False}
+
+
+def test_a_restart_of_corosync_that_fails_is_no_planned_loss_of_quorum():
+    name = "corosync-config-unparsable"
+    (row,) = (row for row in leading_rows(case_of(name)) if row.kind == "quorum")
+    (measured,) = (outage for outage in truth_of(name).outages if outage.kind == "quorum" and not outage.planned)
+    assert (row.subject, row.planned) == (measured.subject, False)
+    assert row.duration_s == pytest.approx(measured.duration_s, abs=10)
