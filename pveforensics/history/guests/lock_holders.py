@@ -11,11 +11,12 @@ from pveforensics.history.jobs.backup_runs import BackupRun, interrupted_vmid, r
 from pveforensics.history.jobs.tasks import SETTERS, NodeTask, tasks_of_node, why_ended
 from pveforensics.index.by_node import first_lines, remembered
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.rulepack.errors import look_up_error
-from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import LOCK_CHECKING_TASKS
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
@@ -98,11 +99,11 @@ def _was_refused(task: NodeTask) -> bool:
 
 
 def find_lasting_lock(view: TimelineIndex, guest: str) -> Instant | None:
-    """Return since when a guest has had the lock that is in its collected configuration, if a failed task left that.
+    """Return since when a guest has had the lock that is in its last configuration, if a failed task left that.
 
     A later success then shows only that somebody used `--skiplock`.
     """
-    configured = configuration_of_view(view).guests.get(guest)
+    configured = setup_of(view).guest(guest, newest_time(view)).value
     if configured is None or not configured.lock:
         return None
     setters = _possible_holders(view, configured.current_node, configured.lock).get(configured.vmid)
