@@ -176,9 +176,8 @@ def assess_incident(
     risks = with_risks_of_holdup(index, holdup, find_risks(index, view))
     rows = table.rows_of(view.incident.id)
     main = sum_periods(list_main_rows(index, view, rows))
-    totals = sum_rows(
-        rows, last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
-    )
+    main_end = last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
+    totals = sum_rows(rows, main_end)
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = main.first.start if main.seconds else first_sign
     ongoing = [finding for finding in view.findings if finding.id in index.ongoing]

@@ -3,10 +3,12 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
-from pveforensics.model import Evidence, Phrase, StoryRow
+from pveforensics.model import Evidence, ImpactRow, Phrase, StoryRow
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import DAY, Instant
@@ -21,7 +23,7 @@ _MOST_ROWS = 8
 
 
 class PlannedStop(NamedTuple):
-    """A stop that was requested and is over. Its length omits the shutdown and the boot of the guest."""
+    """A stop that was requested and is over."""
 
     guest: str
     purpose: str
@@ -45,18 +47,23 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
         row = row_of_outage(index, outage)
         if row.start and row.end and row.duration_s is not None:
             guest = guest_label(row.guest, row.name)
-            duration = joint_duration([row])
+            duration = _describe_downtime(row)
             stops.append(
                 PlannedStop(guest, purpose, row.node_before, row.start, row.duration_s, duration, row.evidence[:1])
             )
     return sorted(stops, key=lambda stop: -stop.seconds)
 
 
+def _describe_downtime(row: ImpactRow) -> str:
+    """Return the length of a row. An exact one is a minimum, because it omits the shutdown and the boot of the guest."""
+    return joint_duration([replace(row, bound="at_least") if row.bound == "exact" else row])
+
+
 def describe_planned_stops(times: TimePhrases, stops: Sequence[PlannedStop]) -> list[Sentence]:
     """Return the sentence on the longest stop, with and without a count of the others."""
     longest, *others = stops
     when = times.lasting(longest.start, longest.duration)
-    statement = (Phrase(f" {longest.guest} was off"), *when, Phrase(f" because {longest.purpose}."))
+    statement = (Phrase(f" {longest.guest} was down"), *when, Phrase(f" because {longest.purpose}."))
     count = Phrase(f" The logs show {count_words(len(others), 'shorter planned stop')}.")
     return [(*statement, count), statement] if others else [statement]
 
@@ -65,6 +72,6 @@ def list_planned_stops(stops: Sequence[PlannedStop]) -> tuple[StoryRow, ...]:
     """Return the rows of the timeline for the longest stops."""
     rows = []
     for stop in sorted(stops[:_MOST_ROWS], key=lambda stop: stop.start):
-        text = f"{stop.guest} was off for {stop.duration} because {stop.purpose}."
+        text = f"{stop.guest} was down for {stop.duration} because {stop.purpose}."
         rows.append(StoryRow(stop.start, "", "", text, (stop.node,), evidence=stop.evidence))
     return tuple(rows)
