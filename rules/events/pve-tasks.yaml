@@ -361,6 +361,20 @@
         vmid: '101'
   not:
     - 'Mar 14 02:14:20 beta pve-ha-crm[2061]: removed leftover lock ''backup'' from recovered service ''vm:100'' to allow its start.'
+- id: boot-startup-delay
+  kind: task.startup_delay
+  says: The start of all guests is waiting for the startup delay of the guest that it has just started.
+  program: [pvesh]
+  match: '^Waiting for (?P<seconds>\d+) seconds \(startup delay\)'
+  versions: PVE 4-9
+  source: 'proxmox/pve-manager:PVE/API2/Nodes.pm (startall)'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:27:15 alpha pvesh[1988]: Waiting for 1800 seconds (startup delay)'
+      fields:
+        seconds: '1800'
+  not:
+    - 'Mar  4 02:27:15 alpha pvesh[1988]: waiting for quorum ...'
 - id: vm-start-failed
   kind: guest.start_failed
   says: A guest could not be started.

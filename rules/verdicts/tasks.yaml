@@ -93,6 +93,7 @@
     - task.start
     - task.guest_action
     - task.vm_started
+    - task.startup_delay
     - backup.job_start
     - backup.guest_start
     - backup.guest_end

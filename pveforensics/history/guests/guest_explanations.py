@@ -18,6 +18,7 @@ from pveforensics.history.guests.guest_requests import (
     requests_between,
 )
 from pveforensics.history.guests.missed_guests import (
+    find_delayed_start,
     find_missed_boot,
     find_renamed_boot,
     find_stalled_start,
@@ -329,8 +330,9 @@ def _as_missed(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Interv
     """Return the part of a planned downtime that nobody can have meant, with the reason in `why`."""
     if not down.is_planned:
         return None
-    if setup.starts_at_boot and not setup.has_ha and (renamed := find_renamed_boot(view, down)):
-        return renamed
+    starts_with_node = setup.starts_at_boot and not setup.has_ha
+    if starts_with_node and (late := find_renamed_boot(view, down) or find_delayed_start(view, down)):
+        return late
     if _why_started_again(view, down, setup) == "no_onboot":
         return find_missed_boot(view, down)
     return (find_undone_deletion(view, down) if setup.should_run else None) or find_stalled_start(view, down)

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, name_guest
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.jobs.tasks import all_tasks
 from pveforensics.index.by_node import remembered, sort_times_by_name
@@ -22,8 +22,10 @@ from pveforensics.setup.dated import setup_of
 from pveforensics.setup.versions.baselines import baseline_versions
 from pveforensics.setup.versions.running_state import RUNNING_GUESTS
 from pveforensics.sources.task_types import STARTING_TASKS
-from pveforensics.timebase import FOREVER_US, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
+STALLED_AUTOSTART_US = 15 * MINUTE
+"""The start at boot has stalled if it has not started another guest for this long."""
 _LOGGED_LATE_US = 2 * SECOND
 """If the start is refused at once, the task ends before systemd logs the stop of the container."""
 
@@ -84,6 +86,18 @@ def completed_autostart(view: TimelineIndex, node: str, since: Instant) -> Guest
             return None
         starts.append(start)
     return max(starts, key=lambda start: start.at.us, default=None)
+
+
+def last_autostart(view: TimelineIndex, node: str, until_us: int) -> GuestRequest | None:
+    """Return the newest task with which the boot that was current at a time had started a guest."""
+    last = _autostarts(view, node).last_until(until_us)
+    return None if last is None or view.starts_of_boots(node).any_between(last.at.us, until_us) else last
+
+
+@remembered
+def _autostarts(view: TimelineIndex, node: str) -> TimeSequence[GuestRequest]:
+    own = (task for task in guest_requests(view) if (task.node, task.program) == (node, "pve-guests"))
+    return TimeSequence((task for task in own if task.type in STARTING_TASKS), lambda task: task.at)
 
 
 def _start_of_all(view: TimelineIndex, node: str, at: Instant) -> FinishedTask | None:

@@ -7,9 +7,10 @@ from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.episodes import end_of_logs_us
-from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.paused_guests import ERROR_STATUSES, RunStatus, paused_guests
 from pveforensics.history.guests.records import GuestRecord, guest_records
+from pveforensics.history.guests.starts import STALLED_AUTOSTART_US, last_autostart
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
@@ -20,8 +21,6 @@ from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
-_STALLED_US = 15 * MINUTE
-"""The start at boot has stalled if it has not started another guest for this long."""
 _SETTLING_TASKS = frozenset({*STARTING_TASKS, "qmdestroy", "vzdestroy"})
 _LISTING_HOLDS_US = 5 * MINUTE
 
@@ -114,13 +113,13 @@ class SymptomFinder:
     def _behind_startup_delay(self, sid: str, listing: Interval) -> GuestSymptom | None:
         """Return the symptom of a guest whose start at boot is waiting for an excessive delay of another guest."""
         node = listing.fields["node"]
-        last = _last_start_at_boot(self._view, node)
+        last = last_autostart(self._view, node, FOREVER_US)
         if last is None or last.guest not in self._guests or self.is_managed(sid) or not self.should_run(sid):
             return None
         startup = parse_properties(self._guests[last.guest].options.get("startup", ""))
         delay_us = whole_number(startup.get("up")) * SECOND
-        is_waiting = delay_us >= _STALLED_US and end_of_logs_us(self._view) < last.at.us + delay_us
-        booted = self._view.boots_of(node)[-1].start
+        is_waiting = delay_us >= STALLED_AUTOSTART_US and end_of_logs_us(self._view) < last.at.us + delay_us
+        booted = next((boot.start for boot in self._view.boots_of(node)[-1:]), None)
         if not is_waiting or booted is None or requests_between(self._view, sid, booted.us, FOREVER_US):
             return None
         lines = distinct_lines(*listing.evidence, self._guests[last.guest].lines.get("startup"))
@@ -212,18 +211,9 @@ def _boot_that_is_over(view: TimelineIndex, node: str, at: Instant) -> Instant |
         return None
     if view.times_of(node, "boot_finished").any_between(booted.us, at.us):
         return booted
-    last = _last_start_at_boot(view, node)
+    last = last_autostart(view, node, FOREVER_US)
     progress = last.at if last else booted
-    return booted if at.us - progress.us > _STALLED_US else None
-
-
-@remembered
-def _last_start_at_boot(view: TimelineIndex, node: str) -> GuestRequest | None:
-    """Return the newest task with which a node's last boot has started a guest."""
-    booted = next((boot.start for boot in view.boots_of(node)[-1:]), None)
-    own = (task for task in reversed(guest_requests(view)) if (task.node, task.program) == (node, "pve-guests"))
-    last = next(own, None)
-    return last if last and booted and last.at > booted else None
+    return booted if at.us - progress.us > STALLED_AUTOSTART_US else None
 
 
 def _is_replicating(view: TimelineIndex, pause: RunStatus) -> bool:
