@@ -47,6 +47,7 @@ from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import (
     find_guest_stops_of_round,
     sum_downtimes_of_round,
+    view_irregular_round,
     view_notable_finding,
     view_planned_round,
     view_requested_stops,
@@ -103,7 +104,8 @@ def assess_case(case: Case) -> Assessment:
         incidents.append(assess_incident(index, notable, table))
     elif any(incident.has_failed for incident in incidents):
         incidents += (assess_incident(index, view, table) for view in view_undated_errors(index, views))
-    incidents += (assess_incident(index, view, table) for view in view_planned_round(index))
+    irregular = view_irregular_round(index, [incident.view for incident in incidents])
+    incidents += (assess_incident(index, view, table) for view in (*irregular, *view_planned_round(index)))
     ranked = rank_incidents(index, incidents)
     if any(incident.view not in impacts for incident in ranked):
         table = _with_rows_of_work(index, table, ranked)

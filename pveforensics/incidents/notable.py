@@ -49,6 +49,15 @@ def view_planned_round(index: CaseIndex) -> list[IncidentView]:
     return [view_equals(stops)] if is_recent and all(map(is_orderly_shutdown, stops)) else []
 
 
+def view_irregular_round(index: CaseIndex, others: Sequence[IncidentView]) -> list[IncidentView]:
+    """Return a view of the last shutdowns that hung or had a reason such as a UPS, unless another view has their round."""
+    shutdowns = (stop for stop in index.case.counted_findings if stop.class_ == "planned_shutdown" and stop.start)
+    irregular = sorted(filter(_is_notable, shutdowns), key=start_us)
+    viewed = {finding.id for view in others for finding in view.findings}
+    is_viewed = any(stop.id in viewed and _is_same_round(stop, irregular[-1]) for stop in irregular)
+    return [view_equals(last_round(irregular))] if irregular and not is_viewed else []
+
+
 def last_round(stops: Sequence[Finding]) -> list[Finding]:
     """Return the last of some shutdowns or restarts, with those like it that belong to the same maintenance."""
     return [stop for stop in stops if is_same_failure(stops[-1], stop) and _is_same_round(stop, stops[-1])]

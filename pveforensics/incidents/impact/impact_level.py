@@ -9,6 +9,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import joint_data_age
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_risk, is_undone_stop
 from pveforensics.incidents.health import has_recovered
+from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.outage_rows import OutageTable
 from pveforensics.model import Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
@@ -55,7 +56,15 @@ def rate_impact(
         return _rate_small_outage(outages, status)
     if status is Status.NO_FAILURE:
         return ImpactRating(ImpactLevel.NONE, _why_no_failure(findings))
+    if not failures and (stops := _rows_of_shutdowns(index, findings)):
+        level = ImpactLevel.MAJOR if _large_outage(stops) else ImpactLevel.MINOR
+        return ImpactRating(level, _describe_outages(stops))
     return _rate_without_downtime(index, failures, rows, status)
+
+
+def _rows_of_shutdowns(index: CaseIndex, shutdowns: Sequence[Finding]) -> list[ImpactRow]:
+    ids = {shutdown.id for shutdown in shutdowns}
+    return [row_of_outage(index, down) for down in index.case.guest_outages if not ids.isdisjoint(down.ended_by)]
 
 
 def _why_no_failure(findings: Sequence[Finding]) -> str:
