@@ -117,6 +117,8 @@ class ActionSelection:
     def _is_main_failure(self, action: Action) -> bool:
         """Return whether the main failure consists of an action, such as a deletion, or directly follows from it."""
         head = self._view.head
+        if _is_start_by_migration(action, head):
+            return True
         if head.start is None or action.at.us > head.start.us + MINUTE:
             return False
         if action.has_succeeded and not set(head.evidence[:1]).isdisjoint(action.evidence):
@@ -191,6 +193,14 @@ class ActionSelection:
         if boot is None:
             return FOREVER_US
         return boot.us if disruption.is_lasting else min(boot.us, disruption.last_failure_us + QUIET_US)
+
+
+def _is_start_by_migration(action: Action, failure: Finding) -> bool:
+    """Return whether an action is the failed start on the target with which a migration failed."""
+    if failure.rule != "migration-failed" or failure.start is None or failure.end is None:
+        return False
+    has_failed_to_start = action.verb is Verb.START and action.has_succeeded is False
+    return has_failed_to_start and action.guest in failure.guests and failure.start <= action.at <= failure.end
 
 
 def _is_same_reboot(action: Action, reboot: Finding) -> bool:

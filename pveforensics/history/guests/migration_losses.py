@@ -1,9 +1,12 @@
-"""Finds the VMs that a failed live migration left without a process on either node."""
+"""Finds the guests that a failed migration left without a process on either node."""
 
 from collections.abc import Iterator, Mapping
 
+from msgspec.structs import replace
+
 from pveforensics.common.grouping import only_name
 from pveforensics.history.guests.guest_changes import PROCESS_ENDED, GuestChange, GuestChangeKind, changes_by_guest
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
@@ -11,15 +14,28 @@ from pveforensics.timebase import Instant
 
 
 def losses_in_migrations(view: TimelineIndex) -> Iterator[GuestChange]:
-    """Yield the end of each such VM, on the node that has its configuration afterward."""
+    """Yield the end of each such guest, on the node that has its configuration afterward."""
     for task in all_tasks(view):
-        if task.type != "qmigrate" or task.has_succeeded or not task.guest:
+        if task.type not in ("qmigrate", "vzmigrate") or task.has_succeeded or not task.guest:
             continue
-        if task.start and task.end and (loss := _loss_during(view, task, task.start, task.end)):
+        find_loss = _loss_of_vm if task.type == "qmigrate" else _loss_of_container
+        if task.start and task.end and (loss := find_loss(view, task, task.start, task.end)):
             yield loss
 
 
-def _loss_during(view: TimelineIndex, task: NodeTask, start: Instant, end: Instant) -> GuestChange | None:
+def _loss_of_container(view: TimelineIndex, task: NodeTask, start: Instant, end: Instant) -> GuestChange | None:
+    """Return the stop of a container on the source if its start on the target failed."""
+    exits = (change for change in _changes_during(view, task.guest, start, end) if change.what in PROCESS_ENDED)
+    stop = next((change for change in exits if change.node == task.node), None)
+    if stop is None:
+        return None
+    for restart in requests_between(view, task.guest, stop.at.us, end.us):
+        if restart.type == "vzstart" and restart.node != task.node and restart.status and not restart.has_succeeded:
+            return replace(stop, what=GuestChangeKind.KILLED, node=restart.node, to="ended")
+    return None
+
+
+def _loss_of_vm(view: TimelineIndex, task: NodeTask, start: Instant, end: Instant) -> GuestChange | None:
     """Return the loss of a VM if the task states it, or if both processes ended. Every migration ends one of them."""
     changes = _changes_during(view, task.guest, start, end)
     if any(change.to == "stop" and change.node == task.node for change in changes):
