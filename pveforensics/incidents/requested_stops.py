@@ -21,6 +21,7 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 _EARLY_S = 5.0
 """An effect may be logged this long before the first line about its cause."""
+_POLL_S = 10.0
 _RESTART_REPORT_S = 30.0
 _PROMPT_START_S = 120.0
 _RECOVERY_S = 600.0
@@ -176,10 +177,18 @@ def _failure_at_stop(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Find
         is_failing = failure.impact.effect in ("hung", "unreachable")
         # A guest with a lock or with old data still works, so a stop that lasts may be meant to.
         is_stuck = is_failing or (_hampers_guest(failure) and stop.down_to is not None)
-        # A guest also misses some queries while it shuts down.
-        if is_stuck and failure.start and stop.down_from.us - failure.start.us >= MINUTE:
+        if is_stuck and _precedes_stop(failure, stop):
             return failure
     return None
+
+
+def _precedes_stop(failure: Finding, stop: GuestOutage) -> bool:
+    """Return whether a failure is too old to be an effect of a stop. A guest misses some queries while it shuts down."""
+    if failure.start is None or stop.down_from is None:
+        return False
+    requested = min((line.at for line in stop.interval.evidence if line.at), default=stop.down_from)
+    had_hung = failure.impact.effect == "hung" and requested.seconds_since(failure.start) > _POLL_S
+    return had_hung or stop.down_from.us - failure.start.us >= MINUTE
 
 
 def _hampers_guest(failure: Finding) -> bool:

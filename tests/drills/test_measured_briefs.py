@@ -20,9 +20,8 @@ UNMET_CHECKS = {
     # The journal has no line about the packet filter, or about the restart that failed.
     "bridged-traffic-filtered": {"lead"},
     "hook-blocks-restart-after-backup": {"lead"},
-    # Both pass for planned work: a startup delay that has ended, and a shutdown by an unknown UPS script.
-    "startup-delay-holds-others": {"lead"},
-    "ups-self-test-shuts-down": {"lead"},
+    # The shutdown was orderly, so its guests have rows of requested stops, and their starts are no steps.
+    "ups-self-test-shuts-down": {"guests", "response"},
     # A newer outage leads, and on a healthy day a trifle from the installation does.
     "proxy-listens-on-foreign-address": {"lead"},
     "busy-day": {"lead"},
@@ -32,7 +31,7 @@ UNMET_CHECKS = {
     "fenced-after-corosync-stop": {"over"},
     "ha-local-directory": {"over", "trigger"},
     "shell-banner-breaks-replication": {"over"},
-    # The migrated container has no dated downtime, and the stop of another one passes for planned.
+    # Only its time connects the stop of a second container with the outage.
     "migration-target-lacks-bridge": {"guests"},
 }
 
@@ -100,3 +99,28 @@ def test_a_restart_of_corosync_that_fails_is_no_planned_loss_of_quorum():
     (measured,) = (outage for outage in truth_of(name).outages if outage.kind == "quorum" and not outage.planned)
     assert (row.subject, row.planned) == (measured.subject, False)
     assert row.duration_s == pytest.approx(measured.duration_s, abs=10)
+
+
+def test_the_stop_of_a_vm_that_had_just_hung_is_not_planned():
+    stops = [row for row in leading_rows(case_of("qemu-freezes")) if row.effect == "down"]
+    assert [row.planned for row in stops] == [False, False]
+
+
+def test_a_startup_delay_holds_up_only_the_guests_that_start_later():
+    rows = leading_rows(case_of("startup-delay-holds-others"))
+    assert {row.subject for row in rows if not row.planned} == {"vm:132", "vm:134", "ct:241", "ct:244"}
+
+
+def test_a_known_problem_does_not_hide_a_shutdown_on_battery():
+    case = case_of("ups-self-test-shuts-down")
+    assert any(incident.long_standing for incident in case.summary.incidents)
+    assert leading_incident(case).kind == "shutdown-after-power-failure"
+    assert len({row.subject for row in leading_rows(case) if row.kind == "guest"}) == 6
+
+
+def test_a_container_that_did_not_start_on_the_target_is_down_from_its_stop():
+    name = "migration-target-lacks-bridge"
+    (row,) = (row for row in leading_rows(case_of(name)) if row.subject == "ct:755")
+    (measured,) = (outage for outage in truth_of(name).outages if outage.subject == "ct:755" and not outage.planned)
+    assert row.duration_s == pytest.approx(measured.duration_s, abs=5)
+    assert "no_effect" not in [step.result for step in leading_incident(case_of(name)).response]
