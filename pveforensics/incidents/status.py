@@ -2,12 +2,13 @@
 
 from collections.abc import Iterable, Sequence
 
+from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_orderly_shutdown
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_work import guests_running_through
-from pveforensics.model import Course, Ending, GuestState, ImpactRow, NodeState, Outcome, Status
+from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, Outcome, Status
 from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.scope import CheckedArea
@@ -34,10 +35,17 @@ def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[Impact
     )
     # A running guest does not show that its network was repaired.
     cuts = (fault for fault in view.problems if fault.course is Course.FAULT and fault.impact.effect == "unreachable")
-    awaited = (*view.group, *(cut for cut in cuts if cut.ending is Ending.SILENCE))
+    awaited = (*view.group, *_last_recurrences(view), *(cut for cut in cuts if cut.ending is Ending.SILENCE))
     if is_guest_missing or is_data_in_doubt or not all(has_recovered(index, failure) for failure in awaited):
         return False
     return not _may_have_detached_guests(index, view)
+
+
+def _last_recurrences(view: IncidentView) -> Iterable[Finding]:
+    """Return the newest finding with the rule and subject of each main failure, whatever its wording."""
+    main = {(failure.rule, failure.subject) for failure in view.group}
+    newest = {(problem.rule, problem.subject): problem for problem in sorted(view.own_problems, key=start_us)}
+    return (problem for key, problem in newest.items() if key in main)
 
 
 def _may_have_detached_guests(index: CaseIndex, view: IncidentView) -> bool:
