@@ -1,6 +1,6 @@
 """The one writer of the table of an incident. The full report passes each period, and the brief the sum of each subject."""
 
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
@@ -176,18 +176,20 @@ def _seriousness(total: SubjectTotal) -> tuple[bool, bool, float]:
 
 def _group_alike(totals: Sequence[SubjectTotal]) -> Iterator[_Group]:
     """Yield the subjects of one kind that share a row. If there would be too many rows, their times may differ."""
-    groups: list[tuple[Hashable, _Group]] = []
+    found: list[tuple[Hashable, dict[str, SubjectTotal]]] = []
     for total in totals:
         manner = _describe_effect(total, ""), total.last.ongoing
-        alike = (group for other, group in groups[-_MOST_PERIODS:] if other == manner and _fits(total, group))
-        if group := next(alike, None):
-            group.append(total)
+        alike = (members for other, members in found[-_MOST_PERIODS:] if other == manner and _fits(total, members))
+        if members := next(alike, None):
+            members[total.first.subject] = total
         else:
-            groups.append((manner, [total]))
+            found.append((manner, {total.first.subject: total}))
+    groups = [list(members.values()) for _, members in found]
     has_each_once = len({total.first.subject for total in totals}) == len(totals)
     if len(groups) > _MOST_ROWS_OF_KIND and has_each_once:
-        groups = list(group_by_key((manner, total) for manner, group in groups for total in group).items())
-    for _, group in groups:
+        by_manner = group_by_key((manner, total) for manner, members in found for total in members.values())
+        groups = list(by_manner.values())
+    for group in groups:
         yield from _split_by_nodes(group)
 
 
@@ -197,12 +199,13 @@ def _split_by_nodes(group: _Group) -> Iterator[_Group]:
         yield [by_subject[row.subject] for row in rows]
 
 
-def _fits(total: SubjectTotal, group: _Group) -> bool:
-    """Return whether one row is true of a subject and a group."""
-    if any(member.first.subject == total.first.subject for member in group[:_MOST_PERIODS]):
+def _fits(total: SubjectTotal, members: Mapping[str, SubjectTotal]) -> bool:
+    """Return whether one row is true of a subject and the members of a group."""
+    if total.first.subject in members:
         return False
-    starts_us = total.first.start_us, group[0].first.start_us
-    ends_us = total.last.end_us, group[0].last.end_us
+    reference = next(iter(members.values()))
+    starts_us = total.first.start_us, reference.first.start_us
+    ends_us = total.last.end_us, reference.last.end_us
     are_close = max(max(starts_us) - min(starts_us), max(ends_us) - min(ends_us)) <= MINUTE
     # A node runs its jobs in turn. For other outages that follow each other, a row would cover the time between them.
     may_follow = total.first.planned or total.first.kind in _JOBS
