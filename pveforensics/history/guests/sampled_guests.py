@@ -218,7 +218,7 @@ class SampledGuest:
             fields |= {"state": "node", "planned": "no", "start_basis": "node_end", "lag_s": str(death.lag_s)}
             start = death.at
             lines = (*death.evidence[:1], *lines)
-        elif gap.stopped is None or self._was_running_elsewhere(gap, node):
+        elif gap.stopped is None or self._was_running_elsewhere(gap, node) or self._is_from_former_node(gap):
             return None
         elif reboot := self._reboot_at(gap.stopped.at) or self._reboot_before(gap.stopped.at, gap):
             fields |= {"state": "stopped", "start_basis": "sampled", "planned": "yes", "request": "reboot"}
@@ -238,6 +238,22 @@ class SampledGuest:
         own = (twice for twice in find_second_instances(self._view) if twice.fields["guest"] == self._guest)
         starts = (twice.start for twice in own if twice.start and twice.fields["other"] == node)
         return any(gap.before.at.us < start.us <= gap.end_us + _ROUND_US for start in starts)
+
+    def _is_from_former_node(self, gap: _SampleBreak) -> bool:
+        """Return whether a short break falls into the return of a node from which the guest was moved in its absence.
+
+        That node reports the guest as stopped until it has received the current configuration.
+        """
+        if gap.stopped is None or gap.end_us - gap.stopped.at.us > _ROUND_US:
+            return False
+        for stay in self._stays:
+            if stay.start is None:
+                continue
+            absence = losses_by_start(self._view, stay.fields["came_from"]).last_until(stay.start.us)
+            rejoined = absence.end if absence else None
+            if rejoined and stay.start < rejoined and abs(rejoined.us - gap.stopped.at.us) <= _ROUND_US:
+                return True
+        return False
 
     def _reboot_at(self, stopped: Instant) -> GuestRequest | None:
         """Return the successful reboot in which a sample was taken. That of a container logs no stop of its own."""

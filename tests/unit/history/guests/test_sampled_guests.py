@@ -90,6 +90,34 @@ def test_a_container_that_is_sampled_during_its_reboot_has_not_failed(tmp_path, 
     assert [down.is_planned for down in intervals if down.qualified_state == "guest.down"] == [is_planned]
 
 
+@pytest.mark.parametrize(("first_s", "last_s", "is_down"), [(600, 600, False), (600, 700, True), (800, 800, True)])
+def test_the_report_of_a_returning_node_does_not_stop_its_former_guest(tmp_path, first_s, last_s, is_down):
+    upid = f"UPID:alpha:00000AED:000045AE:{START + 250:08X}:vzstart:130:root@pam:"
+    lines = {
+        "00:00": BOOT,
+        "00:20": "corosync[900]:   [QUORUM] Members[3]: 1 2 3",
+        "02:00": "corosync[900]:   [TOTEM ] A new membership (1.10) was formed. Members left: 2",
+        "02:01": "corosync[900]:   [QUORUM] Members[2]: 1 3",
+        "04:00": "pve-ha-crm[950]: recover service 'ct:130' from fenced node 'beta' to node 'alpha'",
+        "04:10": f"pve-ha-lrm[960]: <root@pam> starting task {upid}",
+        "04:12": f"pve-ha-lrm[960]: <root@pam> end task {upid} OK",
+        "10:01": "corosync[900]:   [TOTEM ] A new membership (1.14) was formed. Members joined: 2",
+        "10:02": "corosync[900]:   [QUORUM] Members[3]: 1 2 3",
+        "15:00": CRON,
+    }
+    nodes = enumerate(("alpha", "beta", "gamma"), 1)
+    nodelist = "".join(f"node {{\nname: {name}\nnodeid: {number}\n}}\n" for number, name in nodes)
+    files = {
+        "etc/pve/corosync.conf": f"nodelist {{\n{nodelist}}}\ntotem {{\ncluster_name: lab\n}}\n",
+        "etc/pve/nodes/alpha/lxc/130.conf": "cores: 2\n",
+        "syslog": "".join(f"2026-03-14T10:{time}+00:00 alpha {text}\n" for time, text in lines.items()),
+        JOURNAL: guest(130, 260, first_s - 10) + guest(130, first_s, last_s, "U") + guest(130, last_s + 10, 900),
+    }
+    write_tree({name: text.encode() for name, text in files.items()}, tmp_path / "alpha")
+    intervals = analyze([str(tmp_path)], load_pack(examples=False)).history.intervals
+    assert any(down.fields.get("start_basis") == "sampled" for down in intervals) is is_down
+
+
 @pytest.mark.parametrize(("before", "after", "cited"), [(22, 98, 2), (97, 98, 1), (22, 40, 0)])
 def test_a_full_storage_cites_its_usage(before, after, cited):
     series = "pve2-storage/alpha/nas"
