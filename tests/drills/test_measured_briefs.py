@@ -111,6 +111,12 @@ def test_a_startup_delay_holds_up_only_the_guests_that_start_later():
     assert {row.subject for row in rows if not row.planned} == {"vm:132", "vm:134", "ct:241", "ct:244"}
 
 
+def test_guests_that_wait_do_not_explain_the_failure_of_another_service():
+    case = case_of("startup-delay-holds-others")
+    assert any("fan-control.service" in error.fields["text"] for error in case.unexplained)
+    assert not any("fan-control" in line.text for row in (*case.findings, *case.benign) for line in row.evidence)
+
+
 def test_a_known_problem_does_not_hide_a_shutdown_on_battery():
     case = case_of("ups-self-test-shuts-down")
     assert any(incident.long_standing for incident in case.summary.incidents)

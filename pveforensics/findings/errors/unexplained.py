@@ -53,6 +53,7 @@ _LASTING = frozenset({"service_failure", "quorum_loss", "resource_exhaustion", "
 
 # The names of the cluster's own services begin with these words.
 _CLUSTER_SERVICES = ("pmxcfs", "corosync", "pve", "watchdog-mux", "spiceproxy")
+_GUEST_SERVICES = ("lxc", "qmeventd")
 _COROSYNC_TRANSITIONS = frozenset({"corosync_started", "corosync_shutdown", "corosync_stopping", "corosync_stopped"})
 _NEAR_LINES, _RESTART_US = 20, 10 * SECOND
 """pmxcfs logs errors this close to a stop or start of corosync. Undated lines are compared by line number."""
@@ -330,6 +331,8 @@ class _ErrorLedger:
         on_node = self._failures_by_node.around(event.node, event)
         candidates = [finding for finding in on_node if _is_in_progress(finding, event)]
         candidates = [finding for finding in candidates if not self._is_after_planned_reboot(event, finding)]
+        if _is_of_other_software(event):
+            candidates = [finding for finding in candidates if not _is_only_about_guests(finding)]
         # The time alone does not tie an error to a finding about something else, such as a disk error to a lost link.
         if subjects and not _reports_other_failures(event):
             candidates = [finding for finding in candidates if self._is_related(finding.class_, subjects)]
@@ -384,6 +387,17 @@ class _ErrorLedger:
             nodes = join_names(sort_names(by_node.keys() - {"", UNKNOWN_NODE}), most=None)
             text = alarms[0].says.removesuffix(".") + (f" (on {nodes})" if nodes else "")
             yield Benign(text, why, tuple(lines[0] for lines in by_node.values()))
+
+
+def _is_of_other_software(event: Event) -> bool:
+    """Return whether a line is about a systemd service that runs neither a guest nor a part of the cluster."""
+    unit = event.fields.get("unit", "")
+    return unit.endswith(".service") and not unit.startswith((*_CLUSTER_SERVICES, *_GUEST_SERVICES))
+
+
+def _is_only_about_guests(finding: Finding) -> bool:
+    """Return whether guests failed without a fault of their node, which could also have affected other software."""
+    return finding.class_ == "service_failure" and bool(finding.guests) and not finding.subject.startswith("service:")
 
 
 def _reports_other_failures(event: Event) -> bool:
