@@ -22,6 +22,7 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 _EARLY_S = 5.0
 """An effect may be logged this long before the first line about its cause."""
 _POLL_S = 10.0
+"""pvestatd queries each VM this often, so an older timeout does not belong to the round in which a stop began."""
 _RESTART_REPORT_S = 30.0
 _PROMPT_START_S = 120.0
 _RECOVERY_S = 600.0

@@ -29,6 +29,15 @@ def clock(second):
     return START.plus(second).iso()[11:19]
 
 
+@pytest.mark.parametrize(("requested_s", "is_planned"), [(-5, True), (35, False)])
+def test_timeouts_make_a_shutdown_unplanned_only_if_they_preceded_its_request(tmp_path, requested_s, is_planned):
+    timeout = "pvestatd[9]: VM 100 qmp command failed - VM 100 qmp command 'query-proxmox-support' failed - got timeout"
+    request, (_, result) = task(requested_s, "qmshutdown")
+    lines = [(second, timeout) for second in range(0, 50, 10)]
+    case = analyzed(tmp_path, [*lines, request, (50, result), *task(80, "qmstart")], 1500)
+    assert [row.planned for row in case.downtimes if row.effect == "down"] == [is_planned]
+
+
 def task(second, kind, result="OK"):
     began = START.us // SECOND + second
     upid = f"UPID:oak:{began % 65536:08X}:{(second + 9000) * 100:08X}:{began:08X}:{kind}:100:root@pam:"

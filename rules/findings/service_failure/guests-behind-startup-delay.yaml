@@ -1,7 +1,7 @@
 id: guests-behind-startup-delay
 class: service_failure
 title: "{guests} waited for a startup delay[[ on {node}]]"
-summary: "The boot[[ of {node}]] started {miss.fields.waits_for} and then waited for its startup delay of {miss.fields.delay_s} seconds. {guests} stayed down until somebody intervened."
+summary: "The boot[[ of {node}]] started {miss.fields.waits_for} and then waited for its startup delay of {miss.fields.delay_s} seconds. {guests} stayed down for a part of that time."
 headline:
   subject: "{guests}"
   says: "stayed down after a reboot"
