@@ -43,7 +43,7 @@ test: system wheel
 	if [ -e $(EDITABLE) ]; then $(INSTALL) --no-deps --editable . && rm -f $(WHEEL); fi; \
 	exit $$status
 
-# Also run the variations of which `make test` takes a quarter. VARIATIONS=10 takes ten times as many random ones.
+# Also run the variations of which `make test` takes an eighth. VARIATIONS=10 takes ten times as many random ones.
 test-all:
 	@$(MAKE) test VARIATIONS=$(or $(VARIATIONS),1)
 

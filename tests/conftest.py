@@ -97,7 +97,7 @@ def pytest_runtest_logstart():
 
 def pytest_terminal_summary(terminalreporter):
     if not RUNS_ALL:
-        terminalreporter.write_line("Tests with variations ran about a quarter of them. `make test-all` runs all.")
+        terminalreporter.write_line("Tests with variations ran about an eighth of them. `make test-all` runs all.")
 
 
 @pytest.fixture(scope="session")
