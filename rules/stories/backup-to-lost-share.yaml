@@ -9,7 +9,7 @@ sentences:
       - {text: "Storage {storages} is an NFS share on {server}.", when: type=nfs}
       - {text: "Storage {storages} is an SMB share on {server}.", when: type=cifs}
   - text: "{failure.at}, {failure}[[{reason}]]."
-    link: [offline, stopped responding]
+    link: [offline, unreachable, stopped responding]
     topic: failure
   - text:
       - text: "The backup of {store.fields.backing_up} to this storage hangs and keeps the guest locked."
