@@ -7,6 +7,7 @@ from support.recordings.index import names_with_check, recording_file
 from support.shared_cases import recording_case, ticket_case
 
 from pveforensics.model import ImpactLevel, NarrativeTopic, Status
+from pveforensics.model.actions import Verb
 from pveforensics.timebase import SECOND
 
 NAMES = names_with_check("ticket")
@@ -60,3 +61,9 @@ def test_the_story_has_the_reason_only_of_the_guest_that_a_power_loss_left_down(
     narrative = leading_incident(ticket_case("nas-boots-after-node-with-clients")).narrative
     (explanation,) = (sentence.text for sentence in narrative if sentence.topic is NarrativeTopic.EXPLANATION)
     assert missing_from(explanation, "VM 3002", "truenas") == []
+
+
+def test_the_save_by_the_hook_of_a_failed_container_is_no_edit():
+    actions = recording_case("start-hook-fails-with-clients-collected").history.actions
+    *_, edit, start = (action for action in actions if action.guest == "ct:3102")
+    assert (edit.verb, start.verb, start.has_succeeded) == (Verb.CHANGE, Verb.START, False)

@@ -68,6 +68,7 @@ _IMPLIED_VERBS = {
     Verb.SHUT_DOWN: (Verb.STOP, Verb.REBOOT),
     Verb.STOP: (Verb.SHUT_DOWN, Verb.DISABLE),
 }
+_EDITS = (Verb.CHANGE, Verb.SET, Verb.REMOVE)
 _HA_REQUESTS = (Verb.DISABLE, Verb.START, Verb.STOP)
 """What a change of the HA resource of a guest can turn out to be."""
 _MOST_OPEN_CHAINS = 3
@@ -124,9 +125,7 @@ def _join_traces(traces: Iterable[Action]) -> Iterator[Action]:
         own = by_resource.setdefault(trace.resource, []) if trace.resource else []
         if own and _is_part_of(own[-1][-1], trace):
             continue
-        # HA can take so long to notice a request that the next command comes first.
-        open_chains = own[-_MOST_OPEN_CHAINS:] if trace.trace is ActionTrace.HA_STATE else own[-1:]
-        if chain := next((chain for chain in reversed(open_chains) if _continues(chain, trace)), None):
+        if chain := next((chain for chain in _open_chains(own, trace) if _continues(chain, trace)), None):
             chain.append(trace)
         elif own and _was_saved_for(own[-1], trace):
             own[-1].insert(0, trace)
@@ -134,6 +133,18 @@ def _join_traces(traces: Iterable[Action]) -> Iterator[Action]:
             own.append([trace])
             chains.append(own[-1])
     return (_as_one_action(chain) for chain in chains if not _is_bare_cron_line(chain))
+
+
+def _open_chains(chains: Sequence[list[Action]], trace: Action) -> list[list[Action]]:
+    """Return those actions on its resource that a trace can still belong to, the latest first."""
+    recent = list(reversed(chains[-_MOST_OPEN_CHAINS:]))
+    if trace.trace is ActionTrace.HA_STATE:
+        return recent  # HA can take so long to notice a request that the next command comes first.
+    # A guest can be edited between the two halves of its reboot.
+    operations = [chain for chain in recent if chain[0].verb not in _EDITS]
+    if trace.verb is Verb.START and operations and operations[0][-1].verb is Verb.REBOOT:
+        return [operations[0], recent[0]]
+    return recent[:1]
 
 
 def _is_bare_cron_line(chain: Sequence[Action]) -> bool:
@@ -150,7 +161,7 @@ def _is_part_of(task: Action, trace: Action) -> bool:
 def _continues(chain: Sequence[Action], trace: Action) -> bool:
     """Return whether a trace merely carries out what the earlier traces of its resource asked for."""
     first, last = chain[0], chain[-1]
-    is_save_of_edit = trace.trace is ActionTrace.FILE_TIME and last.verb in (Verb.CHANGE, Verb.SET, Verb.REMOVE)
+    is_save_of_edit = trace.trace is ActionTrace.FILE_TIME and last.verb in _EDITS
     delay_us = _SAME_EDIT_US if is_save_of_edit else _DELAYS_US[trace.trace]
     if trace.at.us - last.last_us > delay_us or trace.actor not in (*_EXECUTORS, first.actor):
         return False

@@ -134,7 +134,7 @@ def _backup_jobs(view: TimelineIndex) -> SpanIndex[NodeTask]:
 def _was_cleaned_up_then(view: TimelineIndex, guest: str, at: Instant) -> bool:
     """Return whether a container had just ended or failed to start. Its hook then saves the configuration."""
     unit = f"pve-container@{guest.partition(':')[2]}.service"
-    stops = (ended for ended, _ in view.events_of_all_with("unit", unit, "noise.unit_done"))
+    stops = (ended for ended, _ in view.events_of_all_with("unit", unit, "noise.unit_done", "service.failed"))
     starts = (task for task in requests_between(view, guest, at.us - HOUR, at.us) if task.type == "vzstart")
     failures = (start.end for start in starts if start.end and not start.has_succeeded)
     return any(abs(ended.us - at.us) <= _CLEANUP_US for ended in (*stops, *failures))

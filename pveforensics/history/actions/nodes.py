@@ -75,7 +75,8 @@ def _actions_on_unit(node: str, unit: str, lines: Sequence[_Dated]) -> Iterator[
             verb = Verb.RESTART if begun else Verb.START
             yield replace(begun or action, verb=verb, end=at, has_succeeded=event.kind == "service.started")
             begun = None
-    if begun:
+    # systemd has only scheduled a restart that has no result by the end of the boot.
+    if begun and begun.actor != SYSTEMD:
         yield begun
 
 

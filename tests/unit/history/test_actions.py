@@ -4,6 +4,7 @@ import pytest
 from support.bundles.repair_logs import RepairLog
 
 from pveforensics.model.action_wording import describe_actions
+from pveforensics.model.actions import Verb
 
 
 def sentences(log):
@@ -183,3 +184,20 @@ def test_an_open_session_is_named_only_if_it_can_have_had_the_rights_of_root(sec
     log.sudo(second, command)
     log.restart(100, "pveproxy")
     assert log.analyze(rules=False).history.actions[-1].actor == ("kim" if is_named else "")
+
+
+@pytest.mark.parametrize(("user", "later"), [("root@pam", []), ("bo@pve", [Verb.START])])
+def test_an_edit_does_not_part_the_two_halves_of_a_reboot(user, later):
+    log = RepairLog()
+    log.task(100, "qmreboot", 100)
+    log.update(105, 100, "-cores 4")
+    log.task(110, "qmstart", 100, user, program="qm")
+    assert [action.verb for action in log.analyze(rules=False).history.actions] == [Verb.REBOOT, Verb.SET, *later]
+
+
+@pytest.mark.parametrize(("ending", "results"), [("Started", [True]), ("Failed to start", [False]), ("Starting", [])])
+def test_a_restart_that_systemd_has_only_scheduled_is_no_action(ending, results):
+    log = RepairLog()
+    log.say(100, "systemd[1]: pve-cluster.service: Scheduled restart job, restart counter is at 3.")
+    log.say(101, f"systemd[1]: {ending} pve-cluster.service - The Proxmox VE cluster filesystem.")
+    assert [action.has_succeeded for action in log.analyze(rules=False).history.actions] == results
