@@ -1200,7 +1200,7 @@
 - id: shutdown-ignored
   means: timed_out
   match: 'powerdown failed'
-  because: "the guest did not shut down in time"
+  because: "the VM did not stop in time"
   sample: "VM quit/powerdown failed - got timeout"
   fix:
     - text: "Check on the guest's console why it does not shut down, and use Stop only as a last resort, because it is equivalent to a power loss"
