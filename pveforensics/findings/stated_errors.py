@@ -11,7 +11,7 @@ from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.index import FactMatch
 from pveforensics.findings.remedies import write_remedies
 from pveforensics.findings.sentences import SentenceWords
-from pveforensics.model import Cause, Finding, Remedy
+from pveforensics.model import Cause, ClosedBy, Evidence, Finding, Remedy
 from pveforensics.model.wording import repeats_error
 from pveforensics.rulepack.clauses import ErrorSource, RemedyTemplate, Rule
 from pveforensics.rulepack.errors import KnownError, look_up_error
@@ -146,7 +146,13 @@ def _reason_of(source: ErrorSource, draft: FindingDraft) -> FailureReason:
     if not is_vague(text):
         return FailureReason(text, wording.value(source.said_by) or "")
     steps = (draft.bound[name] for name in source.lines if name in draft.bound)
-    return find_reason_around(line for step in steps for line in step.evidence)
+    return find_reason_around(line for step in steps for line in _lines_of_failure(step))
+
+
+def _lines_of_failure(step: FactMatch) -> Sequence[Evidence]:
+    """Return the lines of a step, without that of a task that made up for a failed unit. It can have its own error."""
+    was_made_up_for = step.is_about("service") and step.fields.get("closed_by") == ClosedBy.SUCCEEDED
+    return step.evidence[:-1] if was_made_up_for else step.evidence
 
 
 def _words_of(error: StatedError) -> SentenceWords:

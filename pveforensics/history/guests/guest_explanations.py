@@ -283,7 +283,7 @@ def explain_open_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup
         return _with_fields(down, stays_down="node_down")
     reason, lines = _why_not_started(view, down, setup, down.start)
     was_meant_to_return = setup.starts_at_boot and down.fields.get("request") == "node_shutdown"
-    if reason == "start_at_boot_failed" and was_meant_to_return:
+    if reason in ("start_at_boot_failed", "start_failed") and was_meant_to_return:
         down = _with_fields(down, planned="no")
     return _with_fields(replace(down, evidence=distinct_lines(*down.evidence, *lines)), stays_down=reason)
 

@@ -64,7 +64,10 @@ def track_missing_bridges(view: TimelineIndex, _: Configuration, __: Sequence[In
         address = _address_on(view, node, bridge)
         if not address or not _has_booted_without_network(view, node, at):
             continue
-        end, lines = min(_signs_of_bridge(view, node, bridge, at), key=lambda sign: sign[0], default=(None, ()))
+        signs = list(_signs_of_bridge(view, node, bridge, at))
+        existed_us = min((shown.us for shown, _ in signs), default=FOREVER_US)
+        signs += _logins_through(view, node, bridge, at, existed_us)
+        end, lines = min(signs, key=lambda sign: sign[0], default=(None, ()))
         if end is None or (node, end) in ends:
             continue
         ends.add((node, end))
@@ -97,8 +100,16 @@ def _signs_of_bridge(view: TimelineIndex, node: str, bridge: str, missed: Instan
         if change.fields["bridge"] == bridge and is_uplink_forwarding(change):
             yield at, change.evidence
     yield from _starts_on_bridge(view, node, bridge, missed)
-    for login in logins_at(view, node, missed.us, FOREVER_US):
-        if login.start > missed and _is_reached_through(view, node, login.address, bridge):
+
+
+def _logins_through(
+    view: TimelineIndex, node: str, bridge: str, missed: Instant, until_us: int
+) -> Iterator[_SignOfUplink]:
+    """Yield the logins after the last error about a bridge. An earlier one came through an address on the bare NIC."""
+    errors = view.events_between(node, missed.us, until_us, "guest.bridge_missing")
+    last_missed = max((at for at, error in errors if error.fields["bridge"] == bridge), default=missed)
+    for login in logins_at(view, node, last_missed.us, until_us):
+        if login.start > last_missed and _is_reached_through(view, node, login.address, bridge):
             yield login.start.meant_as(Meaning.DETECTED), login.evidence
 
 

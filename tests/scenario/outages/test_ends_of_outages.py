@@ -196,6 +196,19 @@ def test_the_process_of_a_start_that_fails_is_no_recovery(lines, running, expect
     assert periods(report, "vm:100") == expected
 
 
+@pytest.mark.parametrize("boot", [FAILED_AUTOSTART, FAILED_AUTOSTART[:-1]], ids=["pve-guests failed", "it ran"])
+@pytest.mark.parametrize(("repair", "out"), [([], {"vm:101"}), (start(2000, 101), set())], ids=["open", "repaired"])
+def test_a_guest_is_still_down_if_its_late_start_after_a_reboot_fails(boot, repair, out):
+    report = checked(*boot, *start(1500, 100), *failed_start(1600, 101), *repair, files=AT_BOOT)
+    assert (guests_out(report), report.summary.status) == (out, "ongoing" if out else "recovered")
+
+
+def test_the_error_of_a_later_start_is_not_the_reason_why_the_start_at_boot_failed():
+    report = checked(*FAILED_AUTOSTART, *start(1500, 100), *failed_start(1600, 101), files=AT_BOOT)
+    explained = [finding.rule for finding in report.findings if finding.headline.because]
+    assert explained == ["guest-start-failed"]
+
+
 def test_a_start_that_a_lock_refuses_does_not_hide_the_end_of_a_running_vm():
     refused = failed_start(1100, 100, 10, "can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout")
     report = checked(*refused, (1120, "qmeventd[52]: Starting cleanup for 100"), *start(3000, 100), files=AT_BOOT)
@@ -347,6 +360,14 @@ def boot_without_network(second):
         ([*boot_without_network(2010), (2500, FORWARDING)], 2500),
         ([(1500, FORWARDING.replace("vmbr0", "vmbr1")), (1600, "login[15]: ROOT LOGIN  on '/dev/tty1'")], 4115),
         ([(1500, "sshd[24]: Accepted publickey for root from 127.0.0.1 port 50122 ssh2")], 4115),
+        (
+            [
+                (1500, "sshd[24]: Accepted publickey for root from 192.0.2.50 port 50122 ssh2"),
+                (1700, "pvedaemon[81]: bridge 'vmbr0' does not exist"),
+                (2500, FORWARDING),
+            ],
+            2500,
+        ),
     ],
     ids=[
         "uplink",
@@ -355,6 +376,7 @@ def boot_without_network(second):
         "after a reboot in vain",
         "another bridge and the console",
         "a login from the node itself",
+        "a login while it is still missed",
     ],
 )
 def test_a_missing_bridge_is_back_with_its_first_sign(lines, end):
