@@ -1,7 +1,7 @@
 """What a failure has left behind gets its step, and that step neither misleads nor harms."""
 
 import pytest
-from pve import case, corosync
+from pve import case, case_on_disk, corosync
 from support.bundles.metric_files import journal_line
 from support.bundles.repair_logs import START
 from support.bundles.storage_logs import (
@@ -100,8 +100,8 @@ def test_a_logged_failure_of_writes_outweighs_the_default_queue(lines, files, is
     assert checked_guests(analyzed(*lines, files=files)) is is_checked
 
 
-def failed_resume(*on_target, has_target_log=True, files=()):
-    """Analyze a migration of VM 100 to alpha that fails to resume it at second 1060."""
+def source_of_failed_resume():
+    """Return the files of beta, whose migration of VM 100 to alpha fails to resume it at second 1060."""
     upid = f"UPID:beta:0000A036:05708460:{epoch(1000):08X}:qmigrate:100:root@pam:"
     steps = (
         (1000, "starting migration of VM 100 to node 'alpha' (192.0.2.11)"),
@@ -125,6 +125,11 @@ def failed_resume(*on_target, has_target_log=True, files=()):
     source["beta/var/log/syslog"] = (
         f"{cron}{stamp(END).isoformat()} beta pvestatd[90]: status update time (5.100 seconds)\n"
     )
+    return source
+
+
+def failed_resume(*on_target, has_target_log=True, files=()):
+    source = source_of_failed_resume()
     return analyzed(*on_target, files=source | dict(files)) if has_target_log else case(source)
 
 
@@ -142,6 +147,12 @@ def test_a_failed_resume_leaves_its_vm_paused(lines, expected, status):
     rows = [(row.effect, row.end and row.end.seconds_since(START)) for row in report.outages if row.subject == "vm:100"]
     assert (rows, leading_incident(report).status, find_contradictions(report)) == (expected, status, [])
     assert ("guest-paused" in procedures(report)) is (status == "ongoing")
+
+
+@pytest.mark.parametrize(("second", "pauses"), [(900, 0), (2000, 1)])
+def test_a_failed_resume_counts_only_in_the_selected_time(tmp_path, second, pauses):
+    report = case_on_disk(tmp_path, source_of_failed_resume(), until=stamp(second).isoformat())
+    assert len(fields_of(report, "left_paused")) == pauses
 
 
 def test_a_vm_that_kept_writing_was_resumed_after_all():

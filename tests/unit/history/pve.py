@@ -130,13 +130,13 @@ def case(files, *, rules=True):
     return make_case(read_sources(MemoryBundle(files), used.signatures), used, Options(timezone="UTC", year=2026))
 
 
-def case_on_disk(folder, files):
+def case_on_disk(folder, files, **options):
     """Write the files and analyze them as a user would: with no time zone, and with a search for unknown errors.
 
     The result must not contradict itself.
     """
     write_tree({path: text.encode() for path, text in files.items()}, folder / "bundle")
-    result = analyze([str(folder / "bundle")], pack(), Options(year=2026))
+    result = analyze([str(folder / "bundle")], pack(), Options(year=2026, **options))
     contradictions = find_contradictions(result)
     assert not contradictions, contradictions
     return result
