@@ -161,7 +161,11 @@ class BearingTest:
     def can_involve(self, guest: str) -> bool:
         """Return whether a guest can have caused the failures, or have held a device or the memory that was needed."""
         is_named = self.names_guest(guest) or any(guest in failure.guests for failure in self.failures)
-        return is_named or is_held_by_others(self.failures)
+        return is_named or self._is_held_by_others
+
+    @cached_property
+    def _is_held_by_others(self) -> bool:
+        return is_held_by_others(self.failures)
 
     def names_guest(self, guest: str) -> bool:
         """Return whether the errors have the ID of a guest."""

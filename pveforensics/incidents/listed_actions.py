@@ -1,6 +1,6 @@
 """Selects the actions that the response to an incident lists."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from itertools import chain
 
 from pveforensics.history.storage.storages import QUIET_US
@@ -23,6 +23,7 @@ _STATUS_INTERVAL_US = 10 * SECOND
 _LONGEST_BOOT_US = 10 * MINUTE
 _SHUTDOWN_US = 3 * MINUTE
 """This is how long a guest may take to stop by default."""
+_MOST_CHORES = 20
 _OPERATIONS = (*INTERRUPTIONS, Verb.START, Verb.RESUME, Verb.MIGRATE, Verb.MOVE, Verb.RESTORE, Verb.ROLL_BACK)
 
 
@@ -67,13 +68,18 @@ class ActionSelection:
         affected = {outage.guest: outage for outage in reversed(outages) if outage.guest}
         for outage in affected.values():
             yield from self._list_operations(outage, first_us, last_us)
-        stops = self._stops_of_guests(first_us, last_us)
+        stops = self._without_everyday_work(list(self._stops_of_guests(first_us, last_us)), affected)
         restarts = filter(self._is_restart_nearby, self._index.actions.on_resource(None, first_us, last_us))
         for action in chain(stops, restarts):
             if self._is_step(action) and not self._repairs_other_incident(action):
                 own_outage = affected.get(action.guest)
                 bearing = Bearing.NONE if self._is_chore(action, own_outage) else Bearing.POSSIBLE
                 yield list_action(action, own_outage or outages[0], bearing)
+
+    def _without_everyday_work(self, actions: Sequence[Action], affected: Container[str]) -> Sequence[Action]:
+        """Return the actions, without those on bystanders if these are so many that they would bury the incident."""
+        relevant = [action for action in actions if action.guest in affected or self._test.can_involve(action.guest)]
+        return actions if len(actions) - len(relevant) <= _MOST_CHORES else relevant
 
     def _list_operations(self, outage: Disruption, first_us: int, last_us: int) -> Iterator[JudgedAction]:
         for action in filter(self._is_step, self._operations_on(outage, first_us, last_us)):

@@ -319,3 +319,13 @@ def test_a_recent_edit_of_the_storage_in_an_error_is_the_trigger(storage, is_tri
     log.say(200, f"pvescheduler[950]: 100-0: got unexpected replication job error - {error}")
     causes = [change.subject for change in log.analyze().history.changes if change.role == "cause"]
     assert causes == ["storage:ssd"] * is_trigger
+
+
+@pytest.mark.parametrize(("reboots", "listed"), [(20, 20), (21, 0)])
+def test_the_everyday_work_on_other_guests_does_not_bury_the_timeline(reboots, listed):
+    log = failed_start()
+    for number in range(reboots):
+        log.task(250 + 30 * number, "qmreboot", 200 + number)
+    guests = {guest for row in log.analyze().story for guest in row.guests}
+    assert "vm:100" in guests
+    assert len(guests - {"vm:100"}) == listed
