@@ -2,7 +2,7 @@
 
 import math
 from bisect import bisect_left, bisect_right, insort
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from operator import itemgetter
 from typing import Generic, Protocol, TypeVar
 
@@ -75,6 +75,15 @@ class SpanIndex(Generic[Item]):
     def around(self, at: Instant, margin_us: int = 0) -> list[Item]:
         """Return the items whose spans come within a margin of a time, in their original order."""
         return self.touching(at.us - margin_us, at.us + margin_us)
+
+    def search_around(self, at: Instant, margin_us: int = 0) -> Iterator[Item]:
+        """Yield the items of `around` in any order, for a search that can end early among thousands of them."""
+        first_us = at.us - margin_us
+        for longest_us, entries in self._by_scale.items():
+            begin = bisect_left(entries, first_us - longest_us, key=_START)
+            stop = bisect_right(entries, at.us + margin_us, key=_START)
+            latest_first = (entries[number] for number in reversed(range(begin, stop)))
+            yield from (self._items[position] for _, position, end_us in latest_first if end_us >= first_us)
 
 
 class _Period(Protocol):

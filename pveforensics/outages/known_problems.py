@@ -323,7 +323,7 @@ def _without_bulk_starts(actions: Iterable[Action]) -> Iterator[Action]:
     yield from by_kind[False]
     starts = SpanIndex(by_kind[True], lambda start: (start.at.us, start.last_us))
     for start in by_kind[True]:
-        if all(other.resource == start.resource for other in starts.around(start.at, MINUTE)):
+        if all(other.resource == start.resource for other in starts.search_around(start.at, MINUTE)):
             yield start
 
 

@@ -102,7 +102,8 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     starts = [guest.last_start for guest in guests.values() if guest.last_start is not None]
     arrivals = last_migrations(changes) | remaining_starts(view, changes)
     starts += [start for name, start in arrivals.items() if not guests[name].found]
-    running = [confirm_by_listing(view, run, found) for run in running_at_end(view, starts, changes)]
+    by_subject = group_by_key((down.subject, down) for down in found)
+    running = [confirm_by_listing(view, run, by_subject[run.subject]) for run in running_at_end(view, starts, changes)]
     return (
         *found,
         *find_first_runs(view, changes, found, homes),

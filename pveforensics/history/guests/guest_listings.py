@@ -79,7 +79,7 @@ def guests_listed_as_running(view: TimelineIndex) -> set[str]:
     return {guest for guest, _ in listed_as_running(view)}
 
 
-def confirm_by_listing(view: TimelineIndex, run: Interval, downtimes: Sequence[Interval]) -> Interval:
+def confirm_by_listing(view: TimelineIndex, run: Interval, own_downtimes: Sequence[Interval]) -> Interval:
     """Give a running guest the basis `listed` if command output from after its start shows it running on that node."""
     node = run.fields["node"]
     listed = listed_as_running(view).get((run.guest, node))
@@ -89,9 +89,7 @@ def confirm_by_listing(view: TimelineIndex, run: Interval, downtimes: Sequence[I
     if dump.at is not None:
         is_later = dump.at.us >= run.start.us
     else:  # Undated output is later if the guest was on another node before each of its downtimes.
-        is_later = all(
-            down.fields["node_before"] not in ("", node) for down in downtimes if down.subject == run.subject
-        )
+        is_later = all(down.fields["node_before"] not in ("", node) for down in own_downtimes)
     if not is_later:
         return run
     return replace(run, fields={**run.fields, "basis": "listed"}, evidence=(*run.evidence, *lines_of_rows(dump, row)))

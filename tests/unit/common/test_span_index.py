@@ -14,6 +14,7 @@ def test_a_search_finds_what_a_scan_finds_in_the_same_order():
     for first in range(-5, 900, 7):
         for last in (first, first + 30):
             assert index.touching(first, last) == [span for span in spans if span[0] <= last and span[1] >= first]
+        assert sorted(index.search_around(Instant(first), 9)) == sorted(index.around(Instant(first), 9))
 
 
 def test_the_first_item_after_a_time_may_be_of_any_length():
