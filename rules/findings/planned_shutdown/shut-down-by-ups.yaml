@@ -6,7 +6,7 @@ headline:
   says: "was {end.fields.carried_out} by its UPS monitor"
   many: "were {end.fields.carried_out} by their UPS monitors"
   because: "[[{battery.fields.battery}]]"
-  consequence: "[[The monitor had lost contact with {end.fields.silent_ups}.]][[ A person or script had requested that shutdown at {request.at}.]]"
+  consequence: "[[The monitor had lost contact with {end.fields.silent_ups}.]][[ A person or script on {request.node} had requested that shutdown.]]"
   reason: "the node[[ {elsewhere}]] was {end.fields.carried_out} by its UPS monitor"
 phrases:
   battery.fields.battery: {low: "the UPS battery ran low after a power failure", in_use: "the UPS was running on battery after a power failure"}
