@@ -60,7 +60,17 @@ def _dependent_pairs(outages: Sequence[Outage], history: History) -> Iterator[tu
         for failure in effect.failures:
             sites = {failure.node or effect.capability.node, *_sites_of(effect)} & in_effect.keys()
             causes = (cause for site in sorted(sites) for cause in in_effect[site].around(failure.at))
-            yield from ((cause, effect) for cause in causes if _needs(failure, cause, history))
+            needed = [cause for cause in causes if _needs(failure, cause, history)]
+            if _is_service_without_pmxcfs(failure, needed):
+                needed = [cause for cause in needed if depth_of(cause.capability) is not Depth.STORAGE]
+            yield from ((cause, effect) for cause in needed)
+
+
+def _is_service_without_pmxcfs(failure: Observation, needed: Sequence[Outage]) -> bool:
+    """Return whether a service failed while pmxcfs was down. It cannot read storage.cfg then, so it waits for no storage."""
+    if failure.capability.aspect not in (Aspect.WORK, Aspect.WEB):
+        return False
+    return any(depth_of(cause.capability) is Depth.PMXCFS and cause.start_us <= failure.at.us for cause in needed)
 
 
 def _sites_of(outage: Outage) -> list[str]:

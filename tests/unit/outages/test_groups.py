@@ -61,6 +61,15 @@ def test_outages_that_only_overlap_stay_apart(one, other):
     assert groups_of(out(one, 1000, 1300), out(other, 1100, 1900)) == [(one, 1), (other, 1)]
 
 
+@pytest.mark.parametrize(
+    ("storage", "web_fails_s", "sizes"), [("nas", 1020, [1, 2]), ("nas", 990, [3]), ("local", 1020, [3])]
+)
+def test_a_storage_is_no_part_of_an_outage_that_pmxcfs_explains(storage, web_fails_s, sizes):
+    stall = out(f"io:{storage}@oak", 100, None)
+    groups = groups_of(stall, out("service:pve-cluster@oak", 1000, 1300), out("web@oak", web_fails_s, 1300))
+    assert [size for _, size in groups] == sizes
+
+
 def test_an_effect_after_the_recovery_is_another_event():
     assert len(groups_of(out("storage:nas@oak", 1000, 1300), out("unpaused:vm:100", 2000, 2300))) == 2
 
