@@ -281,18 +281,26 @@ def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
 
 
 def _removed_guest(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:
-    """Return an all-clear with the removal of a guest that was in use, if that is the latest requested work."""
+    """Return a headline about the removal of a guest that was in use, if nothing has happened since."""
     stop = find_stop_before_removal(index)
     if stop is None or stop.down_from is None or _failed_units(index.case) or _has_new_error(index):
         return None
     at = stop.down_from
-    if any(incident.has_failed or (incident.has_happened and incident.start_us > at.us) for incident in incidents):
+    if any(incident.has_happened and incident.start_us > at.us for incident in incidents):
+        return None
+    failures = [incident for incident in incidents if incident.has_failed]
+    if any(failure.status is not Status.RECOVERED for failure in failures):
         return None
     clause = f"{guest_label(stop.guest, index.name_of_guest(stop.guest))} was stopped"
-    headline = (_NO_FAILURE, Phrase(f". {clause}"), *times.at("at", at), Phrase(" and then removed."))
+    removal = (*times.at("at", at), Phrase(" and then removed."))
     lines = index.lines_at(at, stop.interval.evidence)
     row = StoryRow(at, "", "", f"{clause}.", (stop.node_before,), evidence=lines[:1])
-    return Opening(headline, Status.NO_FAILURE, timeline=(row,) if lines else ())
+    timeline = (row,) if lines else ()
+    if not failures:
+        return Opening((_NO_FAILURE, Phrase(f". {clause}"), *removal), Status.NO_FAILURE, timeline=timeline)
+    # Below this headline, the recovery from those failures would read as the return of the guest.
+    remark = Phrase(f" The report also lists {count_words(len(failures), 'earlier failure')}.")
+    return Opening((Phrase(clause, strong=True), *removal, remark), Status.UNKNOWN, timeline=timeline)
 
 
 def _unrecognized_error(index: CaseIndex, times: TimePhrases, errors: Sequence[Event]) -> Opening | None:

@@ -45,6 +45,14 @@ def test_a_finished_backup_does_not_explain_the_end_of_its_container():
     assert facts["guests"] == ["ct:251", "ct:252"]
 
 
+def test_an_old_failure_does_not_hide_the_removal_of_a_guest():
+    episode, _ = unchanged("wrong-guest-destroyed")
+    summary = analyze_episode(REWRITES["cut"].apply(episode, random.Random(SEED))).summary
+    assert "CT 251" in summary.headline
+    assert summary.status == "unknown"
+    assert [incident.status for incident in summary.incidents if incident.category == "outage"] == ["recovered"]
+
+
 def test_a_changed_fact_is_found():
     episode, facts = unchanged("nas-dies")
     assert find_changes(episode, facts | {"guests": ["vm:1"]}, ("restart",), SEED).keys() == {"guests"}
