@@ -50,11 +50,15 @@ class ParsedForm(NamedTuple, Generic[Parsed]):
 
     def prebuild(self, folder: Path) -> dict[str, bytes]:
         """Return the file for the wheel by its name. The paths in it are relative to the directory of the rules."""
+        import pickletools  # noqa: PLC0415 - Only the build needs it.
+
         sha256 = resources.hash_rule_files([folder])
         parsed = self.parse((folder,), sha256)
         portable = self.change_paths(parsed, lambda path: path.removeprefix(str(folder)).replace(os.sep, "/"))
         plain = msgspec.msgpack.decode(msgspec.msgpack.encode(portable), type=self.type)  # It equals a cached result.
-        return {self._prebuilt_name(sha256): pickle.dumps(SharedValues().share(plain), protocol=5)}
+        pickled = pickle.dumps(SharedValues().share(plain), protocol=5)
+        # Without this, the loader would keep a reference to every intermediate value until it has finished.
+        return {self._prebuilt_name(sha256): pickletools.optimize(pickled)}
 
     def _prebuilt_name(self, sha256: str) -> str:
         return resources.prebuilt_name(self.name, _hash_loader(), sha256)
