@@ -1,7 +1,7 @@
 """What shows that a storage worked again, or was never mounted. Nothing logs either."""
 
 from bisect import bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 
 from msgspec.structs import replace
@@ -15,7 +15,7 @@ from pveforensics.history.storage.silenced_polls import POLL_S, is_polled, last_
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
-from pveforensics.model import LAPSED_AT, ClosedBy, Interval, cite_sample
+from pveforensics.model import LAPSED_AT, ClosedBy, Event, Interval, cite_sample
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
 from pveforensics.outages.observers.polls import first_silent_poll, last_report
 from pveforensics.setup.dated import setup_of
@@ -30,13 +30,7 @@ _MOUNTED_BY_PROXMOX = ("nfs", "cifs")
 
 def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
     """Yield the first signs of life of each storage after its errors stopped, or after the boot that ended them."""
-    offline = (state for state in intervals if state.is_about("storage") and state.state == "offline")
-    by_storage = group_by_key(
-        (Capability(Aspect.STORAGE, name, outage.node), outage)
-        for outage in offline
-        for name in outage.fields.get("ids", "").split()
-    )
-    for storage, outages in by_storage.items():
+    for storage, outages in _offline_periods(intervals).items():
         yield from _without_graphs(view, storage, outages)
         for outage in outages:
             yield from _starts_from(view, storage, outage)
@@ -51,6 +45,7 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
 
 def observe_unmounted_shares(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
     """Yield the shares of a node on which pmxcfs did not start at boot. Without storage.cfg, nothing mounts them."""
+    offline = _offline_periods(intervals)
     for down in intervals:
         is_pmxcfs = down.qualified_state == "service.down" and down.subject_name == "pve-cluster"
         if not is_pmxcfs or down.start is None or down.fields.get("ended") != "start_limit":
@@ -59,16 +54,55 @@ def observe_unmounted_shares(view: TimelineIndex, intervals: Sequence[Interval])
             continue
         for share in setup_of(view).storages_on(down.node, down.start):
             if share.type in _MOUNTED_BY_PROXMOX:
-                yield from _while_unmounted(view, Capability(Aspect.STORAGE, share.id, down.node), down.start, down)
+                storage = Capability(Aspect.STORAGE, share.id, down.node)
+                yield _while_unmounted(storage, down.start, down)
+                yield from _after_pmxcfs(view, storage, down, offline[storage])
 
 
-def _while_unmounted(view: TimelineIndex, share: Capability, since: Instant, down: Interval) -> Iterator[Observation]:
+def _offline_periods(intervals: Sequence[Interval]) -> Mapping[Capability, Sequence[Interval]]:
+    offline = (state for state in intervals if state.is_about("storage") and state.state == "offline")
+    return group_by_key(
+        (Capability(Aspect.STORAGE, name, outage.node), outage)
+        for outage in offline
+        for name in outage.fields.get("ids", "").split()
+    )
+
+
+def _while_unmounted(share: Capability, since: Instant, down: Interval) -> Observation:
     until_us = down.end.us if down.end else None
     lines = down.evidence[:1]
     failure = Observation(share, since, Effect.DOWN, lines, until_us=until_us, is_open=down.end is None)
-    yield replace(failure, node=share.node, is_inferred=True)
-    if down.end:
-        yield from islice(_samples(view, share, down.end), 1)
+    return replace(failure, node=share.node, is_inferred=True)
+
+
+def _after_pmxcfs(
+    view: TimelineIndex, share: Capability, down: Interval, outages: Sequence[Interval]
+) -> Iterator[Observation]:
+    """Yield the first sign that a share was mounted after an outage of pmxcfs, unless it then failed by itself."""
+    if down.end is None:
+        return
+    if sample := next(_samples(view, share, down.end), None):
+        yield sample
+        return
+    if not any(outage.end is None or outage.end >= down.end for outage in outages):
+        yield from _unlogged_mount(view, share, down.end)
+
+
+def _unlogged_mount(view: TimelineIndex, share: Capability, since: Instant) -> Iterator[Observation]:
+    """Yield the first poll of pvestatd after a time, if a later unmount confirms that it mounted a share."""
+    changes = view.events_between(share.node, since.us, FOREVER_US, "storage.mount_changed")
+    own = [(at, event) for at, event in changes if event.fields.get("path") == f"/mnt/pve/{share.name}"]
+    if not own:
+        return
+    unmounted, unmount = own[0]
+    starts = view.events_between(share.node, since.us, unmounted.us, "service.started")
+    first_polls = (at.plus(POLL_S) for at, start in starts if _is_of_pvestatd(start))
+    mounted = min([unmounted, *first_polls])
+    yield Observation(share, mounted.meant_as(Meaning.DETECTED), None, unmount.evidence[:1], is_inferred=True)
+
+
+def _is_of_pvestatd(start: Event) -> bool:
+    return unit_of(start.fields.get("unit", ""), start.fields.get("desc", "")) == "pvestatd"
 
 
 def _last_failed_poll(outage: Interval) -> Instant | None:
@@ -176,6 +210,5 @@ def _first_backup(view: TimelineIndex, storage: Capability, boot: Instant) -> It
         return
     yield Observation(storage, backup.end or backup.at, None, backup.evidence[:1])
     for at, start in view.events_between(storage.node, boot.us, boot.plus(_STARTUP_S).us, "service.started"):
-        is_pvestatd = unit_of(start.fields.get("unit", ""), start.fields.get("desc", "")) == "pvestatd"
-        if is_pvestatd and view.covered(storage.node, at, backup.at):
+        if _is_of_pvestatd(start) and view.covered(storage.node, at, backup.at):
             yield Observation(storage, at, None, start.evidence[:1], SeenIn.RESTART)

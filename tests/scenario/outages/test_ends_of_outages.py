@@ -6,8 +6,11 @@ from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import START
 from support.bundles.storage_logs import (
     BOOT,
+    CFG,
     END,
+    NFS,
     NODE,
+    THIN,
     analyzed,
     epoch,
     graphs,
@@ -420,3 +423,33 @@ SOLVED = "kernel: drbd r0/0 drbd8 beta: Split-Brain detected, manually solved. S
 )
 def test_the_last_line_about_a_drbd_volume_decides(lines, status):
     assert checked(*lines).summary.status == status
+
+
+@pytest.mark.parametrize("share", ["dumps", "filer"])
+def test_a_share_was_mounted_between_two_boots_without_pmxcfs(share):
+    case = recording_case("pmxcfs-hosts-entry-twice")
+    rows = [row for row in case.outages if row.subject == f"storage:{share}@banyan"]
+    assert [(time_of_day(row.start), time_of_day(row.end)) for row in rows] == [
+        ("10:29:04", "10:38:59"),
+        ("10:42:12", "10:48:05"),
+    ]
+    assert {row.incident for row in rows} == {case.summary.incident}
+
+
+@pytest.mark.parametrize(
+    ("has_unmount", "is_offline", "end_s"), [(True, False, 1540), (False, False, 1500), (True, True, None)]
+)
+def test_only_an_undisputed_unmount_shows_that_a_share_was_mounted_after_pmxcfs_failed(has_unmount, is_offline, end_s):
+    rows = [
+        (1000, BOOT),
+        (1010, "systemd[1]: pve-cluster.service: Start request repeated too quickly."),
+        (1010, "systemd[1]: pve-cluster.service: Failed with result 'exit-code'."),
+        (1500, "systemd[1]: Started pve-cluster.service - The Proxmox VE cluster filesystem."),
+        (1510, "systemd[1]: Started pvestatd.service - PVE Status Daemon."),
+    ]
+    if is_offline:
+        rows += [(second, "pvestatd[990]: storage 'nas' is not online") for second in range(1520, END, 10)]
+    if has_unmount:
+        rows.append((2000, "systemd[1]: Unmounted mnt-pve-nas.mount - /mnt/pve/nas."))
+    (row,) = [row for row in analyzed(*rows, files={CFG: THIN + NFS}).outages if row.subject == "storage:nas@alpha"]
+    assert (row.end and row.end.seconds_since(START)) == end_s
