@@ -7,6 +7,7 @@ from msgspec import Struct, convert
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.model import Event
 from pveforensics.resources import read_table
 
 PMXCFS = "pve-cluster"
@@ -105,6 +106,11 @@ def unit_of(unit: str, description: str = "") -> str:
         pool = description.strip().removeprefix("Import ZFS pool ")
         name = name or (f"zfs-import@{pool.rstrip('.')}" if pool != description.strip() else "")
     return name if name in _TRACKED or _INSTANCE_UNIT.match(name) else ""
+
+
+def unit_named_by(event: Event) -> str:
+    """Return the tracked unit that a line of systemd names, by its name or by its description."""
+    return unit_of(event.fields.get("unit", ""), event.fields.get("desc", ""))
 
 
 def unit_or_corosync(unit: str) -> str:

@@ -3,7 +3,7 @@
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.outages import LONGEST_RETRY_US
-from pveforensics.setup.service_table import unit_of
+from pveforensics.setup.service_table import unit_named_by
 from pveforensics.timebase import SECOND, Instant
 
 PASS_S = 60
@@ -63,9 +63,5 @@ def _failed_passes(view: TimelineIndex, node: str) -> list[tuple[Instant, Instan
 def _was_scheduler_stopped(view: TimelineIndex, node: str, since: Instant, until: Instant) -> bool:
     """Return whether the scheduler stopped in a period, and was not started again in it."""
     changes = view.events_between(node, since.us, until.us, "service.started", "service.stopped")
-    kinds = [
-        change.kind
-        for _, change in changes
-        if unit_of(change.fields.get("unit", ""), change.fields.get("desc", "")) == _SCHEDULER
-    ]
+    kinds = [change.kind for _, change in changes if unit_named_by(change) == _SCHEDULER]
     return kinds[-1:] == ["service.stopped"]

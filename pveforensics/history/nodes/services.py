@@ -31,6 +31,7 @@ from pveforensics.setup.service_table import (
     PROXMOX_UNITS,
     RESULTS,
     ServiceRole,
+    unit_named_by,
     unit_of,
     unit_of_process,
     units_with,
@@ -150,7 +151,7 @@ def _boots_without_pmxcfs(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
 def _signs_of_pmxcfs(view: TimelineIndex, node: str) -> TimeSequence[Event]:
     """Return the lines of pmxcfs, and those of systemd on the starts and failures of its unit."""
-    of_systemd = (event for event in view.events_of(node, *FAILURES, *RETURNS) if _unit_named_by(event) == PMXCFS)
+    of_systemd = (event for event in view.events_of(node, *FAILURES, *RETURNS) if unit_named_by(event) == PMXCFS)
     return TimeSequence((*view.events_of_program(node, "pmxcfs"), *of_systemd), lambda event: event.at)
 
 
@@ -273,15 +274,10 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
 def _stop_requests(view: TimelineIndex, node: str) -> Mapping[str, SortedTimes]:
     """Return when systemd began to stop each unit."""
     return sort_times_by_name(
-        (_unit_named_by(event), at)
+        (unit_named_by(event), at)
         for at, event in view.dated_events(node, "service.stopped")
         if event.fields.get("what") == "Stopping"
     )
-
-
-def _unit_named_by(event: Event) -> str:
-    """Return the tracked unit that a line of systemd names, by its name or by its description."""
-    return unit_of(event.fields.get("unit", ""), event.fields.get("desc", ""))
 
 
 def _is_part_of_stop(failure: _UnitFailure, at: Instant | None, stop_requests: Mapping[str, SortedTimes]) -> bool:
@@ -299,7 +295,7 @@ def _note_restart(
 ) -> None:
     """Record the first start of a failed unit within the same boot, in its outage and in `restarts`."""
     if event.kind == "service.started":
-        unit = _unit_named_by(event)
+        unit = unit_named_by(event)
     else:
         unit = PMXCFS if event.kind.startswith("pmxcfs") else unit_of(event.program.lower())
     outage = outages.get(unit)
@@ -464,7 +460,7 @@ def _failure_of_event(event: Event) -> _UnitFailure | None:
     """Return the failure that an event shows, or None. Its unit is empty if that unit is not tracked."""
     fields = event.fields
     text = event.text
-    unit, process = _unit_named_by(event), fields.get("process", "").strip()
+    unit, process = unit_named_by(event), fields.get("process", "").strip()
     match event.kind:
         case "process.segfault" | "process.trap":
             return _UnitFailure(unit_of_process(process), "crash")

@@ -15,7 +15,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Interval
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.service_table import unit_of
+from pveforensics.setup.service_table import unit_named_by
 from pveforensics.timebase import FOREVER_US, Instant
 
 POLLER = "pvestatd"
@@ -78,7 +78,7 @@ def _was_poller_stopped(view: TimelineIndex, node: str, last_error: Instant) -> 
     for at, change in view.events_between(node, last_error.us, FOREVER_US, *kinds):
         if at > round_end and stopped is None:
             break
-        if unit_of(change.fields.get("unit", ""), change.fields.get("desc", "")) == POLLER:
+        if unit_named_by(change) == POLLER:
             stopped = None if change.kind == "service.started" else at
     return stopped is not None and not is_stopping(view, node, stopped)
 

@@ -12,7 +12,7 @@ from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.model.outages import PREPARATION_US, Aspect, Capability, Effect, Observation, SeenIn
-from pveforensics.setup.service_table import PROXY, unit_of
+from pveforensics.setup.service_table import PROXY, unit_named_by
 from pveforensics.sources.task_types import (
     LOCK_CHECKING_TASKS,
     MOVING_TASKS,
@@ -114,7 +114,7 @@ def observe_ha(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observati
 def observe_units(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observation]:
     """Yield the starts of the tracked units."""
     for at, event in view.events_of_all("service.started"):
-        unit = unit_of(event.fields.get("unit", ""), event.fields.get("desc", ""))
+        unit = unit_named_by(event)
         if not unit:
             continue
         lines = event.evidence[:1]

@@ -11,7 +11,7 @@ from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import Evidence, cite_sample
 from pveforensics.model.outages import Capability, Observation, SeenIn
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.service_table import unit_of
+from pveforensics.setup.service_table import unit_named_by
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _LONGEST_ROUNDS_S = 600
@@ -70,6 +70,6 @@ def _resumed_at(view: TimelineIndex, node: str, since: Instant, until: Instant) 
             if at.seconds_since(resumed) - seconds > POLL_S:
                 break
             resumed = at if seconds > POLL_S else resumed
-        elif unit_of(event.fields.get("unit", ""), event.fields.get("desc", "")) == POLLER:
+        elif unit_named_by(event) == POLLER:
             return at
     return resumed

@@ -12,7 +12,7 @@ from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
 from pveforensics.model import Evidence, Interval, cite_sample
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
 from pveforensics.outages.observers.states import failed
-from pveforensics.setup.service_table import unit_of
+from pveforensics.setup.service_table import unit_named_by
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _RESUMED_US = MINUTE
@@ -47,7 +47,7 @@ def _of_gap(view: TimelineIndex, node: str, last: MetricSample, resumed: MetricS
 
 def _was_stopped(view: TimelineIndex, node: str, at: Instant) -> bool:
     stops = view.events_between(node, at.us, at.us + _RESUMED_US, "service.stopped")
-    return any(unit_of(stop.fields.get("unit", ""), stop.fields.get("desc", "")) == POLLER for _, stop in stops)
+    return any(unit_named_by(stop) == POLLER for _, stop in stops)
 
 
 def _revivals(
@@ -59,7 +59,7 @@ def _revivals(
         if event.kind == "pvestatd_slow":
             is_revival = float(event.fields.get("seconds") or 0) >= resumed.seconds_since(last) / 2
         else:
-            is_revival = unit_of(event.fields.get("unit", ""), event.fields.get("desc", "")) == POLLER
+            is_revival = unit_named_by(event) == POLLER
         if is_revival:
             yield at, event.evidence[:1]
 

@@ -11,15 +11,15 @@ from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.jobs.good_backups import find_good_backups
 from pveforensics.history.storage.named_storages import storages_mounted_by
 from pveforensics.history.storage.signs_of_use import starts_from_storage
-from pveforensics.history.storage.silenced_polls import POLL_S, is_polled, last_possible_error
+from pveforensics.history.storage.silenced_polls import POLL_S, POLLER, is_polled, last_possible_error
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
-from pveforensics.model import LAPSED_AT, ClosedBy, Event, Interval, cite_sample
+from pveforensics.model import LAPSED_AT, ClosedBy, Interval, cite_sample
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
 from pveforensics.outages.observers.polls import first_silent_poll, last_report
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.service_table import unit_of
+from pveforensics.setup.service_table import unit_named_by
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _STARTUP_S = 600
@@ -96,13 +96,9 @@ def _unlogged_mount(view: TimelineIndex, share: Capability, since: Instant) -> I
         return
     unmounted, unmount = own[0]
     starts = view.events_between(share.node, since.us, unmounted.us, "service.started")
-    first_polls = (at.plus(POLL_S) for at, start in starts if _is_of_pvestatd(start))
+    first_polls = (at.plus(POLL_S) for at, start in starts if unit_named_by(start) == POLLER)
     mounted = min([unmounted, *first_polls])
     yield Observation(share, mounted.meant_as(Meaning.DETECTED), None, unmount.evidence[:1], is_inferred=True)
-
-
-def _is_of_pvestatd(start: Event) -> bool:
-    return unit_of(start.fields.get("unit", ""), start.fields.get("desc", "")) == "pvestatd"
 
 
 def _last_failed_poll(outage: Interval) -> Instant | None:
@@ -210,5 +206,5 @@ def _first_backup(view: TimelineIndex, storage: Capability, boot: Instant) -> It
         return
     yield Observation(storage, backup.end or backup.at, None, backup.evidence[:1])
     for at, start in view.events_between(storage.node, boot.us, boot.plus(_STARTUP_S).us, "service.started"):
-        if _is_of_pvestatd(start) and view.covered(storage.node, at, backup.at):
+        if unit_named_by(start) == POLLER and view.covered(storage.node, at, backup.at):
             yield Observation(storage, at, None, start.evidence[:1], SeenIn.RESTART)

@@ -14,7 +14,7 @@ from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, cite_sample
 from pveforensics.outages.observers.clients import find_client_pauses
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.service_table import unit_of
+from pveforensics.setup.service_table import unit_named_by
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, Instant, Meaning
 
 _DAEMONS = ("pvedaemon", "pveproxy", "pvestatd")
@@ -86,11 +86,7 @@ def _killed_daemon(event: Event) -> str:
 
 def _starts_of(view: TimelineIndex, node: str, unit: str) -> list[tuple[Instant, Event]]:
     starts = view.events_between(node, 0, FOREVER_US, "service.started")
-    return [
-        (at, start)
-        for at, start in starts
-        if unit_of(start.fields.get("unit", ""), start.fields.get("desc", "")) == unit
-    ]
+    return [(at, start) for at, start in starts if unit_named_by(start) == unit]
 
 
 def _find_missed_work(
