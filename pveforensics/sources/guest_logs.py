@@ -1,52 +1,14 @@
 """Keeps the logs of guests apart from those of nodes. A guest can write anything, so it speaks only for itself."""
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from typing import NamedTuple
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.host_names import machine_name
+from pveforensics.sources.known_machines import ListedGuest, list_guests, names_of_nodes
 from pveforensics.sources.read import Sources
-from pveforensics.sources.readings import Document, GuestScan, MatchedLine, ScannedLog
-
-_TYPES_OF_LISTS = {"qm_list": "vm", "pct_list": "ct"}
-_PROGRAM_OF_NODE = LazyPattern(r"pve(?:daemon|statd|proxy|scheduler|-)|pmxcfs$")
-
-
-class ListedGuest(NamedTuple):
-    """The name and the node of a guest. Either can be unknown."""
-
-    name: str
-    node: str
-
-
-def list_guests(documents: Iterable[Document]) -> dict[str, ListedGuest]:
-    """Return the guests that a configuration or a list shows, by ID."""
-    configured: dict[str, ListedGuest] = {}
-    listed: dict[str, ListedGuest] = {}
-    for dump in (dump for document in documents for dump in document.snapshots):
-        if dump.kind == "guest_config" and dump.fields["vmid"]:
-            fields = dump.fields
-            configured[f"{fields['type']}:{fields['vmid']}"] = ListedGuest(fields["name"], fields["node"])
-        elif type_ := _TYPES_OF_LISTS.get(dump.kind):
-            listed |= {f"{type_}:{row.get('vmid')}": ListedGuest(row.get("name", ""), "") for row in dump.rows}
-    return listed | configured
-
-
-def names_of_nodes(sources: Sources, guests: Mapping[str, ListedGuest]) -> set[str]:
-    """Return the host names that are shown to be those of nodes."""
-    names = {guest.node for guest in guests.values()}
-    for document in sources.documents:
-        names.add(document.hostname)
-        names.update(member.name for cluster in document.clusters for member in cluster.members)
-    for log in sources.logs:
-        if len(log.hosts) > 1:
-            names.update(line.host for line in log.records if _PROGRAM_OF_NODE.match(line.program))
-        elif any(map(_PROGRAM_OF_NODE.match, log.programs)):
-            names.update(log.hosts)
-    return set(map(machine_name, names)) - {""}
+from pveforensics.sources.readings import GuestScan, MatchedLine, ScannedLog
 
 
 def _guests_by_host(sources: Sources, guests: Mapping[str, ListedGuest]) -> dict[str, str]:
@@ -54,7 +16,7 @@ def _guests_by_host(sources: Sources, guests: Mapping[str, ListedGuest]) -> dict
     by_name = group_by_key((machine_name(guest.name), sid) for sid, guest in guests.items() if guest.name)
     hosts = {machine_name(host) for log in sources.logs for host in log.hosts}
     owners = {host: by_name[host][0] for host in hosts if host and len(by_name.get(host, ())) == 1}
-    nodes = names_of_nodes(sources, guests) if owners else set()
+    nodes = names_of_nodes(sources.logs, sources.documents, guests) if owners else set()
     return {host: sid for host, sid in owners.items() if host not in nodes}
 
 

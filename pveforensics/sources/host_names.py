@@ -29,7 +29,6 @@ _UNNAMED_HOSTS = frozenset({"", "-", "(none)", "localhost"})
 
 
 @functools.lru_cache(maxsize=4096)
-@functools.lru_cache(maxsize=4096)
 def short_host_name(name: str) -> str:
     """Return a host name without its domain and with single spaces. An address is not shortened."""
     name = " ".join(name.split()).rstrip(".")

@@ -13,8 +13,9 @@ from pveforensics.model import NotRead
 from pveforensics.model.guest_logs import READ_KINDS, TYPED_ID, split_guest_log_option
 from pveforensics.model.wording import guest_label
 from pveforensics.rulepack import RulePack
-from pveforensics.sources.guest_logs import ListedGuest, list_guests, names_of_nodes, without_hosts
+from pveforensics.sources.guest_logs import without_hosts
 from pveforensics.sources.host_names import machine_name
+from pveforensics.sources.known_machines import ListedGuest, list_guests, names_of_nodes
 from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import GuestScan, ScannedLog
 
@@ -22,7 +23,7 @@ from pveforensics.sources.readings import GuestScan, ScannedLog
 def add_guest_logs(sources: Sources, options: Sequence[str], pack: RulePack, limits: Limits) -> Sources:
     """Return the sources with the logs that options name. Raises UsageError for an unknown guest or a node's log."""
     guests = list_guests(sources.documents)
-    nodes = names_of_nodes(sources, guests)
+    nodes = names_of_nodes(sources.logs, sources.documents, guests)
     for number, option in enumerate(dict.fromkeys(options), 1):
         typed, path = split_guest_log_option(option)
         guest = _find_guest(typed, guests)

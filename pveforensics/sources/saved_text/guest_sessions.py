@@ -2,16 +2,22 @@
 
 from collections.abc import Collection, Iterable, Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import REMARK
 from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.documents.terminal_session import guests_with_prompts
 from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange
 
 _BLANK_LINES_AFTER_BLOCK = 2
+_ASKS_CONTAINER = LazyPattern(
+    r"(?:sudo )?(?:pct exec|lxc-attach -n) \d+ +(?:-- +)?(?:(?:ba)?sh -c +['\"])?"
+    r"(?:cat /(?:etc|proc)/|(?:df|dpkg|findmnt|free|ip|last|mount|ps|ss|systemctl|timedatectl|uptime)\b)"
+)
+"""A command at the prompt of a node that prints the state of a container. Its log has a host column, so it is kept."""
 
 
 class _WithoutGuests(RecordChange):
-    """Blanks the lines from the prompt of a guest to the next prompt, or to the end of its code block."""
+    """Blanks the lines from a command in a guest to the next prompt, or to the end of its code block."""
 
     def __init__(self, guests: Collection[str]) -> None:
         self._guests = guests
@@ -22,7 +28,8 @@ class _WithoutGuests(RecordChange):
         for line in lines:
             blank_count = 0 if line.strip() else blank_count + 1
             if prompt := prompt_command(line):
-                is_in_guest = prompt[0] in self._guests
+                host, command = prompt
+                is_in_guest = host in self._guests or bool(_ASKS_CONTAINER.match(command))
             elif blank_count >= _BLANK_LINES_AFTER_BLOCK:
                 is_in_guest = False
             yield "" if is_in_guest else line
@@ -34,6 +41,8 @@ class _WithoutGuests(RecordChange):
 
 
 def find_change(lines: list[str]) -> LineChange | None:
-    """Return that change if the text itself shows that one of its prompts is that of a guest."""
+    """Return that change if the text itself shows that one of its commands ran in a guest."""
     guests = guests_with_prompts(lines)
-    return _WithoutGuests(guests) if guests else None
+    prompts = (prompt_command(line) for line in lines if "pct exec" in line or "lxc-attach" in line)
+    asks_container = any(_ASKS_CONTAINER.match(command) for _, command in filter(None, prompts))
+    return _WithoutGuests(guests) if guests or asks_container else None

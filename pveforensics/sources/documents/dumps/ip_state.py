@@ -10,7 +10,8 @@ from pveforensics.sources.documents.dumps.command_output import CommandOutput, s
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
-_IP = r"(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f]{0,4}:[0-9a-f:]{1,38})"
+_IP = r"(?:\d{1,3}(?:\.\d{1,3}){3}|(?!(?:\w\w:){5}\w\w )[0-9a-f]{0,4}:[0-9a-f:]{1,38})"
+"""A MAC address resembles an IPv6 address, so that the rows of `bridge fdb` would pass for routes."""
 _HEAD = LazyPattern(r"(?a)^\s*(?P<index>\d+): (?P<iface>[\w.-]{1,15})(?:@(?P<parent>\S+))?: <(?P<flags>[A-Z_,\d-]*)>")
 _LOOPBACK_LINK = LazyPattern(r"^\s*1: lo: <.* mode DEFAULT ")
 _ADDRESS = LazyPattern(rf"(?a)^\s*inet6? (?P<address>{_IP}(?:/\d{{1,3}})?)\s")
