@@ -192,6 +192,11 @@ class Storage(Struct, frozen=True):
         return f"{self.options['vgname']}/{self.options['thinpool']}" if is_thin else ""
 
     @property
+    def directory(self) -> str:
+        """The `path` option, or else where Proxmox VE mounts a share of this name."""
+        return self.options.get("path", f"/mnt/pve/{self.id}").rstrip("/") or "/"
+
+    @property
     def required_mount_point(self) -> str:
         """The path that the `is_mountpoint` option requires to be mounted, or the empty text."""
         if not is_set(self.options, "is_mountpoint"):

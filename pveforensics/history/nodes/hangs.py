@@ -231,6 +231,4 @@ def _only_mount(view: TimelineIndex, node: str, layer: str) -> str:
 def _storage_on(view: TimelineIndex, mount: str, at: Instant | None) -> str:
     """Return the ID of the storage at a mount point, or the empty text."""
     storages = setup_of(view).storages(at).or_else({})
-    return next(
-        (name for name, storage in storages.items() if storage.options.get("path", f"/mnt/pve/{name}") == mount), ""
-    )
+    return next((name for name, storage in storages.items() if storage.directory == mount), "")

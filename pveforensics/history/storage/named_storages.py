@@ -42,11 +42,14 @@ def path_of_mount(event: Event) -> str:
 
 def storages_mounted_by(view: TimelineIndex, event: Event) -> list[str]:
     """Return the IDs of the storages whose directory a `storage.mount_changed` line shows to be mounted."""
-    if event.fields["done"] != "Mounted":
-        return []
+    return storages_of_mount(view, event) if event.fields["done"] == "Mounted" else []
+
+
+def storages_of_mount(view: TimelineIndex, event: Event) -> list[str]:
+    """Return the IDs of the storages whose directory a `storage.mount_changed` line names."""
     path = path_of_mount(event)
     storages = setup_of(view).storages_on(event.node, event.at)
-    return [storage.id for storage in storages if path in (storage.required_mount_point, storage.options.get("path"))]
+    return [storage.id for storage in storages if path in (storage.required_mount_point, storage.directory)]
 
 
 @remembered

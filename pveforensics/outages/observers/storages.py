@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.jobs.good_backups import find_good_backups
-from pveforensics.history.storage.named_storages import storages_mounted_by
+from pveforensics.history.storage.named_storages import storages_mounted_by, storages_of_mount
 from pveforensics.history.storage.signs_of_use import starts_from_storage
 from pveforensics.history.storage.silenced_polls import POLL_S, POLLER, is_polled, last_possible_error
 from pveforensics.index.sorted_times import SortedTimes
@@ -89,16 +89,28 @@ def _after_pmxcfs(
 
 
 def _unlogged_mount(view: TimelineIndex, share: Capability, since: Instant) -> Iterator[Observation]:
-    """Yield the first poll of pvestatd after a time, if a later unmount confirms that it mounted a share."""
+    """Yield by when a share was mounted after a time. systemd logs only the unmount of one that pvestatd mounted."""
     changes = view.events_between(share.node, since.us, FOREVER_US, "storage.mount_changed")
-    own = [(at, event) for at, event in changes if event.fields.get("path") == f"/mnt/pve/{share.name}"]
+    own = [(at, event) for at, event in changes if share.name in storages_of_mount(view, event)]
     if not own:
         return
-    unmounted, unmount = own[0]
-    starts = view.events_between(share.node, since.us, unmounted.us, "service.started")
-    first_polls = (at.plus(POLL_S) for at, start in starts if unit_named_by(start) == POLLER)
-    mounted = min([unmounted, *first_polls])
-    yield Observation(share, mounted.meant_as(Meaning.DETECTED), None, unmount.evidence[:1], is_inferred=True)
+    changed, change = own[0]
+    if storages_mounted_by(view, change):
+        yield Observation(share, changed, None, change.evidence[:1])
+        return
+    # Like a command output, the unmount alone shows only that the share had been mounted by then.
+    mounted = _first_poll(view, share.node, since, changed) or changed.meant_as(Meaning.OUTPUT)
+    yield Observation(share, mounted, None, change.evidence[:1], is_inferred=True)
+
+
+def _first_poll(view: TimelineIndex, node: str, since: Instant, until: Instant) -> Instant | None:
+    """Return by when pvestatd first polled in a period, if it is shown to have run and the log would have its errors."""
+    for at, change in view.events_between(node, since.us, until.us, "service.started", "service.stopped"):
+        if unit_named_by(change) == POLLER:
+            running_since = at if change.kind == "service.started" else since
+            polled = min(running_since.plus(POLL_S), until)
+            return polled.meant_as(Meaning.DETECTED) if view.covered(node, since, max(at, polled)) else None
+    return None
 
 
 def _last_failed_poll(outage: Interval) -> Instant | None:

@@ -190,7 +190,7 @@ def _look_up_file(view: TimelineIndex, storage: Storage, volume: Resource) -> Re
 
 def _is_unmounted_share(storage: Storage, mount: str) -> bool:
     """Return whether the collector saw only the empty mount point of a share, which says nothing about its files."""
-    path = storage.options.get("path", f"/mnt/pve/{storage.id}")
+    path = storage.directory
     is_above = bool(mount) and path.rstrip("/").startswith(f"{mount.rstrip('/')}/")
     return storage.type in ("nfs", "cifs", "cephfs", "glusterfs") and is_above
 

@@ -16,6 +16,7 @@ from support.bundles.storage_logs import (
     graphs,
     mount,
     periods,
+    polls,
     procedures,
     stamp,
     task,
@@ -436,20 +437,53 @@ def test_a_share_was_mounted_between_two_boots_without_pmxcfs(share):
     assert {row.incident for row in rows} == {case.summary.incident}
 
 
+PMXCFS_FAILED_AT_BOOT = [
+    (1000, BOOT),
+    (1010, "systemd[1]: pve-cluster.service: Start request repeated too quickly."),
+    (1010, "systemd[1]: pve-cluster.service: Failed with result 'exit-code'."),
+    (1500, "systemd[1]: Started pve-cluster.service - The Proxmox VE cluster filesystem."),
+]
+POLLS_START = "systemd[1]: Started pvestatd.service - PVE Status Daemon."
+POLLS_STOP = "systemd[1]: Stopping pvestatd.service - PVE Status Daemon..."
+UNMOUNT = "systemd[1]: Unmounted mnt-pve-nas.mount - /mnt/pve/nas."
+DAYS_LATER = 300_000
+
+
+def end_of_unmounted_share(*lines, share=NFS):
+    report = analyzed(*PMXCFS_FAILED_AT_BOOT, *lines, files={CFG: THIN + share})
+    (row,) = [row for row in report.outages if row.subject == "storage:nas@alpha"]
+    return row.end
+
+
 @pytest.mark.parametrize(
-    ("has_unmount", "is_offline", "end_s"), [(True, False, 1540), (False, False, 1500), (True, True, None)]
+    ("lines", "end_s"),
+    [
+        ([(1510, POLLS_START), (2000, UNMOUNT)], 1540),
+        ([(1510, POLLS_START)], 1500),
+        ([(1510, POLLS_START), (2000, UNMOUNT), *polls("storage 'nas' is not online", 1520, END)], None),
+        ([(4000, POLLS_STOP), (4002, POLLS_START), (5000, UNMOUNT)], 1530),
+        ([(1700, UNMOUNT.replace("Unmounted", "Mounted"))], 1700),
+    ],
+    ids=["confirmed", "no unmount", "offline", "pvestatd already ran", "logged mount"],
 )
-def test_only_an_undisputed_unmount_shows_that_a_share_was_mounted_after_pmxcfs_failed(has_unmount, is_offline, end_s):
-    rows = [
-        (1000, BOOT),
-        (1010, "systemd[1]: pve-cluster.service: Start request repeated too quickly."),
-        (1010, "systemd[1]: pve-cluster.service: Failed with result 'exit-code'."),
-        (1500, "systemd[1]: Started pve-cluster.service - The Proxmox VE cluster filesystem."),
-        (1510, "systemd[1]: Started pvestatd.service - PVE Status Daemon."),
-    ]
-    if is_offline:
-        rows += [(second, "pvestatd[990]: storage 'nas' is not online") for second in range(1520, END, 10)]
-    if has_unmount:
-        rows.append((2000, "systemd[1]: Unmounted mnt-pve-nas.mount - /mnt/pve/nas."))
-    (row,) = [row for row in analyzed(*rows, files={CFG: THIN + NFS}).outages if row.subject == "storage:nas@alpha"]
-    assert (row.end and row.end.seconds_since(START)) == end_s
+def test_only_an_undisputed_line_shows_that_a_share_was_mounted_after_pmxcfs_failed(lines, end_s):
+    end = end_of_unmounted_share(*lines)
+    assert (end and end.seconds_since(START)) == end_s
+
+
+@pytest.mark.parametrize(("unmounted", "end_s"), [("/srv/nas", 1540), ("/mnt/pve/nas", 1500)])
+def test_an_unmount_counts_for_the_share_that_has_its_path(unmounted, end_s):
+    lines = (1510, POLLS_START), (2000, f"systemd[1]: Unmounted {unmounted}.")
+    end = end_of_unmounted_share(*lines, share=NFS.replace("\texport", "\tpath /srv/nas\n\texport"))
+    assert end.seconds_since(START) == end_s
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [[(5000, UNMOUNT)], [(DAYS_LATER, POLLS_STOP), (DAYS_LATER, UNMOUNT)]],
+    ids=["no pvestatd", "gap in the log"],
+)
+def test_an_unmount_alone_does_not_date_the_mount(lines):
+    end = end_of_unmounted_share(*lines)
+    assert end.seconds_since(START) == 1500
+    assert end.meaning.is_earliest
