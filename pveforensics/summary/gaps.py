@@ -81,12 +81,21 @@ def _missing_logs(index: CaseIndex) -> list[str]:
     if share := _share_of_logged_nodes(index, logged):
         return share
     if not missing:
-        return _votes_without_logs(index)
+        return _votes_without_logs(index) or _only_excerpts(index)
     # A log whose node has no real name may belong to one of the missing nodes.
     if UNKNOWN_NODE in logged or any(node.name_basis in ("placeholder", "id") for node in index.nodes.values()):
         return [f"No log could be attributed to {join_names(missing)}."]
     logs = "logs" if index.nodes_with_task_logs().isdisjoint(missing) else "system logs"
     return [f"The bundle has no {logs} from {list_nodes(missing)}."]
+
+
+def _only_excerpts(index: CaseIndex) -> list[str]:
+    """Return a sentence on the nodes that have only loose lines, such as a shell history, while others have logs."""
+    logged = {source.node for source in index.case.sources if source.format not in ("", "excerpt")}
+    others = sort_names(index.nodes.keys() - logged - index.log_ends.keys() - {UNKNOWN_NODE})
+    if not logged or not others or UNKNOWN_NODE in logged:
+        return []
+    return [f"The bundle has no system logs from {list_nodes(others)}, only excerpts."]
 
 
 def _share_of_logged_nodes(index: CaseIndex, logged: set[str]) -> list[str]:

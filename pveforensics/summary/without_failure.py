@@ -34,6 +34,7 @@ from pveforensics.model import (
 from pveforensics.model.advice import AdvisedStep, Purpose, Remedy
 from pveforensics.model.evidence import is_unfinished_query
 from pveforensics.model.findings import has_no_effect
+from pveforensics.model.guest_logs import SOURCE_KIND as GUEST_LOG
 from pveforensics.model.scope import CheckedArea
 from pveforensics.model.wording import (
     count_words,
@@ -557,10 +558,12 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     """Return `No failure was found` with the extent of the evidence, and at most one remark."""
     case = index.case
     # Only logs have a format. A file that holds several logs has an entry for each.
-    logs = [source for source in case.sources if source.format]
+    logs = [source for source in case.sources if source.format and source.kind != GUEST_LOG]
     if not logs:
         limit = Phrase(". The bundle has no logs, so it shows only the state at the time of collection.")
-        if index.nodes_with_task_logs():
+        if case.history.logged_guests:
+            limit = Phrase(". The bundle has logs of guests, but no system logs of a node.")
+        elif index.nodes_with_task_logs():
             limit = Phrase(". The bundle has records of tasks, but no system logs.")
         return Opening((_NO_FAILURE, limit, *_tasks_without_end(case)), Status.NO_FAILURE)
     by_path = group_by_key((source.path, source.lines) for source in logs)

@@ -88,7 +88,7 @@ def _absent_peers(view: TimelineIndex, link: int) -> dict[str, str]:
     """Return the members that the collection could not reach, if no node has quorum. They may have been moved as well."""
     rows = (row for manifest in view.dumps("collect_manifest") for row in manifest.rows if row.get("login_problem"))
     unreached = {view.resolve(row["what"]) for row in rows}
-    unlisted = (member for member in view.cluster.members if network_of(view, member.name).listing is None)
+    unlisted = (member for member in view.cluster.members if not network_of(view, member.name).live_ips)
     absent = [member for member in unlisted if member.name in unreached and link < len(member.addresses)]
     if not absent or quorate_member(view):
         return {}

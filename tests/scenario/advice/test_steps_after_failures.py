@@ -24,7 +24,8 @@ from support.bundles.storage_logs import (
 )
 from support.checks.case_facts import fields_of, leading_incident, missing_from
 from support.checks.invariants import find_contradictions
-from support.shared_cases import recording_case
+from support.recordings.index import recording_path
+from support.shared_cases import recording_case, shared_case
 
 VM = f"{NODE}/qemu-server/100.conf"
 CHECK = "leftover-failed-writes"
@@ -205,6 +206,23 @@ def test_restoring_an_address_covers_the_hosts_file_and_the_unreachable_peer():
     (repair,) = recording_case("nodes-readdressed").repairs
     steps = " ".join(f"{step.text} {step.command}" for step in repair.steps)
     assert missing_from(steps, "2s/10.51.1.31/10.51.1.11/ /etc/hosts", "oslo2", "10.51.1.12") == []
+
+
+@pytest.mark.parametrize(
+    ("address", "is_checked"), [("", True), ("    inet 10.51.1.12/24 scope global vmbr0\n", False)]
+)
+def test_loose_files_of_an_unreachable_peer_answer_only_what_they_show(tmp_path, address, is_checked):
+    peer = tmp_path / "oslo2"
+    peer.mkdir()
+    (peer / "history.txt").write_text("ifreload -a\nsystemctl restart corosync pve-cluster\n")
+    (peer / "ip.txt").write_text(
+        "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 state UNKNOWN mode DEFAULT group default\n"
+        f"2: vmbr0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 state UP\n{address}"
+    )
+    report = shared_case(recording_path("nodes-readdressed"), peer)
+    steps = (step for repair in report.repairs for step in repair.steps)
+    assert any("10.51.1.12" in step.text for step in steps) == is_checked
+    assert any("no system logs from oslo2" in sentence.text for sentence in report.summary.narrative)
 
 
 @pytest.mark.parametrize("request_", ["qmshutdown", "qmreboot"])

@@ -244,3 +244,7 @@ def test_the_journal_of_a_recorded_container_confirms_and_explains_its_ticket():
         assert abs(measured.us / 10**6 - datetime.fromisoformat(true).timestamp()) <= 5
     assert leading_incident(report).headline.count("bad option at line 4") == 1
     assert not list(find_contradictions(report))
+
+
+def test_the_lines_of_a_guest_are_not_counted_as_those_of_its_node():
+    assert with_log(*started(0)).summary.headline == analyzed().summary.headline
