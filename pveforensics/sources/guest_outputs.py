@@ -28,7 +28,18 @@ _LISTS_OF_VOLUMES = frozenset({"lvs", "zfs_list"})
 _VOLUME_OF_GUEST = LazyPattern(r"-\d+-disk-\d")
 
 
-def find_guest_outputs(logs: Sequence[ScannedLog], documents: Sequence[Document]) -> dict[str, NotRead]:
+def without_guest_outputs(
+    logs: Sequence[ScannedLog], documents: Sequence[Document]
+) -> tuple[tuple[ScannedLog, ...], tuple[Document, ...], list[NotRead]]:
+    """Return the logs and the documents that remain, and an entry for each file that was left out."""
+    left_out = _find_guest_outputs(logs, documents)
+    # An output is also searched for messages. Without a host column, they would be attributed to the node.
+    other_logs = tuple(log for log in logs if log.hosts or log.path not in left_out)
+    other_documents = tuple(document for document in documents if document.path not in left_out)
+    return other_logs, other_documents, list(left_out.values())
+
+
+def _find_guest_outputs(logs: Sequence[ScannedLog], documents: Sequence[Document]) -> dict[str, NotRead]:
     """Return by path why each file from inside a guest is left out."""
     candidates = list(filter(_is_of_any_system, documents))
     if not candidates:

@@ -43,7 +43,7 @@ from pveforensics.sources.documents.stored_outputs import (
     sample_outputs,
 )
 from pveforensics.sources.etc_pve_copies import SharedContent
-from pveforensics.sources.guest_outputs import find_guest_outputs
+from pveforensics.sources.guest_outputs import without_guest_outputs
 from pveforensics.sources.logs.formats.recognize import recognize
 from pveforensics.sources.logs.scan.line_batches import OpenSink
 from pveforensics.sources.long_members import LongMemberReader, is_long_log
@@ -251,11 +251,8 @@ def _collect_sources(
     scans = tuple(reading.scan for reading in readings if reading.scan is not None)
     documents = tuple(document for reading in readings for document in reading.all_documents())
     require_known_manifests(documents)
-    of_guests = find_guest_outputs(scans, documents)
-    documents = tuple(document for document in documents if document.path not in of_guests)
-    # An output is also searched for messages. Without a host column, they would be attributed to the node.
-    scans = tuple(scan for scan in scans if scan.hosts or scan.path not in of_guests)
-    skipped = [*_list_problems(readings, (*scans, *documents)), *of_guests.values()]
+    scans, documents, of_guests = without_guest_outputs(scans, documents)
+    skipped = [*_list_problems(readings, (*scans, *documents)), *of_guests]
     not_read = (*incomplete, *skipped)
     if not scans and not documents:
         raise _nothing_recognized(infos, not_read)
