@@ -51,11 +51,12 @@ test-all:
 test-fast: $(DEV)
 	@PYTHONPATH=$(CURDIR) $(BIN)/python -P -m pytest -q -n auto --dist worksteal -m 'not slow' --durations=10 --durations-min=1.5 tests/unit
 
-# Update the golden files, and list those that changed. Read their diff before you commit it. This uses the checkout.
-GOLDEN := tests/golden tests/unit/case/test_document.py tests/unit/advice/test_repair_trials.py
+# Update the golden files from the checkout, list those that changed, and count the known faults. Read the diff.
+GOLDEN := tests/golden/test_briefs.py tests/unit/case/test_document.py tests/unit/advice/test_repair_trials.py
 golden: $(DEV)
 	@PYTHONPATH=$(CURDIR) UPDATE_GOLDEN=1 $(BIN)/python -P -m pytest -q -n auto --snapshot-update $(GOLDEN)
 	@git diff --stat -- tests
+	@PYTHONPATH=tests $(BIN)/python -m support.checks.brief_verdicts
 
 check: lint types contracts rules
 
