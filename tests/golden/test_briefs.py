@@ -3,7 +3,7 @@
 import pytest
 from support.checks.brief_numbers import find_foreign_numbers
 from support.checks.brief_text import brief_text
-from support.checks.invariants import LAWS_OF_ROWS
+from support.checks.laws_of_rows import LAWS_OF_ROWS
 from support.recordings.index import all_archives, names_with_check
 from support.shared_cases import shared_case, ticket_case
 from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode

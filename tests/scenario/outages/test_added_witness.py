@@ -5,7 +5,7 @@ import csv
 import pytest
 from msgspec.structs import replace
 from support.checks.case_facts import leading_impact, leading_rows
-from support.checks.invariants import LAWS_OF_ROWS
+from support.checks.laws_of_rows import LAWS_OF_ROWS
 from support.recordings.index import recording_path
 from support.shared_cases import recording_case, shared_case
 

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 from small_cases import account, chain, downtime, reset
 from support.bundles.storage_logs import CFG, NODE, THIN, analyzed, polls, task
 from support.checks.case_facts import leading_incident, leading_rows
-from support.checks.invariants import LAWS_OF_ROWS
+from support.checks.laws_of_rows import LAWS_OF_ROWS
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
