@@ -24,7 +24,7 @@ from pveforensics.timebase import MINUTE, Meaning
 
 _NOTICED_US = MINUTE
 """What an edit repairs works again within this time. NFS, the slowest, retries once a minute."""
-_NO_EDITS = (Verb.PAUSE, Verb.BLOCK, Verb.UNMOUNT, Verb.UNLOCK)
+_NO_EDITS = (Verb.PAUSE, Verb.HIBERNATE, Verb.BLOCK, Verb.UNMOUNT, Verb.UNLOCK)
 """These repair nothing that the error does not name."""
 _ASPECTS_OF_STORAGES = (Aspect.STORAGE, Aspect.IO)
 _NETWORK_PARTS = ("network", "nic", "sdn", "firewall")

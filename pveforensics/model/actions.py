@@ -30,10 +30,12 @@ class Verb(StrEnum):
     BLOCK = "block"
     BOOT = "boot"
     CHANGE = "change"
+    CONVERT = "convert"
     CREATE = "create"
     DISABLE = "disable"
     ENABLE = "enable"
     FORCE = "force"
+    HIBERNATE = "hibernate"
     MIGRATE = "migrate"
     MOUNT = "mount"
     MOVE = "move"
@@ -55,6 +57,7 @@ class Verb(StrEnum):
     STOP = "stop"
     UNLOCK = "unlock"
     UNMOUNT = "unmount"
+    WIPE = "wipe"
 
 
 _FREEING_VERBS = (Verb.REMOVE, Verb.MOVE)

@@ -14,7 +14,7 @@ from pveforensics.history.actions.notifications import find_notifications
 from pveforensics.history.changes.assemble import find_changes
 from pveforensics.history.changes.limit import newest_changes, without_excess_routine
 from pveforensics.history.cluster.outdated_copies import find_outdated_nodes
-from pveforensics.history.guests.guest_changes import container_numbers
+from pveforensics.history.guests.guest_ids import container_numbers
 from pveforensics.history.guests.guest_listings import listed_names
 from pveforensics.history.guests.starts import find_guest_starts_us
 from pveforensics.history.indexing import view_with_boots

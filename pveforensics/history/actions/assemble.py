@@ -63,6 +63,7 @@ _IMPLIED_VERBS = {
     Verb.CHANGE: (Verb.SET, Verb.REMOVE, Verb.RESTART, Verb.RELOAD),
     Verb.DISABLE: (Verb.STOP, Verb.SHUT_DOWN),
     Verb.ENABLE: (Verb.START,),
+    Verb.PAUSE: (Verb.HIBERNATE,),
     Verb.REBOOT: (Verb.START,),
     Verb.RESTART: (Verb.START, Verb.STOP),
     Verb.SHUT_DOWN: (Verb.STOP, Verb.REBOOT),
@@ -194,7 +195,7 @@ def _as_one_action(chain: Sequence[Action]) -> Action:
         action = replace(action, evidence=evidence, change=action.change or trace.change)
         if trace.trace is ActionTrace.FILE_TIME:
             continue
-        if action.verb is Verb.CHANGE or trace.verb is Verb.REBOOT:
+        if action.verb is Verb.CHANGE or trace.verb in (Verb.REBOOT, Verb.HIBERNATE):
             action = replace(action, verb=trace.verb, part=trace.part, detail=trace.detail, options=trace.options)
             action = replace(action, phrase=trace.phrase)
         if trace.trace is ActionTrace.TASK:

@@ -15,7 +15,7 @@ from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.actions.resources import CONFIGURATION, METADATA, guest_resource, resource_on, vmids_in
 from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.changes.packages import find_package_changes
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import guest_requests
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.history.storage.resumed_writers import find_resume_by_monitor

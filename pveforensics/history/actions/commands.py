@@ -12,7 +12,7 @@ from pveforensics.common.command_lines import shorten_command, split_commands, s
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
 from pveforensics.history.actions.signals import interpret_signal
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import CRON_JOB, START_AT_BOOT, Action, ActionTrace, Login, Verb
 from pveforensics.model.dependencies import ResourceKind

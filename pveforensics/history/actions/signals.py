@@ -6,14 +6,14 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.resources import guest_resource, resource_on
-from pveforensics.history.guests.guest_changes import name_guest
-from pveforensics.history.guests.lock_holders import TASK_NOUNS
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.service_table import SERVICES, unit_of_process
+from pveforensics.sources.task_types import noun_of_task
 from pveforensics.timebase import SECOND
 
 _KILL = LazyPattern(
@@ -58,7 +58,7 @@ def _on_task(view: TimelineIndex, signal: Action, pid: str, since_us: int) -> It
         has_begun = task.start is not None and since_us <= task.start.us <= signal.at.us
         is_running = has_begun and (task.end is None or task.end.us >= signal.at.us - SECOND)
         if is_running and (guest := _guest_at(view, task, signal.at.us)):
-            part = f"the {TASK_NOUNS.get(task.type, task.type)} task"
+            part = f"the {noun_of_task(task.type)} task"
             yield replace(signal, verb=Verb.ABORT, resource=guest_resource(guest), part=part)
 
 

@@ -2,14 +2,12 @@
 
 from collections.abc import Iterator
 
-from msgspec import Struct, convert
 from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import actor_of, guest_resource, resource_on
 from pveforensics.history.episodes import is_due_to_shutdown
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
-from pveforensics.history.guests.lock_holders import TASK_NOUNS
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.timeline_index import TimelineIndex
@@ -17,8 +15,7 @@ from pveforensics.index.web_requests import WebRequest, refused_requests, web_re
 from pveforensics.model import Evidence
 from pveforensics.model.actions import START_AT_BOOT, SYSTEMD, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.resources import read_table
-from pveforensics.sources.task_types import ABORTED
+from pveforensics.sources.task_types import ABORTED, look_up_task, noun_of_task
 from pveforensics.timebase import DAY, SECOND, Instant
 
 _ABORT_TAKES_US = 30 * SECOND
@@ -38,40 +35,20 @@ _REQUESTED_VERBS = {
 _GUEST_TYPES = {"lxc": "ct", "qemu": "vm"}
 
 
-class _TaskForm(Struct, frozen=True, forbid_unknown_fields=True):
-    """One entry of tasks.toml. Without a `name`, the ID of the task names its resource."""
-
-    verb: Verb
-    kind: ResourceKind = ResourceKind.GUEST
-    name: str | None = None
-    part: str = ""
-    detail: str = ""
-    delegates: bool = False
-    """Whether another task completes the work."""
-    is_routine: bool = False
-
-
-_FORMS = {
-    task_type: form
-    for types, form in convert(read_table(__file__, "tasks.toml"), dict[str, _TaskForm]).items()
-    for task_type in types.split()
-}
-
-
 def find_tasks(view: TimelineIndex) -> Iterator[Action]:
     """Yield the tasks that act on a guest, a service or a storage."""
     for request in guest_requests(view):
-        form = _FORMS.get(request.type)
-        if form and form.kind is ResourceKind.GUEST and not _repeats_update(view, request):
+        form = look_up_task(request.type)
+        if form.verb and form.kind is ResourceKind.GUEST and not _repeats_update(view, request):
             for guest in request.guest.split():
-                action = _action_of(request, _start_of(view, request), form, guest_resource(guest))
+                action = _action_of(request, _start_of(view, request), form.verb, guest_resource(guest))
                 yield replace(action, actor=_requester(view, request, form.verb))
     for task in all_tasks(view):
-        form = _FORMS.get(task.type)
-        if form and form.kind is not ResourceKind.GUEST and task.start:
+        form = look_up_task(task.type)
+        if form.verb and form.kind is not ResourceKind.GUEST and task.start:
             # The ID of a task on a volume is `VMID@STORAGE`.
             name = task.tid.rpartition("@")[2] if form.name is None else form.name
-            yield _action_of(task, task.start, form, resource_on(task.node, form.kind, name))
+            yield _action_of(task, task.start, form.verb, resource_on(task.node, form.kind, name))
 
 
 def with_bulk_requesters(view: TimelineIndex, traces: list[Action]) -> list[Action]:
@@ -119,9 +96,9 @@ def find_refused_requests(view: TimelineIndex) -> Iterator[Action]:
 def find_aborts(view: TimelineIndex) -> Iterator[Action]:
     """Yield the tasks of guests that somebody stopped. A backup reports that only for the guest that it was at."""
     for task in all_tasks(view):
-        is_known_work = task.type in _FORMS and task.type != "vzdump"
+        is_known_work = look_up_task(task.type).verb is not None and task.type != "vzdump"
         if is_known_work and task.end and task.guest and task.status.endswith(ABORTED):
-            part = f"the {TASK_NOUNS.get(task.type, task.type)} task"
+            part = f"the {noun_of_task(task.type)} task"
             yield from _abort_of(view, task.node, task.end, task.guest, part, task.evidence[:1])
     for at, event in view.events_of_all("backup.guest_failed"):
         if event.program and event.text.rstrip().endswith(ABORTED):
@@ -182,11 +159,12 @@ def _requester(view: TimelineIndex, request: GuestRequest, verb: Verb) -> str:
     return "" if can_be_automatic and not is_logged else request.actor
 
 
-def _action_of(task: GuestRequest | NodeTask, at: Instant, form: _TaskForm, resource: Resource) -> Action:
+def _action_of(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resource: Resource) -> Action:
+    form = look_up_task(task.type)
     return Action(
         at,
         task.node,
-        form.verb,
+        verb,
         resource,
         ActionTrace.DELEGATING_TASK if form.delegates else ActionTrace.TASK,
         task.evidence[:1],

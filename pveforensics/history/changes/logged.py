@@ -9,7 +9,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.cluster import find_maintenance
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.episodes import is_starting
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.jobs.tasks import CHANGES, NodeTask, tasks_of_node
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time

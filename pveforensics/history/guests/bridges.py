@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines

@@ -13,14 +13,14 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import newest_of
 from pveforensics.history.guests.backup_processes import backup_at, backups_with_process
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.nodes.states import state_at, unproven_fence, was_up_when_lost, went_down
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.rings import rings_by_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Boot, Event, Evidence, Interval, Snapshot
-from pveforensics.setup.dated import setup_of
+from pveforensics.model import Boot, Event, Evidence, Interval
 from pveforensics.sources.task_types import (
     CONSOLE_TASKS,
     MOVING_TASKS,
@@ -28,6 +28,7 @@ from pveforensics.sources.task_types import (
     NO_RESULT,
     STARTING_TASKS,
     STOPPING_TASKS,
+    TASK_TYPES,
     is_task_success,
 )
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
@@ -38,20 +39,9 @@ DOWN = frozenset({"fence", "recovery", "error"})
 ENDED = frozenset({"started", "stopped", "request_stop", "freeze", "ignored"})
 
 STOPS = frozenset(
-    {
-        "qmstop",
-        "qmshutdown",
-        "qmreboot",
-        "qmdestroy",
-        "qmrollback",
-        "vzstop",
-        "vzshutdown",
-        "vzreboot",
-        "vzdestroy",
-        "vzrollback",
-    }
+    name for name, entry in TASK_TYPES.items() if entry.downtime in ("stop", "reboot") and name != "hastop"
 )
-"""The tasks that stop a guest on request (UPID types of qemu-server and pve-container)."""
+"""The tasks that themselves end the process of a guest, other than to move it."""
 
 SAME_END_US = 30 * SECOND
 """The kernel, the LRM, systemd and qmeventd all report the end of one process within this time."""
@@ -166,53 +156,6 @@ def _unlogged_resumptions(view: TimelineIndex, changes: Iterable[GuestChange]) -
 def changes_by_guest(view: TimelineIndex) -> Mapping[str, list[GuestChange]]:
     """Return the changes of each guest that has any, sorted by time."""
     return dict(group_by_key((change.guest, change) for change in guest_changes(view)))
-
-
-def name_guest(view: TimelineIndex, number: str, task: str = "") -> str:
-    """Return `ct:105` if the task type or any other source shows a container, and otherwise `vm:105`."""
-    is_container = number in container_numbers(view) or _is_task_of_containers(task)
-    return f"{'ct' if is_container else 'vm'}:{number}"
-
-
-def _is_task_of_containers(task: str) -> bool:
-    """Return whether a task type applies only to containers. Despite its name, `vzdump` also backs up VMs."""
-    return task == "move_volume" or (task.startswith(("vz", "pct")) and task != "vzdump")
-
-
-@remembered
-def container_numbers(view: TimelineIndex) -> frozenset[str]:
-    """Return the IDs that configurations, tasks or HA show to be containers. Many messages give only the number."""
-    numbers = setup_of(view).container_numbers
-    for node in view.nodes:
-        for event in view.events_of(node, "task.start", "task.end", "ha_service_started", "crm_service_state_changed"):
-            sid = event.fields.get("sid", "")
-            if sid.startswith("ct:"):
-                numbers.add(sid[3:])
-            elif _is_task_of_containers(event.fields.get("type", "")):
-                numbers.add(event.fields.get("tid", ""))
-    for dump in view.timeline.snapshots:
-        numbers.update(_containers_in_output(dump))
-    return frozenset(numbers - {""})
-
-
-def _containers_in_output(dump: Snapshot) -> set[str]:
-    """Return the numbers that a task log, a list or an HA status shows to be containers."""
-    if dump.kind == "pct_list":
-        return {row.get("vmid", "") for row in dump.rows}
-    if dump.kind in ("task_log", "task_list"):
-        records = (dump.fields, *dump.rows)
-        guests = dump.fields.get("guests", "").split()
-        numbers = {each.get("tid", "") for each in records if _is_task_of_containers(each.get("type", ""))}
-        return numbers | {guest[3:] for guest in guests if guest.startswith("ct:")}
-    if dump.kind not in ("ha_status", "manager_status"):
-        return set()
-    services = (row.get("name", "") for row in dump.rows)
-    return {sid[3:] for sid in services if sid.startswith("ct:")}
-
-
-def settle_guest_types(view: TimelineIndex, guests: str) -> str:
-    """Return the guest IDs with their actual types. Many messages call a container `VM 105` or `vm-105-disk-0`."""
-    return " ".join(name_guest(view, guest[3:]) if guest.startswith("vm:") else guest for guest in guests.split())
 
 
 def _change_of_event(view: TimelineIndex, at: Instant, event: Event) -> GuestChange | None:

@@ -8,7 +8,8 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.resources import actor_of
-from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, name_guest
+from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.jobs.tasks import tasks_of_node, upid_of
 from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import TimeSequence

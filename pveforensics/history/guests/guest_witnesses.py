@@ -9,7 +9,8 @@ from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.guests.guest_changes import STOPS, GuestChange, name_guest
+from pveforensics.history.guests.guest_changes import STOPS, GuestChange
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_listings import listed_as_stopped
 from pveforensics.history.guests.guest_requests import guest_requests, requests_between
 from pveforensics.history.nodes.states import NodeDeath

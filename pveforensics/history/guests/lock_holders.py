@@ -20,7 +20,7 @@ from pveforensics.model import ClosedBy, Interval
 from pveforensics.rulepack.errors import look_up_error
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Guest
-from pveforensics.sources.task_types import LOCK_CHECKING_TASKS
+from pveforensics.sources.task_types import LOCK_CHECKING_TASKS, noun_of_task
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _POWER_ACTIONS = {
@@ -31,8 +31,6 @@ _POWER_ACTIONS = {
     "reboot": "rebooted",
 }
 _PARTICIPLES = {prefix + action: word for action, word in _POWER_ACTIONS.items() for prefix in ("qm", "vz")}
-TASK_NOUNS = {prefix + action: action for action in _POWER_ACTIONS for prefix in ("qm", "vz")}
-TASK_NOUNS |= {task: lock for lock, tasks in reversed(SETTERS.items()) for task in tasks}
 LOCK_FILE = "file"
 """A task that starts or stops a guest holds its lock file throughout. Others write a lock into its configuration."""
 _GUEST_LOCK_FILES = ("/qemu-server/lock-", "/lxc/pve-config-")
@@ -164,7 +162,7 @@ def _describe_hold(
     fields = {
         "guest": guest,
         "why": why,
-        "task": TASK_NOUNS.get(holder.type, holder.type),
+        "task": noun_of_task(holder.type),
         "type": holder.type,
         "upid": f"UPID:{holder.upid}:{holder.user}:" if holder.user else "",
         "user": requester_of(view, holder.node, guest, holder.start, holder.user) if holder.start else holder.user,

@@ -7,7 +7,8 @@ import itertools
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, name_guest
+from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
 from pveforensics.history.guests.moves import moves_of

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, datetime
 from functools import cached_property
 
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.jobs.good_backups import good_backups_of
 from pveforensics.history.jobs.tasks import (

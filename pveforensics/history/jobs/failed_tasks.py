@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.held_guests import has_kept_guest_down
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.jobs.lock_refusals import blocking_locks

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks, storage_of_backup_job
 from pveforensics.index.by_node import remembered

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import NodeEpisodes, events_of_kinds
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.jobs.tasks import (
     LONGEST_TASK_US,
     SETTERS,

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.jobs.retries import RUN_S, is_scheduler_held_up, next_retry
 from pveforensics.history.nodes.states import is_off_on_purpose

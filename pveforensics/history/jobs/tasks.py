@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.guests.guest_changes import name_guest, settle_guest_types
+from pveforensics.history.guests.guest_ids import name_guest, settle_guest_types
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, pid_of_line
 from pveforensics.index.row_times import from_node_clock
@@ -19,7 +19,7 @@ from pveforensics.model import NO_FIELDS, Event, Evidence, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.rulepack.reasons import is_bare_timeout, is_vague, unwrap_reason
 from pveforensics.sources.documents.dumps.tasks.task_text import START_DETAILS
-from pveforensics.sources.task_types import NO_RESULT, is_task_success
+from pveforensics.sources.task_types import NO_RESULT, TASK_TYPES, is_task_success
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _DETAILS = (
@@ -36,13 +36,11 @@ _DETAILS = (
 )
 
 TASK_TABLE = read_table(__file__, "tasks.toml")
-SETTERS = {lock: frozenset(types.split()) for lock, types in TASK_TABLE["locks"].items()}
+_HOLDERS = group_by_key((lock, name) for name, entry in TASK_TYPES.items() for lock in entry.locks)
+SETTERS = {lock: frozenset(types) for lock, types in _HOLDERS.items()}
 """The types of tasks that legitimately hold each kind of lock."""
-PURPOSES, CHANGES = (
-    {name: what for what, names in TASK_TABLE[about].items() for name in names.split()}
-    for about in ("purpose", "changes")
-)
-"""The purpose of each type of task, and the permanent change that it makes."""
+PURPOSES = {name: entry.purpose for name, entry in TASK_TYPES.items() if entry.purpose}
+CHANGES = {name: entry.change for name, entry in TASK_TYPES.items() if entry.change}
 
 
 class NodeTask(Struct):

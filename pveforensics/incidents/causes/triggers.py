@@ -22,7 +22,16 @@ from pveforensics.timebase import DAY, MINUTE, SECOND
 
 _EDITS = (Verb.CHANGE, Verb.SET, Verb.REMOVE, Verb.MOVE, Verb.DISABLE)
 _REMOVALS = (Verb.REMOVE, Verb.MOVE)
-_INTERRUPTIONS = (Verb.STOP, Verb.SHUT_DOWN, Verb.ABORT, Verb.PAUSE, Verb.UNMOUNT, Verb.BLOCK, Verb.DISABLE)
+_INTERRUPTIONS = (
+    Verb.STOP,
+    Verb.SHUT_DOWN,
+    Verb.ABORT,
+    Verb.PAUSE,
+    Verb.HIBERNATE,
+    Verb.UNMOUNT,
+    Verb.BLOCK,
+    Verb.DISABLE,
+)
 _DISRUPTIVE_UNITS = (NETWORKING, "lxc")
 """The start of these does not bring back what their stop took down: the ports of guests, and all containers."""
 _LOST_BY_ANY_RESTART = ("guest-ports-left-bridge", "guest-ports-attached-again")

@@ -6,7 +6,7 @@ from itertools import islice, takewhile
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.guest_changes import name_guest
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.jobs.backup_runs import START_DELAY_S, BackupRun, due_times, runs_of_node
 from pveforensics.history.jobs.good_backups import first_sign_on_node, good_backups_of
 from pveforensics.history.jobs.retries import PASS_S
