@@ -57,7 +57,16 @@ def _add_routine_lines(
     from pveforensics.sources.logs.routine.select_lines import select_routine_lines  # noqa: PLC0415 - loaded where it is needed
 
     reported = find_ticket_periods(options, logs, clocks)
-    return select_routine_lines(logs, sources.signatures, clocks, names.node_of_path, locked, reported)
+    peers = _addresses_after_failover(sources, logs)
+    return select_routine_lines(logs, sources.signatures, clocks, names.node_of_path, locked, reported, peers)
+
+
+def _addresses_after_failover(sources: Sources, logs: Sequence[ScannedLog]) -> set[str]:
+    """Return the addresses of the nodes if HA has recovered a guest, whose replication may then have run back."""
+    if not any(record.kind == "ha_service_recovered" for log in logs for record in log.records):
+        return set()
+    dumps = (dump for document in sources.documents for dump in document.snapshots if dump.kind == "members")
+    return {row["ip"] for dump in dumps for row in dump.rows if row.get("ip")}
 
 
 def _date_alarming_line(log: ScannedLog, line: MatchedLine, clock: FileClock, names: NodeNames) -> Event:

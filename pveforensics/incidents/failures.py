@@ -158,3 +158,8 @@ def interrupts_web_interface(failure: Finding) -> bool:
     if any(need.startswith(_NEEDED_BY_WEB_INTERFACE) for need in failure.needs_working):
         return True
     return any(match.first.fields.get("user", "").startswith(_WEB_FUNCTIONS) for match in failure.facts[:1])
+
+
+def is_likely_overwritten(finding: Finding) -> bool:
+    """Return whether replication has likely run back over all the newer data that a failover left behind."""
+    return bool(finding.facts) and all(match.first.fields.get("ran_back_by") for match in finding.facts)

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_orderly_shutdown
+from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_likely_overwritten, is_orderly_shutdown
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_restarts import guests_running_through
@@ -30,13 +30,13 @@ def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[Im
 def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> bool:
     is_guest_missing = any(row.effect == "down" and row.end is None for row in impact)
     # Without a sign of what became of a guest's newest data, a running guest is no reason for an all-clear.
-    is_data_in_doubt = any(
-        finding.impact.effect == "data_lost" and finding.ending is Ending.SILENCE for finding in view.findings
-    )
+    losses = (finding for finding in view.findings if finding.impact.effect == "data_lost")
+    is_data_in_doubt = any(loss.ending is Ending.SILENCE and not is_likely_overwritten(loss) for loss in losses)
     # A running guest does not show that its network was repaired.
     cuts = (fault for fault in view.problems if fault.course is Course.FAULT and fault.impact.effect == "unreachable")
     awaited = (*view.group, *_last_recurrences(view), *(cut for cut in cuts if cut.ending is Ending.SILENCE))
-    if is_guest_missing or is_data_in_doubt or not all(has_recovered(index, failure) for failure in awaited):
+    are_over = all(has_recovered(index, failure) or is_likely_overwritten(failure) for failure in awaited)
+    if is_guest_missing or is_data_in_doubt or not are_over:
         return False
     return not _may_have_detached_guests(index, view)
 

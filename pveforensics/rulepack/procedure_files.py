@@ -119,7 +119,9 @@ _PROCEDURE: Table = {
     "stage": fields.parse_member(RepairStage),
     **dict.fromkeys(("goal", "goal_many"), fields.parse_text),
     "table": fields.parse_named_texts,
-    **dict.fromkeys(("cautions", "afterward", "forbids"), fields.parse_one_or_more(_parse_conditional_text)),
+    **dict.fromkeys(
+        ("goal_when", "cautions", "afterward", "forbids"), fields.parse_one_or_more(_parse_conditional_text)
+    ),
     "steps": Required(fields.parse_one_or_more(_parse_step)),
     "tested": fields.parse_into(RepairTrial, _TRIAL),
     "references": _TEXTS,

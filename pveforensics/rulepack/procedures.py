@@ -118,6 +118,8 @@ class Procedure(Conditional, frozen=True, kw_only=True):
     stage: RepairStage = RepairStage.GUESTS
     goal: str = ""
     goal_many: str = ""
+    goal_when: tuple[ConditionalText, ...] = ()
+    """The goals that take precedence if their conditions hold for all subjects."""
     table: Mapping[str, str] = NO_FIELDS
     cautions: tuple[ConditionalText, ...] = ()
     afterward: tuple[ConditionalText, ...] = ()

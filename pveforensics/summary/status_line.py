@@ -38,6 +38,7 @@ from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.headline_parts import StatedFacts
 from pveforensics.summary.impact import describe_unproven_effects
 from pveforensics.summary.last_messages import describe_repetition, recurs_until_end, seconds_of_silence
+from pveforensics.summary.newer_data import describe_unproven_overwrites, find_unproven_overwrites
 from pveforensics.timebase import duration_words
 
 _MOST_FAILURES = 2
@@ -109,6 +110,7 @@ def write_status(
     if at_end.at is None and not good and not bad:
         unknown = [_UNDATED]
     doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or known.guests or known.nodes))
+    bad += describe_unproven_overwrites(leading)
     bad += doubt if stated is None else _without_heading(doubt)
     parts = (bad, [*good, *_describe_leftovers(index, status, known)], unknown)
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
@@ -242,6 +244,8 @@ def _describe_doubt(
         return []
     if find_missing_nodes(index):
         return []  # The sentence about that node is the reason.
+    if find_unproven_overwrites(leading):
+        return []  # The sentence about that data is the reason.
     losses = (finding for finding in leading if finding.impact.effect == "data_lost")
     if guests := {guest for loss in losses if not has_recovered(index, loss) for guest in loss.guests}:
         return [f"It was not determined whether the data of {list_guests(guests)} has been recovered."]

@@ -4,7 +4,11 @@ cautions:
   - {text: "Turn off HA failback and rebalancing if they can migrate a guest to {target}.", unless: is_ha_known}
   - when: was_due
     text: >-
-      The next replication of {guest} was already due at about {was_due}, and has likely overwritten the disks on {target}.
+      The next replication of {guest} was already due at about {was_due}, and may have overwritten the disks on {target}.
+      These steps save the data if it has not.
+  - when: ran_back_by
+    text: >-
+      Replication of {guest} had likely overwritten the disks on {target} by {ran_back_by}, when {source} had logged in there for a run.
       These steps save the data if it has not.
   - when: newer_backup
     text: >-

@@ -2,6 +2,8 @@ id: newer-data-on-replica
 stage: data
 goal: Save the data of {guest} that exists only on {target}.
 goal_many: Save the data of {subjects} before replication overwrites it.
+goal_when:
+  - {when: ran_back_by, text: "Disable the replication {subjects:job|jobs}, and save any newer data that is left of {subjects}."}
 forbids:
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}

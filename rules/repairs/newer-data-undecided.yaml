@@ -3,6 +3,8 @@ id: newer-data-undecided
 stage: data
 goal: Keep replication from overwriting the newest data of {guest} on {target}.
 goal_many: Keep replication from overwriting the newest data of {subjects}.
+goal_when:
+  - {when: ran_back_by, text: "Disable the replication {subjects:job|jobs}, and save any newer data that is left of {subjects}."}
 forbids:
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}

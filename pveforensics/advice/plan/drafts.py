@@ -8,7 +8,7 @@ from pveforensics.advice.plan.effects import PlannedStep
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.matched_facts import MOST_NAMED
+from pveforensics.findings.matched_facts import MOST_NAMED, conditions_hold
 from pveforensics.model import Repair, RepairStage, content_id
 from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.model.wording import list_nodes, name_guests, sort_names
@@ -130,7 +130,11 @@ def uses_table(procedure: Procedure, needs: Sequence[Need]) -> bool:
 def write_goal(procedure: Procedure, needs: Sequence[Need]) -> str:
     """Return the goal of the repair that these needs share."""
     facts = {**needs[0].facts, "subjects": _name_subjects(needs)}
-    return fill_text(procedure.goal_many if len(needs) > 1 else procedure.goal, facts) or _GOAL_WITHOUT_NAMES
+    usual = procedure.goal_many if len(needs) > 1 else procedure.goal
+    special = (
+        goal.text for goal in procedure.goal_when if all(conditions_hold(goal, need.facts.get) for need in needs)
+    )
+    return fill_text(next(special, usual), facts) or _GOAL_WITHOUT_NAMES
 
 
 def _name_subjects(needs: Sequence[Need]) -> list[str]:

@@ -3,7 +3,7 @@
 A job gets the procedure of only the first of these states, because running it would destroy what the first one saves.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
@@ -154,7 +154,9 @@ class _ReplicaStates:
         findings = (*self._findings_by_guest.get(route.guest, ()), *of_jobs)
         was_recovered = any(finding.rule == "came-back-with-old-data" for finding in findings)
         facts["next_run"] = self._next_run(route)
-        facts["was_due"] = self._missed_runs.get(route.guest, "")
+        recovery = self._last_recoveries.get((route.guest, route.target), {})
+        facts["was_due"] = recovery.get("was_due", "")
+        facts["ran_back_by"] = recovery.get("ran_back_by", "")
         facts["is_blocked"] = route.guest in self._blocked
         facts["was_recovered"] = was_recovered
         facts["newer_backup"] = self._newer_backups.get(route.guest, "") if was_recovered else ""
@@ -186,9 +188,11 @@ class _ReplicaStates:
         return {fields["guest"] for fields in recoveries if fields.get("blocked") == "yes"}
 
     @cached_property
-    def _missed_runs(self) -> dict[str, str]:
-        """When the reversed job of each recovered guest was due, if nothing shows whether it ran."""
-        return {back.fields["guest"]: back.fields.get("was_due", "") for back in self._states("guest", "restored")}
+    def _last_recoveries(self) -> dict[tuple[str, str], Mapping[str, str]]:
+        """The fields of the last recovery of each guest from each node. A guest that has returned has new data there."""
+        recoveries = (recovery.fields for recovery in self._states("guest", "restored"))
+        away = (fields for fields in recoveries if self._context.node_of(fields["guest"]) != fields["node_before"])
+        return {(fields["guest"], fields["node_before"]): fields for fields in away}
 
     @cached_property
     def _in_error(self) -> set[str]:

@@ -4,10 +4,16 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from pveforensics.findings.replicas.reversed_runs import (
+    LoginSeries,
+    due_from,
+    find_likely_run,
+    find_login_series,
+    possible_from,
+)
 from pveforensics.history.guests.data_ages import RecoveredGuest
 from pveforensics.history.guests.moves import MoveKind, moves_of
-from pveforensics.history.jobs.replication import FAILED, REFUSED
-from pveforensics.history.jobs.retries import PASS_S, next_retry
+from pveforensics.history.jobs.retries import PASS_S
 from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
@@ -100,27 +106,37 @@ def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found
     job = found.job
     if found.back_at or (has_no_job_left(configuration, found) and _has_lost_volumes(configuration, found)):
         return True
-    if found.returned is None or job.disabled or configuration.sync(job.vmid, found.after, found.before).last_known:
+    if found.returned is None or job.disabled or _would_a_file_show_run(configuration, found):
         return False
-    if runs_copied_to(configuration, found.before, job.id):
-        return False  # A run back would have left a newer snapshot.
     soon = found.returned, found.returned.plus(_FIRST_RUN_S)
     if not view.boots_of(found.after):
         return any(view.covered(node, *soon) for node in view.nodes)
-    due = first_run_back(view, found)
-    return due is not None and view.covered(found.after, due, due.plus(PASS_S))
+    possible = possible_from(view, found)
+    if possible is None or not _has_pass_followed(view, found.after, possible):
+        return False
+    # A request to run the job before its retry is due leaves no line either, but the run still logs in.
+    has_logins = find_login_series(view, configuration, found, possible) is not None
+    return has_logins or _has_pass_followed(view, found.after, due_from(view, found) or possible)
 
 
-def first_run_back(view: TimelineIndex, found: RecoveredGuest) -> Instant | None:
-    """Return when the reversed job was due: with the next pass of the scheduler that found the old node online."""
-    if found.returned is None:
+def find_likely_run_back(
+    view: TimelineIndex, configuration: Configuration, found: RecoveredGuest
+) -> LoginSeries | None:
+    """Return the logins of a run that has likely overwritten the old node, unless there is better evidence."""
+    if found.back_at or _would_a_file_show_run(configuration, found):
         return None
-    possible_from = max(found.returned, found.left_by or found.returned)
-    errors = view.events_with(found.after, "jobid", found.job.id, FAILED, *REFUSED)
-    failures = [at for at, _ in errors if at > (found.lost or possible_from)]
-    if failures and max(failures) > possible_from:
-        return next_retry(max(failures), len(failures)).plus(PASS_S)
-    return possible_from.plus(PASS_S)
+    return find_likely_run(view, configuration, found)
+
+
+def _would_a_file_show_run(configuration: Configuration, found: RecoveredGuest) -> bool:
+    """Return whether the bundle has the state of the job, or its snapshots on the old node."""
+    has_state = configuration.sync(found.job.vmid, found.after, found.before).last_known
+    return has_state or bool(runs_copied_to(configuration, found.before, found.job.id))
+
+
+def _has_pass_followed(view: TimelineIndex, node: str, since: Instant) -> bool:
+    """Return whether the log of a node covers a whole pass of the scheduler after a time."""
+    return view.covered(node, since.plus(PASS_S), since.plus(2 * PASS_S))
 
 
 def find_saved_volumes(configuration: Configuration, found: RecoveredGuest, *, is_replaced: bool) -> SavedVolumes:

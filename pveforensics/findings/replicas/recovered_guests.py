@@ -7,13 +7,14 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.replicas.data_on_old_node import (
+    find_likely_run_back,
     find_overwriting_migration,
     find_saved_volumes,
-    first_run_back,
     has_no_job_left,
     may_have_run_unseen,
     was_replicated_back,
 )
+from pveforensics.findings.replicas.reversed_runs import due_from
 from pveforensics.history.guests.data_ages import (
     RecoveredGuest,
     Recovery,
@@ -26,7 +27,9 @@ from pveforensics.history.guests.data_ages import (
 )
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest, since_last_run
 from pveforensics.history.guests.moves import MoveKind, moves_of
+from pveforensics.history.jobs.retries import PASS_S
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Evidence, Interval, join_names
 from pveforensics.outages.symptoms.replication_runs import GRACE_S, INTERVALS
@@ -46,6 +49,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     The state is `restored` for a replica and `left_over` for a disk that no job updates. It ends if the guest is later
     restored from a backup. `overwritten` is `yes` once the guest has been replicated back to the old node, and
     `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
+    `ran_back_by` is set if logins make that run likely. They are no proof, so `overwritten` stays `possibly`.
     The state is `ran_on_replica` instead if the guest is proven to have returned to its intact disks.
     """
     diverged_jobs = _jobs_without_common_snapshot(intervals)
@@ -64,12 +68,15 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
                 fields = {name: fields[name] for name in _LEFT_OVER_FIELDS}
                 yield Interval(subject, "left_over", down.end, end, fields, down.evidence)
             continue
+        run = find_likely_run_back(view, configuration, found) if fields["overwritten"] != "yes" else None
+        if run:
+            fields |= {"overwritten": "possibly", "ran_back_by": run.last.utc_words(), "was_due": ""}
         is_intact = fields["overwritten"] == "no"
         fields["blocked"] = _is_job_blocked(configuration, found, diverged_jobs) if is_intact else "unknown"
         if fields["overwritten"] == "possibly" and end is None:
             end = found.back_at or max(filter(None, (found.returned, down.end)))
             fields["closed_by"] = ClosedBy.QUIET
-        lines = (*_lines_of_job(configuration, found), *down.evidence)
+        lines = (*_lines_of_job(configuration, found), *down.evidence, *(run.evidence if run else ()))
         if migration := find_overwriting_migration(view, found):
             migrated_at, event = migration
             fields["migrated_at"] = migrated_at.utc_words()
@@ -174,9 +181,12 @@ def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found
         overwritten = "possibly"
     volumes = find_saved_volumes(configuration, found, is_replaced=is_replaced)
     old_volumes = configuration.listing(found.before)
-    due = first_run_back(view, found) if overwritten == "possibly" and not found.back_at else None
+    due = due_from(view, found) if overwritten == "possibly" and not found.back_at else None
+    next_pass = due.plus(PASS_S) if due else None
+    has_passed = next_pass is not None and next_pass <= (end_of_logs(view) or next_pass)
     return {
-        "was_due": due.utc_words() if due else "",
+        "was_due": next_pass.utc_words() if next_pass and has_passed else "",
+        "ran_back_by": "",
         "returned": "no" if found.returned is None else "yes",
         "overwritten": overwritten,
         "migrated_at": "",

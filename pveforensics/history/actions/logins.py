@@ -25,15 +25,17 @@ _BEFORE_COLLECTION_US = 30 * SECOND
 @remembered
 def find_logins(view: TimelineIndex) -> tuple[Login, ...]:
     """Return the logins of people on all nodes by their start. The nodes also log in to each other."""
-    peers = _addresses_of_peers(view)
+    peers = nodes_by_address(view)
     every = (_as_web_shell(view, login) if login.address in peers else login for login in _all_logins(view))
     return tuple(sorted((login for login in every if login.address not in peers), key=lambda login: login.start.us))
 
 
 @remembered
-def _addresses_of_peers(view: TimelineIndex) -> set[str]:
-    peers = {address for member in view.members for address in member.addresses}
-    return peers | {row["ip"] for dump in view.dumps("members") for row in dump.rows if row.get("ip")}
+def nodes_by_address(view: TimelineIndex) -> dict[str, str]:
+    """Return the node that has each corosync or management address."""
+    nodes = {address: member.name for member in view.members for address in member.addresses}
+    listed = (row for dump in view.dumps("members") for row in dump.rows if row.get("ip"))
+    return nodes | {row["ip"]: row.get("name", "") for row in listed}
 
 
 @remembered

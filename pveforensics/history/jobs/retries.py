@@ -45,6 +45,13 @@ def is_scheduler_held_up(view: TimelineIndex, node: str, last_failure: Instant, 
     return free > due and free.plus(RUN_S) > end
 
 
+def can_scheduler_run(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether the scheduler had not been stopped by a time, and its passes around that time did not fail."""
+    boot = view.boot_at(node, at)
+    booted = boot.start if boot and boot.start else Instant(0)
+    return not _was_scheduler_stopped(view, node, booted, at) and _first_free_pass(view, node, at) == at
+
+
 def _first_free_pass(view: TimelineIndex, node: str, due: Instant) -> Instant:
     """Return the first pass from a time on that did not fail as a whole, as one does without the lock of its jobs."""
     for first, last in _failed_passes(view, node):

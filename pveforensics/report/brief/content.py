@@ -156,15 +156,17 @@ class Brief:
 
     @property
     def next_step(self) -> FollowUp | None:
-        """The first repair of a failure that still lasts."""
+        """The first repair of a failure that still lasts. Data may need saving whatever the status is."""
         is_lasting = self._is_failure and self.status == Status.ONGOING
-        return next((goal for goal in self.follow_ups if goal.is_repair), None) if is_lasting else None
+        first = next((goal for goal in self.follow_ups if goal.is_repair), None)
+        return first if first and (is_lasting or first.protects_data) else None
 
     @property
     def later_goals(self) -> list[FollowUp]:
         """The follow-ups without the next step. Several repairs stay together, because their order can protect data."""
-        is_only_repair = sum(goal.is_repair for goal in self.follow_ups) == 1
-        return [goal for goal in self.follow_ups if not (is_only_repair and goal == self.next_step)]
+        others = [goal for goal in self.follow_ups if goal != self.next_step]
+        has_further_repair = any(goal.is_repair and goal.is_change for goal in others)
+        return self.follow_ups if has_further_repair else others
 
     def _select_impact(self) -> list[schema.ImpactRow]:
         """Return the rows of the incident. The owner of a guest also learns what another incident still costs them."""

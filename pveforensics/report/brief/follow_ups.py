@@ -5,7 +5,7 @@ from itertools import zip_longest
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.model import NarrativeTopic, Purpose, Status
+from pveforensics.model import NarrativeTopic, Purpose, RepairStage, Status
 from pveforensics.model.wording import list_guests
 from pveforensics.report.brief.privacy import split_sentences
 from pveforensics.report.content import ReportContent
@@ -25,6 +25,7 @@ class FollowUp(NamedTuple):
     is_test: bool = False
     is_change: bool = False
     is_repair: bool = False
+    protects_data: bool = False
 
 
 def choose_follow_ups(
@@ -65,7 +66,8 @@ def _left_to_do(
     """Yield the repairs in their order. A step that somebody might take at once keeps its caution."""
     for repair in repairs:
         if not repair.alternative_to:
-            yield from (FollowUp(goal, is_change=True, is_repair=True) for goal in _goals_of(report, repair))
+            for goal in _goals_of(report, repair):
+                yield FollowUp(goal, is_change=True, is_repair=True, protects_data=repair.stage == RepairStage.DATA)
     for action in actions:
         if action.purpose == Purpose.NOW and _stands_alone(action):
             yield FollowUp(action.text_with_caution, is_change=not action.is_check, is_repair=True)

@@ -1,7 +1,7 @@
 id: came-back-with-old-data
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fields.node_after} with {back.fields.data}"
-summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]] {back.fields.overwritten}"
+summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]][[ That had likely happened by {back.fields.ran_back_by}, because the job was due, {back.fields.node_before} logged the logins of a run, and no error followed.]] {back.fields.overwritten}"
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
@@ -24,7 +24,7 @@ phrases:
     assumed: "using its disks in a local ZFS pool on {back.fields.node_after}. Those are likely a replica, although the bundle shows no replication before the failure"
   back.fields.overwritten:
     "no": "Until that data is backed up, keep the replication job[[ {back.fields.jobid}]] disabled, and do not let the guest migrate back to {back.fields.node_before}."
-    possibly: "It is unknown whether that has happened since {back.fields.node_before} returned, because a successful run is not logged in the journal. `pvesr status` on {back.fields.node_after} would show it."
+    possibly: "Nothing proves whether the job has run since {back.fields.node_before} returned, because a successful run is not logged in the journal. `pvesr status` on {back.fields.node_after} would show it."
 check: "Data age after HA recovery"
 component: replication
 course: fault
@@ -41,9 +41,12 @@ find:
   - {as: back, state: guest.restored, where: {overwritten: {not: "yes"}, saved: "no"}, on: same}
   - {as: newest, state: guest.restored, where: {guest: "{back.fields.guest}"}, on: same, between: [back.start, back.start], optional: true}
 jobs: "{back.fields.jobid}"
+diagnose:
+  - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries from its last minutes on {back.fields.node_before}"
+    where: {back.fields.ran_back_by: {not: ""}}
 why: |
   After a recovery, the replication job reverses its direction automatically. It runs about a minute after the old node
-  returns, regardless of its schedule. That run rolls back the disks there and discards everything written between the
+  returns, regardless of its schedule, unless it is waiting to retry. That run rolls back the disks there and discards everything written between the
   last sync and the failure. A migration to the old node runs the job too, even if the job is disabled.
 not_to_confuse:
   - "A guest on shared storage, which is recovered with all its data."

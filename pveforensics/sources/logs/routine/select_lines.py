@@ -65,12 +65,13 @@ def select_routine_lines(
     node_of_path: Mapping[str, str],
     locked: Collection[str] = (),
     reported: Sequence[TimeSpan] = (),
+    peers: Collection[str] = (),
 ) -> tuple[ScannedLog, ...]:
     """Return the scans with records added for the routine lines that matter. `clocks` date the lines of each file.
 
     A line matters if it is close to an event, concerns an affected guest or one whose VMID is in `locked`, shows the
     last action on a guest before a node went down, or belongs to a storm. So do those of the `reported` periods.
-    A file with few routine lines keeps them all.
+    The last logins from the addresses in `peers` matter too. A file with few routine lines keeps them all.
     """
     guests = {number.encode() for number in (*_guests_with_locks(scans), *locked)}
     moments = {scan.path: FileTimes(scan, clocks[scan.path]) for scan in scans}
@@ -90,7 +91,7 @@ def select_routine_lines(
     return_free_memory()
     selected = {}
     for number, log in logs.items():
-        chosen = _select_within_log(log, index, news[number], guests, logins)
+        chosen = _select_within_log(log, index, news[number], guests, logins, peers)
         # With a gap between the updates of a guest, an outdated value would pass for the previous one.
         chosen.difference_update(find_updates(log, index).tolist())
         chosen |= places[number]
@@ -161,7 +162,12 @@ def _select_across_logs(
 
 
 def _select_within_log(
-    log: RoutineLog, index: SignatureIndex, news: NewsOfLog, guests: set[bytes], logins: set[bytes]
+    log: RoutineLog,
+    index: SignatureIndex,
+    news: NewsOfLog,
+    guests: set[bytes],
+    logins: set[bytes],
+    peers: Collection[str],
 ) -> set[int]:
     """Return the positions of the routine lines of one log that are worth keeping. A short log keeps them all.
 
@@ -175,7 +181,7 @@ def _select_within_log(
     chosen = set(range(len(log))) if has_few_others else news.near_lines(log, index)
     # A login that was kept without its logout would seem to stay open.
     chosen.difference_update(sessions.tolist())
-    chosen.update(select_session_lines(log, sessions, logins))
+    chosen.update(select_session_lines(log, sessions, logins, peers))
     guests = guests | _deleted_guests(log)
     chosen.update(_lines_about_guests(log, guests), _rare_lines(log, index), _unfinished_backups(log, index))
     time_sources = log.places_of(index, lambda signature: signature.kind == "time.source")

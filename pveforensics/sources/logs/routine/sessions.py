@@ -29,10 +29,13 @@ def find_session_lines(log: RoutineLog, index: SignatureIndex) -> Numbers:
     return log.places_of(index, lambda signature: signature.kind in _KINDS)
 
 
-def select_session_lines(log: RoutineLog, positions: Numbers, parsed_logins: Collection[bytes]) -> Iterator[int]:
+def select_session_lines(
+    log: RoutineLog, positions: Numbers, parsed_logins: Collection[bytes], peers: Collection[str]
+) -> Iterator[int]:
     """Yield the positions of the lines that can be a person's: those at a terminal, and those of a rare origin.
 
     `parsed_logins` has the PIDs of the logins that are not routine, such as those with a password.
+    The newest logins from the addresses of `peers` are kept too, because they are the only trace of a replication run.
     """
     origin_of_pid = dict.fromkeys(parsed_logins, _PERSON)
     lines_by_origin: dict[bytes, list[int]] = defaultdict(list)
@@ -56,6 +59,8 @@ def select_session_lines(log: RoutineLog, positions: Numbers, parsed_logins: Col
         lines_by_origin[origin].append(position)
     for origin in lines_by_origin.keys() - _automated_origins(counts):
         yield from lines_by_origin[origin]
+    for address in peers:
+        yield from lines_by_origin.get(f"root from {address}".encode(), [])[-HABIT:]
     # The first logouts can end the logins of the previous file.
     yield from unpaired[:HABIT]
 

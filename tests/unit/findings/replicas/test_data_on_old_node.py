@@ -188,3 +188,74 @@ def test_the_steps_that_save_data_stay_and_say_when_the_run_back_was_due():
     assert report.summary.status == "unknown"
     assert save.steps[0].command == "pvesr disable 100-0"
     assert any("01:21:00" in caution for caution in save.cautions)
+
+
+MEMBERS = """{"nodename": "alpha", "version": 3, "nodelist": {
+"alpha": {"id": 1, "online": 1, "ip": "192.0.2.1"}, "beta": {"id": 2, "online": 1, "ip": "192.0.2.2"}}}"""
+FAILED_BEFORE_RETURN = failed_run("01:19:05", "100-0")
+REQUEST = "Mar 14 01:20:20 beta sudo[77]:    ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/pvesr schedule-now 100-0\n"
+SCHEDULER_STOPPED = "Mar 14 01:15:00 beta systemd[1]: Stopped pvescheduler.service - Proxmox VE scheduler.\n"
+
+
+def logins(minute="01:21", seconds=(2, 5, 7), origin="root from 192.0.2.2"):
+    line = "Mar 14 {}:{:02} alpha sshd[9{}]: Accepted publickey for {} port 4002 ssh2: RSA SHA256:abc\n"
+    return "".join(line.format(minute, second, second, origin) for second in seconds)
+
+
+def after_return(on_old_node, on_new_node="", until="01:23:00", job_options=""):
+    files = configured()
+    files["alpha/etc/pve/.members"] = MEMBERS
+    files["alpha/etc/pve/replication.cfg"] = f"local: 100-0\n\ttarget alpha\n\tsource beta\n{job_options}"
+    files["alpha/var/log/syslog"] = "Mar 14 01:19:50 alpha systemd[1]: Started x.service.\n" + on_old_node
+    later = f"{RETURNED}{on_new_node}Mar 14 {until} beta CRON[2101]: (root) CMD (true)\n"
+    files["beta/var/log/syslog"] += "".join(sorted(later.splitlines(keepends=True)))
+    return files
+
+
+def with_second_job(files):
+    copies = {path.replace("100", "101"): text.replace("100", "101") for path, text in files.items() if "100" in path}
+    jobs = files["alpha/etc/pve/replication.cfg"]
+    return {**files, **copies, "alpha/etc/pve/replication.cfg": f"{jobs}\n{jobs.replace('100', '101')}"}
+
+
+LIKELY_RUNS = {
+    "due": after_return(logins()),
+    "collected soon afterward": after_return(logins(), until="01:21:30"),
+    "retry due": after_return(logins("01:25"), FAILED_BEFORE_RETURN, "01:27:00"),
+    "retry requested": after_return(logins(), FAILED_BEFORE_RETURN + REQUEST),
+    "two jobs": with_second_job(after_return(logins(seconds=range(2, 8)))),
+    "large log": after_return("".join(logins(f"01:{minute}", range(40)) for minute in range(21, 51)), until="01:55:00"),
+}
+UNLIKELY_RUNS = {
+    "due without logins": after_return(""),
+    "two logins": after_return(logins(seconds=(2, 5))),
+    "logins before the next pass": after_return(logins("01:20", (30, 35, 40))),
+    "logins of a workstation": after_return(logins(origin="root from 192.0.2.90")),
+    "logins of another user": after_return(logins(origin="ann from 192.0.2.2")),
+    "logins of another job": with_second_job(after_return(logins())),
+    "retry not due": after_return(logins(), FAILED_BEFORE_RETURN),
+    "error": after_return(logins(), failed_run("01:21:09", "100-0")),
+    "log of the source ends": after_return(logins(), until="01:21:08"),
+    "disabled": after_return(logins(), job_options="\tdisable 1\n"),
+    "scheduler stopped": after_return(logins(), SCHEDULER_STOPPED),
+}
+
+
+@pytest.mark.parametrize("name", [*LIKELY_RUNS, *UNLIKELY_RUNS])
+def test_a_run_back_is_likely_only_if_it_was_due_logged_in_and_did_not_fail(name):
+    report = case((LIKELY_RUNS | UNLIKELY_RUNS)[name])
+    (recovery,) = (state.fields for state in report.history.intervals if state.state == "restored")
+    assert bool(recovery["ran_back_by"]) is (name in LIKELY_RUNS)
+    assert report.summary.status != ("ongoing" if name in LIKELY_RUNS else "recovered")
+    assert recovery["overwritten"] != "yes"
+    assert report.repairs[0].stage == "data"
+    assert name == "disabled" or report.repairs[0].steps[0].command == "pvesr disable 100-0"
+
+
+def test_the_data_is_still_at_risk_while_a_failed_job_waits_for_its_retry():
+    assert restored(after_return("", FAILED_BEFORE_RETURN))["overwritten"] == "no"
+
+
+def test_the_snapshots_of_the_old_node_outrank_its_logins():
+    recovery = restored({**after_return(logins()), "alpha/zfs": snap(DISK, EPOCH, GUID)})
+    assert (recovery["overwritten"], recovery["ran_back_by"]) == ("no", "")

@@ -1,0 +1,33 @@
+"""The status of the data that a failover left on the old node, where nothing proves whether it is still there."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import matches_of
+from pveforensics.model import Finding
+from pveforensics.model.wording import list_guests, list_nodes
+
+
+def find_unproven_overwrites(findings: Sequence[Finding]) -> list[Mapping[str, str]]:
+    """Return the fields of the recoveries after which replication can have run back to the old node."""
+    failovers = (finding for finding in findings if finding.rule == "came-back-with-old-data")
+    return [match.fields for match in matches_of(failovers, "back") if match.fields["overwritten"] == "possibly"]
+
+
+def describe_unproven_overwrites(findings: Sequence[Finding]) -> Iterator[str]:
+    """Yield what may or has likely become of the newer data, and how to check."""
+    recoveries = find_unproven_overwrites(findings)
+    by_likelihood = group_by_key((bool(recovery["ran_back_by"]), recovery) for recovery in recoveries)
+    if at_risk := by_likelihood.get(False):
+        yield f"The next replication overwrites {_name_data(at_risk)}, unless one already has."
+    if likely_lost := by_likelihood.get(True):
+        yield f"Replication has likely overwritten {_name_data(likely_lost)}."
+    if recoveries:
+        sources = list_nodes(recovery["node_after"] for recovery in recoveries)
+        yield f"To check, run `pvesr status` on {sources}."
+
+
+def _name_data(recoveries: Sequence[Mapping[str, str]]) -> str:
+    guests = list_guests(recovery["guest"] for recovery in recoveries)
+    nodes = list_nodes(recovery["node_before"] for recovery in recoveries)
+    return f"the newer data of {guests} on {nodes}"
