@@ -24,6 +24,13 @@ steps:
     unless: state=stopped
     last: true
   - role: check
+    text: "Check that HA still reports the error state for {guest}."
+    on: "{any_node}"
+    command: "ha-manager status | grep -w {guest}"
+    expect: "`error`."
+    otherwise: "Skip the remaining steps for this guest, because its error state has been cleared."
+    unless: state=stopped
+  - role: check
     text: "Check whether {guest} is running. A guest whose stop failed keeps running in the error state."
     on: "{any_node}"
     command: "pvesh get /cluster/resources --type vm | grep -w -e qemu/{vmid} -e lxc/{vmid}"

@@ -11,6 +11,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.pve_versions import VERSIONS_WITH_HA_GROUPS
 from pveforensics.history.guests.guest_changes import GuestChangeKind, guest_changes, since_last_run
 from pveforensics.model import Finding, GuestState
+from pveforensics.model.outages import FOREVER_US, Aspect, Capability
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.outlook.cluster_state.ha_manager import find_ha_manager
 from pveforensics.outlook.placement.checks import PlacementRow, check_guest
@@ -122,11 +123,9 @@ class _HaGuests:
         """Return whether the error state may persist. The status of HA decides, or else its last logged change."""
         if service := (self._manager.services or {}).get(guest):
             return service.state == "error"
-        if not self._may_be_managed(guest):
+        if not self._may_be_managed(guest) or self._has_left_error_state(guest):
             return False
         states = [change for change in self._changes[guest] if change.what == GuestChangeKind.STATE]
-        if states and states[-1].was == "error":
-            return False
         has_failed_to_stop = bool(states) and (states[-1].was, states[-1].to) == ("request_stop", "error")
         return has_failed_to_stop or self._context.gate.is_open(last_report)
 
@@ -153,6 +152,10 @@ class _HaGuests:
         return Need(
             "ha-error-state", subject=guest, facts=facts, findings=tuple(findings), guests=(guest,), settles=(guest,)
         )
+
+    def _has_left_error_state(self, guest: str) -> bool:
+        error = self._context.index.outages.latest(Capability(Aspect.HA_SERVICE, guest), FOREVER_US)
+        return error is not None and error.worked_again is not None
 
     def _may_be_managed(self, guest: str) -> bool:
         return self._configuration.resources is None or guest in self._resources

@@ -14,6 +14,7 @@ from pveforensics.history.guests.guest_changes import (
     DOWN,
     ENDED,
     ORDER_HOLDS_US,
+    PROCESS_ENDED,
     SAME_END_US,
     GuestChange,
     GuestChangeKind,
@@ -74,6 +75,7 @@ class TrackedGuest(Struct):
     times at which the CRM lost contact with a node. `lag_s` is how long it may have kept running after `since`.
     `sighting` is the last line about it if that shows it running, and `is_presumed` means that no line shows it running
     before. `last_state` is the latest change of its HA service, and `started_us` the time of its latest start.
+    `failed_start` is the first of HA's latest failures to start it, if no other line shows that it was down.
     """
 
     name: str
@@ -100,6 +102,7 @@ class TrackedGuest(Struct):
     start_order: GuestChange | None = None
     last_state: GuestChange | None = None
     last_start: GuestChange | None = None
+    failed_start: GuestChange | None = None
     orders: dict[str, Instant] = field(default_factory=dict)
     evidence: list[Evidence] = field(default_factory=list)
     found: list[Interval] = field(default_factory=list)
@@ -252,6 +255,7 @@ def apply_change(guest: TrackedGuest, change: GuestChange) -> None:
     A guest that HA recovers was down, even if no earlier line shows that. `moved` and `move_aborted` are logged on the
     source of a migration, so the guest has left that node or has stayed on it, respectively.
     """
+    _follow_failed_starts(guest, change)
     match change.what:
         case GuestChangeKind.STATE:
             _apply_state(guest, change)
@@ -287,6 +291,23 @@ def apply_change(guest: TrackedGuest, change: GuestChange) -> None:
         case GuestChangeKind.MOVE_ABORTED:
             guest.home = change.node
             guest.orders.pop("move", None)
+
+
+def _follow_failed_starts(guest: TrackedGuest, change: GuestChange) -> None:
+    """Begin a downtime at a failed start by HA, once a start on the same node shows that the guest had stayed there.
+
+    Without the log of the HA master, nothing else rules out that another node started the guest.
+    """
+    failure, guest.failed_start = guest.failed_start, None
+    if guest.is_down:
+        return
+    if change.what is GuestChangeKind.FAILED:
+        guest.failed_start = failure or change
+    elif change.what in PROCESS_ENDED:
+        guest.failed_start = failure
+    elif failure and change.what is GuestChangeKind.STARTED and change.node == failure.node:
+        guest.home = failure.node
+        guest.goes_down(failure, "error")
 
 
 def _separate_unseen_recovery(guest: TrackedGuest, recovery: GuestChange) -> None:

@@ -106,6 +106,10 @@ def observe_ha(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observati
         if event.fields.get("state") != "stopped":
             capability = Capability(aspect, event.fields.get("sid", ""))
             yield Observation(capability, event.last or at, effect, event.evidence[:1], node=event.node)
+    # The LRM neither starts nor stops a service in the error state (pve-ha-manager:src/PVE/HA/LRM.pm).
+    for at, event in view.events_of_all("ha_service_started"):
+        service = Capability(Aspect.HA_SERVICE, event.fields.get("sid", ""))
+        yield Observation(service, event.last or at, None, event.evidence[:1])
     for at, event in view.events_of_all("crm_service_state_changed"):
         effect = Effect.FAILING if event.fields.get("to") == "error" else None
         yield Observation(Capability(Aspect.HA_SERVICE, event.fields.get("sid", "")), at, effect, event.evidence[:1])

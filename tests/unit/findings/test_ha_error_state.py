@@ -107,7 +107,8 @@ Mar 14 02:15:26 alpha pve-ha-lrm[4490]: service ct:300 is in an error state and 
 
 def test_a_guest_that_may_be_running_gets_only_the_check_with_both_outcomes():
     (repair,) = case({"alpha/syslog": STOP_FAILED}).repairs
-    (check,) = repair.steps
+    status, check = repair.steps
+    assert status.command.startswith("ha-manager status")
     assert "ha-manager set ct:300 --state disabled" in check.expect
     assert "ha-manager remove ct:300" in check.otherwise
     assert "--purge 0" in check.otherwise
