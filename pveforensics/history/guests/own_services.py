@@ -23,6 +23,11 @@ _SAVED_EARLIER_US = 15 * MINUTE
 """A log that was saved this long before the bundle still shows the present."""
 _WITH_EFFECT_INSIDE = ("exhausted", "disk_was_full")
 _NAMESPACE_STATUS = "226"
+_REFUSED_NAMESPACE = LazyPattern(
+    r"(?:namespacing|NAMESPACE spawning \S+|: (?:/run/systemd/[\w-]+)?(?:/|/(?:proc|sys|dev)(?:/\S*)?)?)"
+    r": (?:Permission denied|Operation not permitted)"
+)
+"""A missing or unreadable directory of the service has the same status, but its error names that directory."""
 _HOUSEKEEPING = LazyPattern(
     r"(?:systemd-(?!networkd$|resolved$).*|(?:.*getty|user|user-runtime-dir|modprobe|e2scrub).*|apt-daily.*|dnf-makecache"
     r"|motd-news|logrotate|man-db|fstrim|fwupd-refresh|dpkg-db-backup|phpsessionclean|sysstat-.*)$"
@@ -210,14 +215,15 @@ def _state_of(
     is_needed = outage.had_worked or outage.recovery is not None or log.is_excerpt
     is_outage = is_needed and not is_job and not _HOUSEKEEPING.match(unit)
     end, closed_by = _end_of(view, log, outage, shows_starts=shows_starts)
-    exit_fields = outage.exit.event.fields if outage.exit else {}
+    is_unprivileged = setup_of(view).option(log.guest, "unprivileged", outage.failure.at).value == "1"
     fields = {
         "guest": log.guest,
         "unit": unit,
         "result": outage.failure.event.fields.get("result", ""),
         "error": outage.error.event.fields["message"] if outage.error else "",
         "how": "restart" if outage.first is not outage.failure else "ended" if outage.had_worked else "start",
-        "lacks_nesting": "yes" if _lacks_nesting(view, log, outage.failure.at, exit_fields) else "",
+        "lacks_nesting": "yes" if _lacks_nesting(view, log, outage) else "",
+        "unprivileged": "yes" if is_unprivileged else "",
         "closed_by": closed_by,
     }
     cited = (outage.error, outage.first, outage.exit, outage.failure, outage.recovery or outage.last)
@@ -238,11 +244,14 @@ def _end_of(
     return max(known_until, outage.last.at).meant_as(Meaning.LAST_LINE), ClosedBy.LAST_MESSAGE
 
 
-def _lacks_nesting(view: TimelineIndex, log: GuestLog, at: Instant, exit_fields: Mapping[str, str]) -> bool:
+def _lacks_nesting(view: TimelineIndex, log: GuestLog, outage: _UnitOutage) -> bool:
     """Return whether systemd could not set up the namespaces of a service in a container that may not create any."""
-    if exit_fields.get("status") != _NAMESPACE_STATUS or not log.guest.startswith("ct:"):
+    if outage.exit is None or outage.error is None or not log.guest.startswith("ct:"):
         return False
-    features = setup_of(view).option(log.guest, "features", at).value
+    is_refused = _REFUSED_NAMESPACE.search(outage.error.event.fields["message"])
+    if outage.exit.event.fields.get("status") != _NAMESPACE_STATUS or not is_refused:
+        return False
+    features = setup_of(view).option(log.guest, "features", outage.failure.at).value
     return features is not None and "nesting=1" not in features
 
 

@@ -34,8 +34,14 @@ diagnose:
   - text: "Read the journal of {svc.fields.unit} inside {guests} for the reason"
     where: {error: ""}
 fix:
-  - text: "Enable the nesting feature of {guests} under Options, Features, and restart the container"
-    where: {lacks_nesting: "yes"}
+  - text: "Enable the nesting feature of {guests} under Options, Features. Then restart the container"
+    where: {lacks_nesting: "yes", unprivileged: "yes"}
+    acts: [restart guest]
+    while: lasting
+    aim: restore
+  - text: "Turn off the sandboxing options of {svc.fields.unit} in {guests}, or enable nesting and restart the container. Nesting exposes the node's /proc and /sys to this privileged container"
+    where: {lacks_nesting: "yes", unprivileged: ""}
+    acts: [restart guest]
     while: lasting
     aim: restore
   - text: "Correct the cause of the failure inside {guests}, and start {svc.fields.unit} there with `systemctl restart`"
