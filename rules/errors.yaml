@@ -330,6 +330,7 @@
   sample: "mkdir /mnt/pve/nas: Stale file handle"
   fix:
     - text: "Shut down the guests that use the share, then unmount it. Proxmox VE mounts its own storages again, and any other share needs `mount`"
+      acts: [restart guest]
 
 - id: iscsi-login
   means: login
@@ -936,6 +937,7 @@
   sample: "VM 101 is running - destroy failed"
   fix:
     - text: "Shut down the guest first"
+      acts: [restart guest]
 
 - id: root-only
   means: permission
@@ -1102,6 +1104,7 @@
     - text: "Take the snapshot without RAM (`--vmstate 0`) or while the VM is stopped"
       where: {during: {not: migration}}
     - text: "Shut down the VM before you migrate it"
+      acts: [restart guest]
       where: {during: migration}
 
 - id: snapshot-blocks-migration
@@ -1152,6 +1155,7 @@
   sample: "can't migrate running container without --online or --restart"
   fix:
     - text: "Migrate the running guest with `--online` (VM) or `--restart` (container, which is stopped and started again)"
+      acts: [restart guest]
 
 - id: too-many-vcpus
   means: limit

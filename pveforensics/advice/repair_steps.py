@@ -14,7 +14,7 @@ from pveforensics.advice.placeholders import (
     select_facts,
     with_given_facts,
 )
-from pveforensics.advice.plan.effects import PlannedStep, guards_of, with_command_effects
+from pveforensics.advice.plan.effects import RESTART_GUARD, PlannedStep, guards_of, with_command_effects
 from pveforensics.advice.plan.risks import risks_of_step
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.common.grouping import group_by_key
@@ -25,6 +25,7 @@ from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.rulepack.procedures import FACT, ConditionalText, Procedure, StepTemplate
 
 _START = "start-guest"
+_START_COMMAND = "{tool} start {vmid}"
 _ONCE_PER_REPAIR = ("before-power-on", "check-still-outside", "guard-cluster-link")
 _FEWEST_IN_BULK = 4
 _EVERY = "every_"
@@ -60,6 +61,7 @@ class StepWriter:
         """Whether the steps of a subject end with a check, on whose result the rest depends."""
         self.template_ids: list[int] = []
         """The identities of the templates that applied. Subjects for which these are equal differ only in their names."""
+        self.restarts_guests = False
 
     def write(self, needs: Sequence[Need]) -> None:
         """Append the steps for needs that have the same procedure."""
@@ -94,7 +96,7 @@ class StepWriter:
         return [*batched, *(use for use in uses if not self._can_start_in_bulk(use.facts))]
 
     def _can_start_in_bulk(self, facts: RepairFacts) -> bool:
-        start = fill_shell("{tool} start {vmid}", facts)
+        start = fill_shell(_START_COMMAND, facts)
         if start is None or facts.get("is_ha") or not names_in(facts, "node"):
             return False
         return not self._prohibitions.reason_against([start])
@@ -109,7 +111,7 @@ class StepWriter:
         self.template_ids += [id(template)] * len(possible)
         filled: Mapping[RepairStep, Sequence[_Use]]
         filled = group_by_key((step, use) for use in possible for step in _fill_step(template, use.facts))
-        self._write_guards(filled)
+        self._write_guards(filled, template.acts)
         if len(filled) > MOST_NAMED and len(template.commands) == 1:
             filled = _join_commands(filled)
         self._append(_with_conditions(step, template, of_step) for step, of_step in filled.items())
@@ -120,16 +122,17 @@ class StepWriter:
             self.ends_with_decision |= template.role is StepRole.CHECK
             self.unfinished.update(use.need for use in uses)
 
-    def _write_guards(self, filled: Mapping[RepairStep, Sequence[_Use]]) -> None:
-        """Write the checks that the commands of these steps call for, if they run on the node under repair."""
+    def _write_guards(self, filled: Mapping[RepairStep, Sequence[_Use]], acts: Sequence[str]) -> None:
+        """Write the checks that the commands of these steps call for, if they concern a guest or the node under repair."""
         guarded = (
             (guard, use)
             for step, uses in filled.items()
-            for guard in guards_of(step)
+            for guard in guards_of(step, acts)
             for use in uses
-            if step.node in ("", _UNNAMED_NODE, use.facts.get("node"))
+            if guard == RESTART_GUARD or step.node in ("", _UNNAMED_NODE, use.facts.get("node"))
         )
         uses_by_guard = group_by_key(guarded)
+        self.restarts_guests |= RESTART_GUARD in uses_by_guard
         # The check before a change can tell the reader to skip the next step, so nothing may come between the two.
         own_check = self._take_last_check() if uses_by_guard else []
         for guard, uses in uses_by_guard.items():
@@ -147,11 +150,14 @@ class StepWriter:
 
     def _find_obstacle(self, template: StepTemplate, use: _Use) -> str:
         """Return why a step cannot be taken, or an empty string."""
-        if not _fill_step(template, use.facts):
+        steps = _fill_step(template, use.facts)
+        if not steps:
             return _LACKS_A_NAME
         if template.role in (StepRole.CHECK, StepRole.VERIFY):
             return ""
-        acts = (fill_shell(act, use.facts) or "" for act in (*template.commands, *template.acts))
+        is_restart = any(RESTART_GUARD in guards_of(step, template.acts) for step in steps)
+        implied = [_START_COMMAND] if is_restart else []
+        acts = (fill_shell(act, use.facts) or "" for act in (*template.commands, *template.acts, *implied))
         return self._prohibitions.reason_against(acts, {use.need, *(finding.id for finding in use.need.findings)})
 
     def _append(self, steps: Iterable[PlannedStep]) -> None:

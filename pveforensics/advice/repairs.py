@@ -22,6 +22,7 @@ from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.repair_selection import as_advised_steps
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.repeated_backups import guard_repeated_backups
+from pveforensics.advice.restarts import guard_restarts
 from pveforensics.advice.states import FINDERS
 from pveforensics.advice.states.combined import combine_needs, suspends_ha
 from pveforensics.advice.states.context import StateContext
@@ -68,6 +69,7 @@ class RepairPlanner:
         case = replace(case, steps=without_search_for_known_causes(steps, context))
         case = set_aside_done_prevention(case, context)
         case = guard_repeated_backups(case, context)
+        case = guard_restarts(case, context)
         notes = list(case.notes)
         needs: list[Need] = []
         needs += attempt(notes, (), find_matched_needs, context, self._procedures.values(), loss=_LOSS)
@@ -184,12 +186,14 @@ class _Plan:
             return [[need] for need in needs]
         if not uses_table(procedure, needs):
             return [needs]
-        return group_by_key((self._templates_for(need), need) for need in needs).values()
+        return group_by_key((self._outline_of(need), need) for need in needs).values()
 
-    def _templates_for(self, need: Need) -> tuple[int, ...]:
+    def _outline_of(self, need: Need) -> tuple[int | str, ...]:
+        """Return the steps that a need gets, and the obstacles to its restart, for which a table has no column."""
         writer = self._new_writer()
         writer.write([need])
-        return tuple(writer.template_ids)
+        obstacles = names_in(need.facts, "restart_obstacles") if writer.restarts_guests else []
+        return (*writer.template_ids, *obstacles)
 
     def add_starts(self, starts: Iterable[Need]) -> None:
         """Append the start of each guest to the last repair that it depends on, or else add a repair for it."""

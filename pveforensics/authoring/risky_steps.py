@@ -58,7 +58,8 @@ def _needs_check(step: StepTemplate) -> bool:
     """Return whether a step can do harm, and the planner does not put a guard before it."""
     if step.role is StepRole.VERIFY or "check" in step.allow or not risks_of_step(step):
         return False
-    return not any(guards_of(RepairStep(step.role, step.text, command=command)) for command in step.commands or (None,))
+    written = (RepairStep(step.role, step.text, command=command) for command in step.commands or (None,))
+    return not any(guards_of(variant, step.acts) for variant in written)
 
 
 def _is_covered(case: _StepConditions, checked: Sequence[_StepConditions]) -> bool:

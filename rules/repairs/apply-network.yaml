@@ -10,5 +10,5 @@ steps:
     on: "{node}"
     command: bridge link
     expect: "`state forwarding` for the uplink, and for the port of each running guest."
-    otherwise: Check the cable. If the port of a guest is missing, shut that guest down and start it again.
+    otherwise: Check the cable. If the port of a guest is missing, check that the guest can start again. Then shut it down and start it.
   - {include: after-power-on}

@@ -12,13 +12,13 @@ steps:
     each: guest_records
     when: allows_fuse
     unless: is_ha
-    risks: guest_stop
+    acts: [restart guest]
     text: Back up {every_guest} in stop mode during a maintenance window, because that shuts a container down. It may have FUSE mounts, with which the other modes can leave it frozen.
   # vzdump refuses stop mode for a guest that HA keeps running (pve-manager:PVE/VZDump.pm).
   - role: change
     each: guest_records
     when: [allows_fuse, is_ha]
-    risks: guest_stop
+    acts: [restart guest]
     text: Shut down {every_guest} in a maintenance window, and start it again after a backup. HA refuses stop mode, and the other modes can leave a running container with FUSE mounts frozen.
   - role: change
     each: guest_records

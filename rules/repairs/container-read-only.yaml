@@ -19,6 +19,7 @@ steps:
     text: Copy the important data out of {name}, and keep the backups from before the outage.
   - role: change
     text: Shut down {name}, run `pct fsck {vmid} --force 1`, and start it again. Exit code 1 means that errors were corrected, although `pct` calls it a failure. Add `--device` to check a mount point other than the root disk.
+    acts: [restart guest]
   - role: verify
     text: Verify that the file system was mounted without errors.
     on: "{node}"

@@ -12,17 +12,15 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 pct exec {vmid} -- ls -A {lack.fields.inside}
     expect: The usual files are missing.
-    otherwise: Stop, because the container has them again.
-  - role: check
-    text: Check that no data was written below the mount point.
-    unless: lack.fields.unmounted  # The repair of the unmet requirement then mounts it.
+    otherwise: Skip the restart, because the container has them again. Take the other steps, which save any hidden files.
+  # A private bind mount of the parent directory shows what is below a mount point, before and after it is mounted.
+  - role: protect
+    text: Keep access to any files that {label} wrote to the empty mount point, because they are hidden once {lack.fields.mount} is mounted.
     on: "{node}"
-    command: findmnt -t noautofs {lack.fields.mount} || timeout -k 5 20 find {lack.fields.mount} -xdev -type f | head
-    expect: The mount is listed, or nothing is.
-    otherwise: Shut down {label}, and move the listed files elsewhere, because the mount would hide them.
+    command: mkdir -p /run/below-mount && mount --bind --make-private "$(dirname {lack.fields.mount})" /run/below-mount
   - role: change
     text: Mount {lack.fields.mount}, unless it is mounted. Proxmox VE mounts its own storages as soon as their server responds.
-    unless: lack.fields.unmounted
+    unless: lack.fields.unmounted  # The repair of the unmet requirement then mounts it.
     on: "{node}"
     command: findmnt -t noautofs {lack.fields.mount} || timeout -k 5 60 systemctl start {lack.fields.mount}
   - role: check
@@ -32,9 +30,20 @@ steps:
     expect: The file system is listed.
     otherwise: Stop, and mount it first. Check its server or disk if that fails.
   - role: change
-    text: Restart {label}, so that it sees the mounted file system.
+    text: Restart {label}, which gives it the mounted file system.
     on: "{node}"
     command: pct reboot {vmid}
+  # Until its restart, the container can add more files.
+  - role: check
+    text: Check for files below the mount point.
+    on: "{node}"
+    command: timeout -k 5 20 find "/run/below-mount/$(basename {lack.fields.mount})" -xdev -type f | head
+    expect: No file is listed.
+    otherwise: Copy the files in that directory to {lack.fields.mount}, and keep both versions of any that exist there. They are the only copy of what {label} wrote.
+  - role: change
+    text: Remove the temporary mount.
+    on: "{node}"
+    command: umount /run/below-mount
   - role: verify
     text: Verify that {label} has its files.
     when: lack.fields.inside
@@ -53,4 +62,4 @@ examples:
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     files:
       alpha/etc/pve/nodes/alpha/lxc/200.conf: "hostname: media\nmp0: /mnt/films,mp=/films\nrootfs: local-lvm:vm-200-disk-0,size=8G\n"
-    expect: {commands: [ls -A /films, -type f, systemctl start /mnt/films, pct reboot 200]}
+    expect: {commands: [ls -A /films, mount --bind, systemctl start /mnt/films, pct pending 200, pct reboot 200, -type f, umount /run/]}

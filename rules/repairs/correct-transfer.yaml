@@ -14,6 +14,7 @@ steps:
   - role: change
     when: error=bind-mount
     text: Mark the bind mount as shared. If the change stays pending, restart the container.
+    acts: [restart guest]
     on: "{source}"
     command: pct set {vmid} --{option} {new_value}
   - role: change
@@ -24,7 +25,7 @@ steps:
   - role: change
     when: error=volume-not-replicable
     unless: is_vm
-    text: If {guest} is running, restart it with `pct reboot {vmid}` at a suitable time. Until then, the change stays pending, and replication keeps failing.
+    text: If {guest} is running, run `pct reboot {vmid}` at a suitable time. Until then, the change stays pending, and replication keeps failing.
     on: "{source}"
   - role: change
     when: error=storage-not-on-node

@@ -152,12 +152,14 @@ steps:
   - role: change
     when: [route.fields.detached, guests]
     each: guest_records
-    text: Reboot {label}, which attaches it to the new bridge with its VLAN and firewall settings.
+    text: Restart {label}, which attaches it to the new bridge with its VLAN and firewall settings.
     on: "{node}"
     command: "{tool} reboot {vmid}"
   - role: change
     when: [route.fields.problem=silent, guests]
-    text: Change the gateway of {guests} likewise under Network or Cloud-Init, and the address if the subnet is new. Then reboot each of these guests.
+    each: guest_records
+    text: Change the gateway of {every_guest} likewise under Network or Cloud-Init, and the address if the subnet is new. Then reboot each of these guests.
+    acts: [restart guest]
     on: "{node}"
   - role: verify
     text: Verify the route and the gateway.
@@ -170,7 +172,7 @@ steps:
     on: "{node}"
     command: bridge link
     expect: a `tap` or `veth` port with the ID of each running guest.
-    otherwise: Reboot each guest whose port is missing.
+    otherwise: Restart each guest whose port is missing, once you have checked that it can start again.
   - {include: after-power-on, when: route.fields.extent=all}
 afterward:
   - text: If the subnet is new, also update /etc/resolv.conf, the time servers of chrony, storage servers and static addresses inside guests.

@@ -84,7 +84,7 @@ steps:
     expect: No job is running inside that a reboot would interrupt.
     otherwise: Take the remaining steps later.
   - role: change
-    text: Reboot {every_guest}, which sets up the network again.
+    text: Restart {every_guest}, which sets up the network again.
     when: cut.fields.how=no_lease|no_address|invalid
     on: "{node}"
     command: "{tool} reboot {vmid}"
@@ -94,7 +94,7 @@ steps:
     on: "{node}"
     command: pct exec {vmid} -- ip address
     expect: The interface has an `inet` line.
-    otherwise: Check the network service inside the container. A recent systemd needs the feature `nesting=1`.
+    otherwise: Check the network service inside the container. A recent systemd needs the feature `nesting=1`, which weakens the isolation of a privileged container.
   - role: verify
     text: After 15 seconds, test a connection to and from {every_guest}.
     unless: cut.fields.how=no_lease|no_address

@@ -51,6 +51,7 @@ steps:
     otherwise: Skip the next step for that VM.
   - role: change
     text: Stop {every_guest} with `qm stop`, and start it again once its status is `stopped`. It cannot be resumed from this state, so its unwritten data is lost.
+    acts: [restart guest]
     when: pause.fields.status=internal-error|guest-panicked|watchdog
   - role: verify
     text: Verify that {every_guest} responds.

@@ -13,7 +13,7 @@ steps:
   - role: check
     text: Log in to {guest}, and check that its file systems and databases accept writes.
     expect: No file system is read-only, and the log of the guest has no I/O errors.
-    otherwise: Keep the backups from before the outage. Then restart the guest, and check its file systems.
+    otherwise: Keep the backups from before the outage. Make sure that the guest can start again. Then restart it, and check its file systems.
 examples:
   - name: the pool was extended under a running VM
     files:

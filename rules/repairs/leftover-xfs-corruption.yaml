@@ -16,6 +16,7 @@ steps:
     text: Back up {name}, and keep the backups from before the outage.
   - role: change
     text: Shut down the guests that use {name} in a maintenance window, unmount it, and run `xfs_repair -n` on its device. Use a rescue system for the root file system.
+    acts: [restart guest]
   - role: change
     text: Run `xfs_repair` without `-n` if that check found damage. Then mount the file system, and start the guests.
   - role: verify

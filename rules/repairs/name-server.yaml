@@ -12,7 +12,7 @@ steps:
     command: getent hosts download.proxmox.com
     expect: an address.
 afterward:
-  - Restart the containers that started in the meantime and use the DNS settings of the node.
+  - Restart the containers that started in the meantime and use the DNS settings of the node. Check first that each has no lock and can start again.
 examples:
   - name: Tailscale has left its server behind
     base: node-network

@@ -16,7 +16,7 @@ steps:
     on: "{node}"
     command: proxmox-boot-tool kernel pin {old} --next-boot && proxmox-boot-tool refresh
   - role: change
-    text: Migrate or shut down the guests of {node}, and reboot it. In a cluster, the other nodes must keep quorum without it.
+    text: Migrate or shut down the guests of {node}, and reboot it. In a cluster, the other nodes must keep quorum without it. Check first that each guest can start again.
     acts: [reboot]
   - role: verify
     text: Verify the kernel, and check that the failure is gone.

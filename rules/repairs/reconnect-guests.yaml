@@ -58,7 +58,7 @@ steps:
     when: cut.fields.how=unplugged
     unless: cut.fields.guest_ports
     each: guest_records
-    text: Reboot {label}, which attaches it to the bridge with its VLAN and firewall settings.
+    text: Restart {label}, which attaches it to the bridge with its VLAN and firewall settings.
     on: "{node}"
     command: "{tool} reboot {vmid}"
   - role: change

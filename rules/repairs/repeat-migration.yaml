@@ -17,6 +17,14 @@ steps:
     text: Migrate {every_guest}.
     on: "{source}"
     command: qm migrate {vmid} {target} --online[[ --with-local-disks {with_local_disks}]]
+  - role: check
+    when: target
+    unless: is_vm
+    text: Check that {target} has the storages and bridges of {every_guest}.
+    on: "{target}"
+    command: timeout -k 5 20 pvesm status; ip -br link
+    expect: each of those storages is `active`, and each of those bridges is listed.
+    otherwise: Stop. A container that cannot start on {target} stays down after its migration.
   - role: change
     when: target
     unless: is_vm

@@ -19,7 +19,7 @@ steps:
     on: "{node}"
     command: findmnt -t noautofs {need.fields.mount}
     expect: No output.
-    otherwise: Stop if its files are readable. If they are not, shut down the guests that use it, and unmount it first.
+    otherwise: Stop if its files are readable. If they are not, shut down the guests that use it, and unmount it first. Check beforehand that they can start again.
   - role: check
     text: Find the disk, because {need.fields.resource} does not exist.
     when: need.fields.thing=device
@@ -67,7 +67,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 find {need.fields.mount} -xdev -type f | head
     expect: No file is listed.
-    otherwise: Shut down the guests that use these files, and move the files elsewhere, because the mount would hide them.
+    otherwise: Shut down the guests that use these files, and move the files elsewhere, because the mount would hide them. Check first that these guests can start again.
   - role: change
     text: Mount the file system. If systemd finds no such unit, first add the file system to /etc/fstab.
     on: "{node}"
@@ -79,7 +79,8 @@ steps:
     expect: The file system is listed.
     otherwise: Collect again, because the log now has the reason.
   - role: change
-    text: Restart the running containers that have a bind mount from {need.fields.mount}, so that they see the mounted file system.
+    text: Restart the running containers that have a bind mount from {need.fields.mount}, so that they see the mounted file system. Check first that each has no lock and can start again.
+    acts: [restart guest]
     when: need.fields.effect=no_data
 examples:
   - name: the disk of a storage is not mounted

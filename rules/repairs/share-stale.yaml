@@ -14,7 +14,7 @@ steps:
     on: "{node}"
     command: "timeout -k 5 20 df -t nfs -t nfs4 -t cifs"
     expect: "No mount reports `Stale file handle`."
-    otherwise: Shut down the guests that have disks on that mount, and then unmount and mount it without force.
+    otherwise: Shut down the guests that have disks on that mount, and then unmount and mount it without force. Check first that these guests can start again.
     unless: mount
     last: true
   # After a change of its file IDs, a server can still answer `stat -f`.

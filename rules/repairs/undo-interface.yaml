@@ -48,7 +48,7 @@ steps:
     on: "{node}"
     command: bridge link
     expect: "`state forwarding` for the uplink, and for the port of each running guest."
-    otherwise: If the port of a guest is missing, shut that guest down and start it again.
+    otherwise: If the port of a guest is missing, check that the guest can start again. Then shut it down and start it.
   - role: verify
     text: Verify the quorum.
     when: rejoins

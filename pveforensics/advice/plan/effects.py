@@ -11,6 +11,8 @@ from pveforensics.model import RepairStep, StepRole
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.resources import read_table
 
+RESTART_GUARD = "guard-restart"
+
 
 class PlannedStep(NamedTuple):
     """A step with its conditions. One that `hands_over` says when to enable what its repair leaves disabled."""
@@ -47,9 +49,9 @@ def with_command_effects(declared: PlannedStep) -> PlannedStep:
     return planned._replace(needs=tuple(dict.fromkeys(needs)), changes=tuple(changes)) if step.command else planned
 
 
-def guards_of(step: RepairStep) -> list[str]:
-    """Return the IDs of the fragments that must precede a step."""
-    return [guard for effect, _ in _match_effects(step) for guard in effect.guards]
+def guards_of(step: RepairStep, acts: Iterable[str] = ()) -> list[str]:
+    """Return the IDs of the fragments that must precede a step, which does `acts` besides its command."""
+    return [guard for effect, _ in _match_effects(step, acts) for guard in effect.guards]
 
 
 def all_guards() -> set[str]:
@@ -57,10 +59,11 @@ def all_guards() -> set[str]:
     return {guard for effect in _load_effects() for guard in effect.guards}
 
 
-def _match_effects(step: RepairStep) -> Iterator[tuple[_CommandEffect, re.Match[str]]]:
+def _match_effects(step: RepairStep, acts: Iterable[str] = ()) -> Iterator[tuple[_CommandEffect, re.Match[str]]]:
     """Yield the entries for the commands of a step, or for those that a manual change quotes."""
     quoted = step.text.split("`")[1::2] if step.role is StepRole.CHANGE else []
-    for command in re.split("; | && ", step.command) if step.command else quoted:
+    commands = re.split("; | && ", step.command) if step.command else quoted
+    for command in (*commands, *acts):
         for effect in _load_effects():
             if found := re.match(effect.match, command):
                 yield effect, found

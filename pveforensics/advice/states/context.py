@@ -8,6 +8,7 @@ from functools import cached_property
 from pveforensics.advice.gate import RepairGate
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import Fact
+from pveforensics.advice.states.restart_obstacles import RestartObstacles
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.same_steps import ANY_NODE
@@ -60,6 +61,11 @@ class StateContext:
         without_pmxcfs = (node for failure in failures if failure.id in self.index.ongoing for node in failure.nodes)
         nodes = {*self.nodes_in(NodeState.NO_QUORUM, NodeState.CLUSTER_STOPPED), *without_pmxcfs}
         return {node for node in nodes if not self.is_off(node)}
+
+    @cached_property
+    def restart_obstacles(self) -> RestartObstacles:
+        """What would keep each guest from starting again."""
+        return RestartObstacles(self.index, self.configuration, self.without_quorum)
 
     @cached_property
     def placement_verdicts(self) -> Mapping[str, Sequence[str]]:
@@ -116,6 +122,7 @@ class StateContext:
             "is_ha": guest in self.ha_resources,
             "is_vm": is_vm,
             "allows_fuse": configured is not None and allows_fuse(configured),
+            "restart_obstacles": self.restart_obstacles.describe(guest, self.node_of(guest)),
         }
 
     def facts_of_guests(self, guests: Iterable[str]) -> dict[str, Fact]:

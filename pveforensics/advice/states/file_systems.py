@@ -27,7 +27,7 @@ def find_read_only_file_systems(context: StateContext) -> Iterator[Need]:
         if fault.fields["how"] not in ("readonly", "stopped"):
             continue
         if (owner := fault.fields["owner"]).startswith("ct:"):
-            of_guest: RepairFacts = {"node": fault.node, "name": owner, "vmid": owner.removeprefix("ct:")}
+            of_guest: RepairFacts = {**context.guest_facts(owner), "node": fault.node, "name": owner}
             yield Need("container-read-only", owner, of_guest, findings, guests=[owner])
             continue
         device = _path_of(context, fault)

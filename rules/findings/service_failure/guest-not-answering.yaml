@@ -56,6 +56,7 @@ avoid:
   - text: "Do not force-stop a VM that is waiting for its storage, because it resumes when the storage responds again"
 fix:
   - text: "If the VM is waiting for a storage, restore that storage; otherwise, stop the VM and start it again"
+    acts: [restart guest]
     aim: restore
     follows_check: true
     while: lasting

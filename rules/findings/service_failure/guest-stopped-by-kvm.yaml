@@ -26,6 +26,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Stop the VM if its status is `internal-error`, then start it again"
+    acts: [restart guest]
     aim: restore
     caution: "For the guest, this has the same effect as a power loss."
     while: lasting

@@ -30,6 +30,7 @@ diagnose:
     urgency: cause
 fix:
   - text: "If the status of {guests} is still `shutdown`, stop the VM and start it again"
+    acts: [restart guest]
     aim: restore
     while: lasting
 why: |

@@ -25,6 +25,7 @@ avoid:
   - text: "Do not replace the disk because of this error, which indicates only a lack of space"
 fix:
   - text: "Free up space on the array or thin pool that backs the device, then restart the guests that reported errors"
+    acts: [restart guest]
     aim: restore
 why: |
   A thin-provisioned array can offer more capacity than it has. When its last free block is allocated, writes that need

@@ -42,6 +42,7 @@ fix:
     while: lasting
     urgency: off
   - text: "Unmount the share on {node} so that Proxmox VE mounts it again with the new credentials, which takes up to a minute"
+    acts: [restart guest]
     aim: restore
     on: "{node}"
     command: "umount /mnt/pve/{store.fields.ids}"

@@ -37,6 +37,7 @@ avoid:
   - text: "Do not start guests on the pool or write to it, and do not repair it until you have imaged any failing disk below it"
 fix:
   - text: "Stop the guests on the pool, repair it with `lvconvert --repair` (which keeps the old metadata), then activate it and check the guest file systems"
+    acts: [restart guest]
     aim: restore
     requires:
       text: "Check that the disks below the thin pool are healthy"

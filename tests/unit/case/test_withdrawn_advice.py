@@ -106,3 +106,27 @@ def test_a_repair_with_a_withdrawn_step_ends_at_once(
     repair = {"id": "r-1", "goal": "Repair it.", "procedure": procedure, "requires": [], "steps": [step]}
     document = parse_document(stored("vanished", {"text": "Check it"}, "0.4.0") | {"repairs": [repair]})
     assert (NOTE in document.repairs[0].steps[0].text) == is_withdrawn
+
+
+@pytest.mark.parametrize(
+    ("procedure", "text", "command", "is_withdrawn"),
+    [
+        ("container-share-missing", "Restart CT 200, so that it sees the mounted file system.", "pct reboot 200", True),
+        ("guest-network", "Reboot CT 200, which sets up the network again.", "pct reboot 200", True),
+        ("failing-replication", "If CT 200 is running, restart it with `pct reboot 200` later.", None, True),
+        ("guest-network", "Restart CT 200, which sets up the network again.", "pct reboot 200", False),
+        ("guest-network", "Reboot VM 100, which sets up the network again.", "qm reboot 100", False),
+    ],
+)
+def test_an_unchecked_restart_of_a_container_is_withdrawn(
+    procedure: str, text: str, command: str | None, *, is_withdrawn: bool
+) -> None:
+    step = {"role": "change", "text": text, "command": command}
+    repair = {"id": "r-1", "goal": "Repair it.", "procedure": procedure, "requires": [], "steps": [step]}
+    document = parse_document(stored("vanished", {"text": "Check it"}, "0.9.0") | {"repairs": [repair]})
+    assert (NOTE in document.repairs[0].steps[0].text) == is_withdrawn
+
+
+def test_nesting_without_its_evidence_is_withdrawn() -> None:
+    text = "Enable the nesting feature of CT 200 under Options, Features, and restart the container"
+    assert NOTE in parse_document(stored("inside-service-failed", {"text": text}, "0.9.0")).steps[0].remedy.text

@@ -1,0 +1,51 @@
+"""Warns that a guest may not start again, whichever rule asks to stop it. A repair gets `guard-restart` instead."""
+
+from collections.abc import Iterable
+
+from msgspec.structs import replace
+
+from pveforensics.advice.plan.effects import RESTART_GUARD, guards_of
+from pveforensics.advice.states.context import StateContext
+from pveforensics.findings.matched_facts import MOST_NAMED
+from pveforensics.model import Case, Finding, Remedy, RepairStep, StepRole
+from pveforensics.model.wording import name_guests, sort_names
+
+_CAUTION = (
+    "Before you stop a guest, check that it can start again. "
+    "A lock, lost quorum, a pending change, a failing hook script, or a missing storage, volume or bridge prevents that."
+)
+
+
+def guard_restarts(case: Case, context: StateContext) -> Case:
+    """Return the case with a caution and the known obstacles in each remedy that stops a guest for a while."""
+    restarting = {finding.id: finding for finding in case.findings if any(map(restarts_guest, finding.remedies))}
+    if not restarting:
+        return case
+    guarded = {
+        key: replace(finding, remedies=tuple(_guard(remedy, [finding], context) for remedy in finding.remedies))
+        for key, finding in restarting.items()
+    }
+    steps = []
+    for step in case.steps:
+        reasons = filter(None, map(restarting.get, step.findings))
+        steps.append(replace(step, remedy=_guard(step.remedy, reasons, context)))
+    findings = tuple(guarded.get(finding.id, finding) for finding in case.findings)
+    return replace(case, findings=findings, steps=tuple(steps))
+
+
+def restarts_guest(remedy: Remedy) -> bool:
+    """Return whether a remedy stops a guest that has to start again."""
+    if remedy.step not in ("press", "later") or not (remedy.command or remedy.acts):
+        return False
+    return RESTART_GUARD in guards_of(RepairStep(StepRole.CHANGE, "", command=remedy.command), remedy.acts)
+
+
+def _guard(remedy: Remedy, findings: Iterable[Finding], context: StateContext) -> Remedy:
+    if not restarts_guest(remedy):
+        return remedy
+    guests = sort_names(guest for finding in findings for guest in finding.guests)
+    obstacles = {guest: context.restart_obstacles.describe(guest, context.node_of(guest)) for guest in guests}
+    warnings = [f"{name_guests(guest)} cannot start again while {words}" for guest, words in obstacles.items() if words]
+    # The text carries what is known, because steps with equal texts are merged later.
+    text = ". ".join((remedy.text, *warnings[:MOST_NAMED]))
+    return replace(remedy, text=text, caution=f"{remedy.caution} {_CAUTION}".strip())
