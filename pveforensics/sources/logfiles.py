@@ -41,7 +41,8 @@ _AUTH = frozenset(
 )
 _CRON = frozenset({"cron", "crond", "anacron", "crontab", "atd"})
 _PARTIAL = LazyPattern(
-    r"auth|kern|cron|daemon|corosync|pve-firewall|secure|user-\d|(?:mail|user|debug|error)(?:\.(?:log|err|info|warn)|$)",
+    r"auth|kern|cron|daemon|corosync|pve-firewall|secure|user-\d|systemctl-status"
+    r"|(?:mail|user|debug|error)(?:\.(?:log|err|info|warn)|$)",
     re.IGNORECASE,
 )
 
@@ -50,7 +51,8 @@ def is_full_system_log(path: str, programs: AbstractSet[str]) -> bool:
     """Return whether a file is the main system log and not that of one facility, such as auth.log.
 
     It needs `FEWEST_PROGRAMS` programs, or rsyslogd itself and one more, because rsyslogd logs to the main file. A file
-    with only the programs or with the name of one facility never counts.
+    with only the programs or with the name of one facility never counts. Neither does the output of `systemctl status`,
+    which has the last few lines of each unit, however old.
     """
     names = {name.lower() for name in programs}
     if len(names) < 2 or names <= _AUTH or names <= _CRON or all(name.startswith("postfix/") for name in names):
