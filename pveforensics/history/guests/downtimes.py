@@ -31,7 +31,7 @@ from pveforensics.history.guests.guest_explanations import (
     explain_stop_of_container,
     states_for_rules,
 )
-from pveforensics.history.guests.guest_implied_changes import guest_kills, recorded_changes, with_implied_changes
+from pveforensics.history.guests.guest_implied_changes import guest_kills, with_implied_changes
 from pveforensics.history.guests.guest_listings import (
     confirm_by_listing,
     dated_listings,
@@ -45,6 +45,7 @@ from pveforensics.history.guests.guest_witnesses import (
     find_later_guests,
     last_report,
 )
+from pveforensics.history.guests.listed_changes import listed_returns
 from pveforensics.history.guests.migration_losses import losses_in_migrations
 from pveforensics.history.guests.moves import find_stays, last_migrations
 from pveforensics.history.guests.running_guests import listed_at_end, running_at_end
@@ -91,7 +92,7 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     changes = with_implied_changes(view, (*kills, *guest_changes(view), *guest_sightings(view)))
     changes = without_second_copies(view, changes)
     guests, frozen = _follow_guests(view, changes, deaths)
-    if recorded := recorded_changes(view, changes, [down for guest in guests.values() for down in guest.found]):
+    if recorded := listed_returns(view, changes, [down for guest in guests.values() for down in guest.found]):
         changes = sorted((*changes, *recorded), key=lambda change: change.at.us)
         guests, frozen = _follow_guests(view, changes, deaths)
     stays = list(find_stays(changes))

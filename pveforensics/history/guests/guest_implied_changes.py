@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import is_stopping
+from pveforensics.history.guests.container_restarts import START_TAKES_US, restarts_of, task_under_way
 from pveforensics.history.guests.guest_changes import (
     ORDER_HOLDS_US,
     PROCESS_ENDED,
@@ -17,7 +18,6 @@ from pveforensics.history.guests.guest_changes import (
     GuestChange,
     GuestChangeKind,
     guest_changes,
-    outcome_of_task,
 )
 from pveforensics.history.guests.guest_listings import listed_as_stopped
 from pveforensics.history.guests.guest_requests import (
@@ -26,23 +26,17 @@ from pveforensics.history.guests.guest_requests import (
     is_stop_for_unlogged_reboot,
     requests_between,
 )
+from pveforensics.history.guests.listed_changes import with_listed_changes
 from pveforensics.history.guests.unlogged_starts import stops_in_broken_shutdowns
-from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import sort_times_by_name
-from pveforensics.index.finished_tasks import start_of_task_index
-from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import BootManner, Event, Interval
+from pveforensics.model import BootManner, Event
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
-from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, HOUR, SECOND, Instant, Meaning
 
-_START_TAKES_US = 5 * MINUTE
 _PROMPT_CLEANUP_US = 2 * SECOND
 _STATED_ENDS = (GuestChangeKind.ENDED, GuestChangeKind.STOPPED, GuestChangeKind.KILLED, GuestChangeKind.MOVED)
 _SIGNS_OF_PROCESS = (*_STATED_ENDS, GuestChangeKind.STARTED, GuestChangeKind.UNIT_ENDED, GuestChangeKind.SEEN)
-
-_SAME_TASK_S = 60.0
-"""A system log reports the outcome of a task at most this far from the end time in the task list."""
 
 _OOM_KINDS = ("host.oom_detail", "oom_kill", "service.oom_killed")
 _CRASH_KINDS = ("process.segfault", "process.trap")
@@ -54,10 +48,11 @@ _SAME_KILL_US = 5 * SECOND
 
 def with_implied_changes(view: TimelineIndex, logged: Sequence[GuestChange]) -> list[GuestChange]:
     """Return the changes by time, with the starts at boot and the ends that only systemd or a task list recorded."""
-    starts = (*_starts_at_boot(view, logged), *_restarts_by_backups(view, logged))
+    starts = (*_starts_at_boot(view, logged), *_restarts_of_containers(view, logged))
     changes = sorted((*logged, *starts), key=lambda change: change.at.us)
     ends = (*_ends_of_units(view, changes), *_stops_after_end_of_log(view, changes))
     changes = sorted((*_backdate_late_cleanups(changes), *ends), key=lambda change: change.at.us)
+    changes = with_listed_changes(view, changes)
     stops = (*_stops_with_node(view, changes), *stops_in_broken_shutdowns(view, changes))
     return sorted((*changes, *stops), key=lambda change: change.at.us)
 
@@ -81,7 +76,7 @@ def _stops_with_node(view: TimelineIndex, changes: Sequence[GuestChange]) -> Ite
 def _is_start_with_node(view: TimelineIndex, start: GuestChange) -> bool:
     """Return whether a guest started at boot. The scope of a VM is logged first, and names no requester."""
     boot = view.boot_at(start.node, start.at)
-    is_early = boot is not None and boot.start is not None and start.at.us - boot.start.us <= _START_TAKES_US
+    is_early = boot is not None and boot.start is not None and start.at.us - boot.start.us <= START_TAKES_US
     return start.to == "boot" or (is_early and not start.to)
 
 
@@ -123,10 +118,11 @@ def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Itera
         (f"{change.guest}@{change.node}", change.at) for change in logged if change.what is GuestChangeKind.STARTED
     )
     for request in guest_requests(view):
-        is_at_boot = request.program == "pve-guests"
-        if request.type not in STARTING_TASKS or not (is_at_boot or _is_unlisted_start(view, request)):
+        # A VM logs the start of its process.
+        is_of_container = request.type == "vzstart" and bool(request.program)
+        if not (request.is_start_at_boot or is_of_container):
             continue
-        until_us = (request.end or request.at).us + _START_TAKES_US
+        until_us = max(request.at, request.end).us + SECOND if request.end else request.at.us + START_TAKES_US
         next_boot = _next_boot(view, request.node, request.at)
         if next_boot is not None:
             until_us = min(until_us, next_boot.us)
@@ -138,36 +134,24 @@ def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Itera
                 request.guest,
                 GuestChangeKind.STARTED,
                 request.node,
-                to="boot" if is_at_boot else "user",
+                to="boot" if request.is_start_at_boot else "user",
                 evidence=request.evidence,
             )
 
 
-def _is_unlisted_start(view: TimelineIndex, request: GuestRequest) -> bool:
-    """Return whether a task starts a container, and no task list has its result. A VM logs the start of its process."""
-    is_start = request.type == "vzstart" and bool(request.program)
-    return is_start and start_of_task_index(view, request.node) is None
-
-
-def _restarts_by_backups(view: TimelineIndex, logged: Sequence[GuestChange]) -> Iterator[GuestChange]:
-    """Yield the starts of containers during their backups. In stop mode, vzdump restarts one without a task."""
-    backups = (change for change in logged if change.to == "backup" and change.guest.startswith("ct:"))
-    for (node, guest), own in group_by_key(((backup.node, backup.guest), backup.at) for backup in backups).items():
-        vmid = guest.partition(":")[2]
-        results = view.events_with(node, "vmid", vmid, "backup.guest_end", "backup.guest_failed")
-        ends = SortedTimes.build(at for at, _ in results)
-        units = view.events_with(node, "unit", f"pve-container@{vmid}", "service.started")
-        starts = TimeSequence(units, lambda dated: dated[0])
-        # Of several beginnings before one result, the earlier ones are of backups that were killed.
-        beginnings = {end: began for began in own if (end := ends.after(began.us))}
-        for end, began in beginnings.items():
-            for at, start in starts.between(began.us, end.us):
-                yield GuestChange(at, guest, GuestChangeKind.STARTED, node, evidence=start.evidence[:1])
+def _restarts_of_containers(view: TimelineIndex, logged: Sequence[GuestChange]) -> Iterator[GuestChange]:
+    """Yield the starts without a task that worked, of the containers that were seen to stop."""
+    ends = (change for change in reversed(logged) if change.what is GuestChangeKind.UNIT_ENDED)
+    first_ends_us = {(end.node, end.guest): end.at.us for end in ends if end.guest.startswith("ct:")}
+    for (node, guest), first_end_us in first_ends_us.items():
+        for restart in restarts_of(view, node, guest).between(first_end_us, FOREVER_US):
+            if restart.has_worked:
+                yield GuestChange(restart.at, guest, GuestChangeKind.STARTED, node, evidence=restart.evidence)
 
 
 def _time_of_start(request: GuestRequest) -> Instant:
     """Return the end of a start task, unless that is unknown or its task list is on another clock than the log."""
-    if request.end is not None and 0 <= request.end.us - request.at.us <= _START_TAKES_US:
+    if request.end is not None and 0 <= request.end.us - request.at.us <= START_TAKES_US:
         return request.end
     return request.at
 
@@ -197,8 +181,20 @@ def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Itera
         for end, following in _unstated_ends(signs):
             if following is not None and following.what is not GuestChangeKind.STARTED:
                 continue
-            if _has_stayed_off(view, end, following or stopped.get(guest)):
+            proof = following or stopped.get(guest)
+            is_left_off = _has_restart_failed(view, end, following)
+            if task_under_way(view, end.node, guest, "vzmigrate", end.at) and (proof or is_left_off):
+                # Unlike a VM, a container does not keep running on the target when its process ends.
+                yield replace(end, what=GuestChangeKind.STOPPED)
+            elif is_left_off or _has_stayed_off(view, end, proof):
                 yield replace(end, what=GuestChangeKind.ENDED)
+
+
+def _has_restart_failed(view: TimelineIndex, end: GuestChange, following: GuestChange | None) -> bool:
+    """Return whether a container was started in vain between the end of its unit and the `following` start."""
+    until_us = following.at.us if following else FOREVER_US
+    restarts = restarts_of(view, end.node, end.guest).between(end.at.us - SECOND, until_us)
+    return any(not restart.has_worked for restart in restarts)
 
 
 def _unstated_ends(signs: Sequence[GuestChange]) -> Iterator[tuple[GuestChange, GuestChange | None]]:
@@ -230,66 +226,20 @@ def _has_stayed_off(view: TimelineIndex, end: GuestChange, proof: GuestChange | 
         return _has_stopped_on_request(view, end)
     if proof.node != end.node or proof.at.us <= end.at.us:
         return False
-    for request in requests_between(view, end.guest, end.at.us - _START_TAKES_US, end.at.us):
+    for request in requests_between(view, end.guest, end.at.us - START_TAKES_US, end.at.us):
         is_under_way = request.end is not None and request.end.us + SECOND >= end.at.us
         if request.type in STARTING_TASKS and is_under_way:
             return False  # The unit belongs to a failed start, or was left over from an earlier run.
     has_rebooted = view.starts_of_boots(end.node).any_between(end.at.us, proof.at.us)
     if not has_rebooted or is_stopping(view, end.node, end.at):
         return True
-    return _has_stopped_on_request(view, end) or _was_left_by_backup(view, end, proof)
+    return _has_stopped_on_request(view, end) or _was_left_by_backup(view, end)
 
 
-def _was_left_by_backup(view: TimelineIndex, end: GuestChange, proof: GuestChange) -> bool:
-    """Return whether a container stopped in a backup that then failed, and its unit did not start before the `proof`."""
-    kind, _, vmid = end.guest.partition(":")
-    recent = requests_between(view, end.guest, end.at.us - _START_TAKES_US, end.at.us) if kind == "ct" else ()
-    backups = (task for task in recent if task.type == "vzdump" and task.end and task.end >= end.at)
-    if all(backup.has_succeeded for backup in backups):
-        return False
-    starts = view.events_with(end.node, "unit", f"pve-container@{vmid}", "service.started")
-    return not any(end.at < at < proof.at.plus(-_SAME_TASK_S) for at, _ in starts)
-
-
-def recorded_changes(
-    view: TimelineIndex, logged: Sequence[GuestChange], downs: Sequence[Interval]
-) -> list[GuestChange]:
-    """Return the outcomes of tasks that no system log shows, from each guest's first start that ends a downtime.
-
-    Earlier tasks are left out, because an old start does not show that the guest was still running much later.
-    """
-    unproven = group_by_key((down.subject, down) for down in downs if down.fields["end_basis"] != "start_logged")
-    if not unproven or not any(view.dumps("task_list")):
-        return []
-    logged_by_kind = group_by_key(((change.guest, change.what), change.at) for change in logged)
-    restarted: set[str] = set()
-    changes = []
-    for change in sorted(_task_outcomes(view), key=lambda outcome: outcome.at.us):
-        times = logged_by_kind.get((change.guest, change.what), ())
-        if any(abs(at.seconds_since(change.at)) <= _SAME_TASK_S for at in times):
-            continue
-        if any(_ends_downtime(change, down) for down in unproven.get(f"guest:{change.guest}", ())):
-            restarted.add(change.guest)
-        if change.guest in restarted:
-            changes.append(change)
-    return changes
-
-
-def _task_outcomes(view: TimelineIndex) -> Iterator[GuestChange]:
-    """Yield what each finished task did to its guest."""
-    for node in sorted(view.nodes):
-        for task in tasks_of_node(view, node):
-            what = outcome_of_task(task.type, task.status)
-            if what is not None and task.end is not None and task.guest:
-                yield GuestChange(task.end, task.guest, what, node, evidence=task.evidence[:1])
-
-
-def _ends_downtime(change: GuestChange, down: Interval) -> bool:
-    """Return whether a change is a start within a downtime, or the one that HA had ordered at its end."""
-    if change.what is not GuestChangeKind.STARTED or down.start is None or change.at.us <= down.start.us:
-        return False
-    margin_s = _SAME_TASK_S if down.fields["end_basis"] == "handed_to_lrm" else 0
-    return down.end is None or change.at.seconds_since(down.end) < margin_s
+def _was_left_by_backup(view: TimelineIndex, end: GuestChange) -> bool:
+    """Return whether a container stopped in a backup that then failed."""
+    backup = task_under_way(view, end.node, end.guest, "vzdump", end.at) if end.guest.startswith("ct:") else None
+    return backup is not None and backup.end is not None and not backup.has_succeeded
 
 
 def guest_kills(view: TimelineIndex) -> Iterator[GuestChange]:

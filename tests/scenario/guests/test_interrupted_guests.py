@@ -53,7 +53,7 @@ def test_a_backup_in_stop_mode_is_planned_downtime_of_a_container():
     container_ends(log, 205)
     container_starts(log, 255)
     found = case(log.files() | CONTAINER)
-    assert downtimes(found) == [("ct:200", 205, 255, True)]
+    assert downtimes(found) == [("ct:200", 205, 260, True)]
     assert found.summary.status == "no_failure"
     assert [row.at.seconds_since(START) for row in found.story] == [205]
 

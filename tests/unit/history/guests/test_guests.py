@@ -447,6 +447,7 @@ def test_a_start_in_a_task_list_ends_a_downtime_if_the_system_log_lacks_it(statu
     recorded_s = 1_790_000_000
     row = task("qmstart", "101", status=status) | {
         "node": "beta",
+        "starttime": f"{recorded_s - 2:08X}",
         "end": f"{recorded_s:08X}",
         "line": "1",
         "text": "task",
