@@ -808,6 +808,7 @@ class OutageRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     start_close: bool = False
     end_close: bool = False
     presumed_running: bool = False
+    stopped_at: Time = None
 
 
 class TicketOutcome(msgspec.Struct, frozen=True, kw_only=True, gc=False):

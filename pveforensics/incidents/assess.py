@@ -64,7 +64,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
 from pveforensics.incidents.status import status_of_incident
-from pveforensics.incidents.totals import last_return, sum_impact, sum_periods, sum_rows
+from pveforensics.incidents.totals import join_restarts, last_return, sum_impact, sum_periods, sum_rows
 from pveforensics.model import (
     Case,
     Criticality,
@@ -190,7 +190,7 @@ def assess_incident(
     holdup = find_holdup(index, view)
     risks = with_risks_of_holdup(index, holdup, find_risks(index, view))
     rows = table.rows_of(view.incident.id)
-    main = sum_periods(list_main_rows(index, view, rows))
+    main = sum_periods(list_main_rows(index, view, join_restarts(rows)))
     main_end = last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
     totals = sum_rows(rows, main_end)
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)

@@ -8,7 +8,7 @@ from msgspec import Struct
 from pveforensics.common.span_index import open_span
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.impact.downtime import is_loss_inferred, is_restart, network_loss_before
+from pveforensics.incidents.impact.downtime import is_loss_inferred, network_loss_before
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import ClosedBy, Course, Event, Evidence, Finding, GuestOutage, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant
@@ -245,7 +245,7 @@ def _guest_stops(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]:
 def _began_with_request(outage: GuestOutage) -> bool:
     """Return whether an unplanned downtime began with a requested stop, which was not long before the failure."""
     if outage.unplanned_from is not None:
-        return is_restart(outage.interval, outage.unplanned_from)
+        return outage.is_failed_restart
     return not outage.planned and bool(outage.interval.fields.get("request"))
 
 

@@ -128,7 +128,7 @@ def sum_downtimes_of_round(index: CaseIndex, shutdowns: Sequence[Finding]) -> li
     by_guest = group_by_key((down.guest, down) for down in find_guest_stops_of_round(index, shutdowns))
     spans = [complete_row(index, row_of_outages(index, own)) for own in by_guest.values()]
     downtimes = (row_of_outage(index, down) for own in by_guest.values() for down in own)
-    return sum_impact(spans, (row_of_guest(index, downtime, {}) for downtime in downtimes))
+    return sum_impact(spans, [row_of_guest(index, downtime, {}) for downtime in downtimes])
 
 
 def find_stop_before_removal(index: CaseIndex) -> GuestOutage | None:

@@ -350,7 +350,16 @@ def row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, s
         bound=bound_of_duration(downtime),
         during_repair=_is_of_repair(index, downtime),
         presumed_running=presumed_running,
+        stopped_at=_stop_for_restart(index, downtime),
     )
+
+
+def _stop_for_restart(index: CaseIndex, downtime: DowntimeRow) -> Instant | None:
+    """Return when a guest was stopped, if a row is the unplanned part of its restart."""
+    if downtime.unplanned_from is None:
+        return None
+    outages = index.downtimes_of(downtime.guest).around(downtime.unplanned_from)
+    return next((outage.down_from for outage in outages if outage.is_failed_restart), None)
 
 
 def _may_have_been_off(index: CaseIndex, downtime: DowntimeRow) -> bool:

@@ -10,8 +10,8 @@ from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.findings.failed_capabilities import has_logged_recovery
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import failure_time, has_held_up_guest, is_failed_start, is_failure
-from pveforensics.incidents.impact.downtime import RESTART_US
+from pveforensics.incidents.failures import failure_time, has_held_up_guest, is_failed_start, is_failure, is_reboot
+from pveforensics.incidents.impact.downtime import RESTART_US, has_dated_stop
 from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
 from pveforensics.model import Course, Finding, GuestOutage
 from pveforensics.model.outages import PREPARATION_US, Aspect
@@ -55,7 +55,7 @@ class RequestedStops:
             repaired = self._failure_before_reboot(shutdown)
         if blocker := blocker or self._failed_autostart(stop) or _outage_until_start(stop, naming):
             was_planned = (stop.planned or shutdown is not None) and repaired is None
-            return _split_at(blocker, unplanned) if was_planned else unplanned, blocker
+            return _split_at(blocker, unplanned, shutdown) if was_planned else unplanned, blocker
         return (replace(unplanned, is_repair=True), repaired) if repaired and stop.planned else (stop, None)
 
     def without_plan(self, finding: Finding) -> Finding:
@@ -144,6 +144,7 @@ def with_forgotten_guests(downtimes: Sequence[GuestOutage]) -> Iterator[GuestOut
             yield stop
             continue
         forgotten = replace(stop, planned=False, unplanned_from=repaired.unplanned_from)
+        forgotten = replace(forgotten, is_failed_restart=repaired.is_failed_restart and has_dated_stop(stop.interval))
         yield replace(forgotten, incident=repaired.incident, caused_by=repaired.caused_by)
 
 
@@ -151,12 +152,15 @@ def _prevents_start_at_boot(failure: Finding) -> bool:
     return any(name.startswith(_UNITS_THAT_START_GUESTS) for name in (failure.subject, *failure.needs_working))
 
 
-def _split_at(blocker: Finding, stop: GuestOutage) -> GuestOutage:
+def _split_at(blocker: Finding, stop: GuestOutage, shutdown: Finding | None) -> GuestOutage:
     """Return a downtime that is unplanned from a failure on, or as a whole if that failure has no exact time."""
     since = failure_time(blocker)
     if since is None or since.meaning.is_latest or not _is_within(stop, since.us):
         return stop
-    return replace(stop, unplanned_from=since)
+    # A node that is rebooted is meant to be right back, however long it takes to shut down and boot.
+    due = shutdown.end if shutdown and shutdown.end and is_reboot(shutdown) else stop.down_from
+    is_same_work = due is not None and since.us - due.us <= RESTART_US
+    return replace(stop, unplanned_from=since, is_failed_restart=is_same_work and has_dated_stop(stop.interval))
 
 
 def _is_within(stop: GuestOutage, at_us: int) -> bool:

@@ -84,10 +84,24 @@ class Totals(NamedTuple):
     """When everything worked again, if that is known."""
 
 
+def join_restarts(rows: Sequence[OutageRow]) -> list[OutageRow]:
+    """Return the rows as users saw them. A guest that did not return from a restart has one row, from its stop."""
+    stops = {(row.subject, row.stopped_at.us) for row in rows if row.stopped_at}
+    return [_from_its_stop(row) for row in rows if (row.subject, row.start_us) not in stops]
+
+
+def _from_its_stop(row: OutageRow) -> OutageRow:
+    if row.stopped_at is None or row.start is None:
+        return row
+    planned_s = row.start.seconds_since(row.stopped_at)
+    seconds = None if row.duration_s is None else planned_s + row.duration_s
+    return replace(row, start=row.stopped_at, duration_s=seconds, stopped_at=None)
+
+
 def sum_rows(rows: Sequence[OutageRow], main_end: Instant | None = None) -> Totals:
     """Return the sum of the rows of one incident. `main_end` is the recovery of its main failure, which may have no row."""
     failures = [row for row in rows if not row.planned]
-    guests = sum_by_subject(row for row in failures if row.kind == "guest" and row.effect != "failing")
+    guests = sum_by_subject(row for row in join_restarts(failures) if row.kind == "guest" and row.effect != "failing")
     victims = [guest for guest in guests if not guest.is_bystander] or guests
     return Totals(
         guests=sorted(victims, key=lambda guest: -(guest.seconds or 0)),
@@ -135,9 +149,9 @@ def _sum(periods: Sequence[Sequence[OutageRow]]) -> SubjectTotal:
     return SubjectTotal(periods, sum(lengths) if is_known else None, bound)
 
 
-def sum_impact(effects: Iterable[ImpactRow], rows: Iterable[OutageRow]) -> list[ImpactRow]:
+def sum_impact(effects: Iterable[ImpactRow], rows: Sequence[OutageRow]) -> list[ImpactRow]:
     """Return the impact table. Each effect has the times of one period, so a guest with several rows gets their sum."""
-    of_guests = (row for row in rows if row.kind == "guest" and row.effect != "failing")
+    of_guests = (row for row in join_restarts(rows) if row.kind == "guest" and row.effect != "failing")
     totals = {total.first.subject: total for total in sum_by_subject(of_guests) if len(total.rows) > 1}
     return [_with_total(effect, totals[effect.guest]) if effect.guest in totals else effect for effect in effects]
 
@@ -146,12 +160,12 @@ def _with_total(row: ImpactRow, total: SubjectTotal) -> ImpactRow:
     if row.effect in ("data_lost", "unknown"):
         return row
     first, last = total.first, max(total.rows, key=lambda period: (period.end_us, period.ongoing))
-    begins_with_planned_stop = row.planned_s > 0 and row.unplanned_from == first.start
+    begins_with_planned_stop = row.planned_s > 0 and row.start == first.start
     if not begins_with_planned_stop:
         row = replace(row, start=first.start, start_bound=first.start_bound)
         row = replace(row, unplanned_from=row.unplanned_from if row.omits_planned_stop else None)
     pauses_s = _pauses_s(total)
-    so_far_s = None if total.seconds is None else row.planned_s + total.seconds + pauses_s
+    so_far_s = None if total.seconds is None else total.seconds + pauses_s
     duration_s = last.end.seconds_since(row.start) if last.end and row.start else so_far_s
     return replace(
         row,
@@ -174,11 +188,11 @@ def _pauses_s(total: SubjectTotal) -> float:
 
 
 def total_of_impact(impact: ImpactRow) -> SubjectTotal:
-    """Return the total that an impact row stores. Like the rows of the incident, it leaves out a planned stop."""
+    """Return the total that an impact row stores."""
     row = OutageRow(
         impact.guest, impact.effect, ongoing=impact.ongoing, basis="inferred" if impact.presumed else "logged"
     )
-    seconds = None if impact.duration_s is None else impact.affected_s - impact.planned_s
+    seconds = None if impact.duration_s is None else impact.affected_s
     return SubjectTotal([[row]] * impact.outage_count, seconds, bound_of_duration(impact))
 
 

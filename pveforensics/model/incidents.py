@@ -73,6 +73,8 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
     removed_by: str | None = None
     unplanned_from: Instant | None = None
     """When a planned downtime became an outage, because the guest could not start."""
+    is_failed_restart: bool = False
+    """True if the guest was meant to be right back from the planned stop before `unplanned_from`."""
     is_repair: bool = False
     """True if the guest or its node was stopped on request during the failure in `caused_by`."""
 
@@ -344,6 +346,8 @@ class OutageRow(Struct, frozen=True):
     """Whether a time that is only a bound is within a poll or a watchdog period of the true one."""
     presumed_running: bool = False
     """Whether a guest was certainly down, and it is only an inference that it had been running."""
+    stopped_at: Instant | None = None
+    """When a guest was stopped for the restart from which it did not return. The time until `start` was planned."""
 
     @property
     def start_us(self) -> int:

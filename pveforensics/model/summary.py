@@ -171,6 +171,7 @@ class NarrativeTopic(enum.StrEnum):
     BY_ROLE = "by_role"  # A recovery is a detail, and any other sentence an explanation.
     EXPLANATION = "explanation"
     FAILURE = "failure"  # It only restates the main failure.
+    PRELUDE = "prelude"  # It came before the failure, but its lines do not show the cause.
     DETAIL = "detail"
     NEXT_TEST = "next_test"  # What would settle an open cause.
 

@@ -21,7 +21,7 @@ from pveforensics.incidents.failures import (
     is_undone_stop,
 )
 from pveforensics.incidents.selection import assign_own_times
-from pveforensics.incidents.totals import as_estimate, sum_rows
+from pveforensics.incidents.totals import as_estimate, join_restarts, sum_rows
 from pveforensics.model import (
     FindingRole,
     IncidentCategory,
@@ -489,7 +489,7 @@ class ReportContent:
 
     def rows_of(self, incident: str) -> list[OutageRow]:
         """Return the outages of an incident as the model has them, with the bounds that are close taken for times."""
-        return list(map(as_estimate, restore_rows(self.outages_of(incident))))
+        return list(map(as_estimate, join_restarts(restore_rows(self.outages_of(incident)))))
 
     def recovery_of(self, incident: schema.IncidentSummary | None) -> Instant | None:
         """Return when an incident was over. For the owner of a guest that was out, only its return counts."""

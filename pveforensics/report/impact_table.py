@@ -61,11 +61,11 @@ def filled_columns(rows: Sequence[object], cells: Iterable[str] = _COLUMNS) -> d
 
 
 def model_row(row: schema.ImpactRow) -> ImpactRow:
-    """Return a row of the JSON report as the model's `ImpactRow`, with its unplanned duration and the bounds of that."""
+    """Return a row of the JSON report as the model's `ImpactRow`, with its duration and the bounds of that."""
     return ImpactRow(
         row.guest,
         row.incident,
-        duration_s=None if row.duration_s is None else row.duration_s - _planned_s(row),
+        duration_s=row.duration_s,
         uptime_s=row.uptime_s,
         bound=row.bound,
         start_bound=row.start_bound,
@@ -110,9 +110,9 @@ def _duration_cell(row: schema.ImpactRow) -> str:
     duration = duration_text(row)
     if not duration or row.unplanned_from is None:
         return duration or UNKNOWN
-    planned_s = _planned_s(row)
-    length = f" of {duration_words(planned_s)}" if planned_s else ""
-    return f"{duration} (after a planned stop{length})"
+    if planned_s := _planned_s(row):
+        return f"{duration} (including a planned stop of {duration_words(planned_s)})"
+    return f"{duration} (after a planned stop)"
 
 
 def _effect_cell(row: schema.ImpactRow) -> str:

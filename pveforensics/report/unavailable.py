@@ -8,7 +8,7 @@ from pveforensics.case import schema
 from pveforensics.case.restore import restore_rows
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.length_words import describe_length_so_far
-from pveforensics.incidents.totals import KINDS, SubjectTotal, sum_by_subject, sum_periods
+from pveforensics.incidents.totals import KINDS, SubjectTotal, join_restarts, sum_by_subject, sum_periods
 from pveforensics.model import OutageRow
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.report.guest_groups import MOST_UNGROUPED
@@ -105,7 +105,7 @@ def list_unavailable(
     outages: Sequence[schema.OutageRow], impact: Sequence[schema.ImpactRow] = (), *, may_be_mistake: bool = False
 ) -> list[UnavailableCells]:
     """Return the table of the full report: the periods of each guest in `impact`, the worst first, and then all others."""
-    periods = _without_lost_quorum(restore_rows(outages))
+    periods = _without_lost_quorum(join_restarts(restore_rows(outages)))
     # The planned stops stay with the others, so that those of one reboot share a row.
     failures = group_by_key(
         ((period.incident or "", period.subject), period) for period in periods if not period.planned

@@ -13,7 +13,6 @@ from pveforensics.model.wording import count_words, list_guests, list_nodes
 from pveforensics.summary.total_words import describe_guests
 
 _MOST_NAMES = 3
-_NOTICEABLE_SHARE = 0.1
 _OLD_DATA_S = 3600
 """From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
 
@@ -237,9 +236,8 @@ def _joint_duration(rows: Sequence[ImpactRow]) -> str:
 
 
 def _beyond_plan(rows: Sequence[ImpactRow]) -> str:
-    """Return the words that account for a planned stop, if a reader would miss it in the duration of each guest."""
-    were_stopped = all(row.omits_planned_stop or row.planned_s > _NOTICEABLE_SHARE * row.affected_s for row in rows)
-    return " longer than planned" if were_stopped else ""
+    """Return the words that account for a long planned stop, which the duration of each guest leaves out."""
+    return " beyond a planned stop" if all(row.omits_planned_stop for row in rows) else ""
 
 
 def _joint_reason(rows: Sequence[ImpactRow]) -> str:

@@ -87,25 +87,21 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
 
 def _with_start_of(index: CaseIndex, row: ImpactRow, first: GuestOutage) -> ImpactRow:
     if first.unplanned_from:
-        return _with_planned_stop(row, first.interval, first.unplanned_from)
+        start = first.down_from if first.is_failed_restart else first.unplanned_from
+        return replace(row, start=start, unplanned_from=first.unplanned_from)
     if row.ongoing and first.presumed:
         return _with_presumed_start(index, row, first.interval)
     return _with_start(index.look_up(first.ended_by), row, first)
 
 
-def is_restart(down: Interval, failed: Instant) -> bool:
-    """Return whether a running guest was stopped at a known time, so shortly before a failure that both are one outage."""
-    if down.start is None or down.start.meaning is not Meaning.ITSELF or down.fields.get("presumed") == "yes":
-        return False
-    return failed.us - down.start.us <= RESTART_US
+def has_dated_stop(down: Interval) -> bool:
+    """Return whether a guest that was known to run was stopped at a known time."""
+    return down.start is not None and down.start.meaning is Meaning.ITSELF and down.fields.get("presumed") != "yes"
 
 
-def _with_planned_stop(row: ImpactRow, down: Interval, failed: Instant) -> ImpactRow:
-    """Start the row of a guest that failed to return from a restart at its stop, because its users lost it then.
-
-    After any other planned stop, the row begins with the failure.
-    """
-    return replace(row, start=down.start if is_restart(down, failed) else failed, unplanned_from=failed)
+def is_restart(down: Interval, started: Instant) -> bool:
+    """Return whether a running guest was stopped so shortly before a start that both are the same work."""
+    return down.start is not None and has_dated_stop(down) and started.us - down.start.us <= RESTART_US
 
 
 def _restarted_by(outage: GuestOutage) -> str:

@@ -17,6 +17,7 @@ from pveforensics.timebase import SECOND, Instant
 _LONGEST_LINE = 320
 _END_OF_MESSAGE = 24
 """Lines that end in this many equal characters are one message, as several logs or repeats have it."""
+_WITHOUT_CAUSE = (NarrativeTopic.DETAIL, NarrativeTopic.PRELUDE)
 _TASK_FOLDER = "/pve/tasks/"
 _TASK_ID = LazyPattern(r"(?<=UPID:)[\w.-]+(?::[0-9A-F]{8,9}){3}(?=:)")
 _SUDO_CONTEXT = LazyPattern(r"(?:TTY|PWD)=.*?(?= ; COMMAND=)")
@@ -27,7 +28,7 @@ _Lines = Sequence[schema.Evidence]
 
 def find_proofs(report: ReportContent, incident: schema.IncidentSummary, recovery: Instant | None) -> list[_Lines]:
     """Return the lines that could prove the cause, the main failure and the recovery, each with the best first."""
-    opening = [sentence for sentence in incident.narrative if sentence.topic != NarrativeTopic.DETAIL][:1]
+    opening = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE][:1]
     of_cause = [*_lines_of(report, opening), *_proof_of(report, incident.cause.finding)]
     of_recovery = _prove_recovery(report, incident, recovery) if recovery else []
     of_faults = (

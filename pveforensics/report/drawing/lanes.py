@@ -10,7 +10,7 @@ from pveforensics.case.restore import restore_rows
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.length_words import describe_length_so_far
-from pveforensics.incidents.totals import sum_periods, total_of_impact
+from pveforensics.incidents.totals import join_restarts, sum_periods, total_of_impact
 from pveforensics.model import NODE_ENDING_CLASSES, OutageRow
 from pveforensics.model.wording import count_words, guest_label, sort_names, without_parentheses
 from pveforensics.report.content import ReportContent
@@ -243,7 +243,8 @@ def guest_spans(report: ReportContent) -> dict[str, list[GuestSpan]]:
 
 def _rows_of_guests(report: ReportContent) -> Iterator[tuple[OutageRow, str]]:
     """Yield each row with its effect. What is no outage, such as a second instance, is only in the impact table."""
-    rows = [row for row in restore_rows(report.outages_of(report.lead_id)) if row.kind == "guest" and not row.planned]
+    outages = join_restarts(restore_rows(report.outages_of(report.lead_id)))
+    rows = [row for row in outages if row.kind == "guest" and not row.planned]
     yield from ((row, name_effect(row)) for row in rows)
     with_rows = {row.subject for row in rows}
     others = [impact for impact in report.impacts[report.lead_id] if impact.guest not in with_rows]
@@ -256,7 +257,7 @@ def _as_outage(impact: schema.ImpactRow) -> schema.OutageRow:
     return schema.OutageRow(
         subject=impact.guest,
         effect=impact.effect,
-        start=impact.unplanned_from or impact.start,
+        start=impact.start,
         start_bound=impact.start_bound,
         end=impact.end,
         end_bound=impact.end_bound,

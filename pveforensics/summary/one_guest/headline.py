@@ -151,8 +151,7 @@ class GuestHeadline:
             return (Phrase(f"{self._label} was{presumably} stopped", strong=True), *self._times.when(row.start))
         change = "went down" if state == "down" else f"became {state}"
         statement = Phrase(f"{self._label}{presumably} {change}", strong=True)
-        beyond_plan = " longer than planned" if row.planned_s and row.duration_s else ""
-        return (statement, *self._times.lasting(row.start, joint_duration([row]) + beyond_plan))
+        return (statement, *self._times.lasting(row.start, joint_duration([row])))
 
     def _may_have_kept_running(self, outage: GuestOutage) -> bool:
         """Return whether only HA's records show a downtime, and the log of the guest's node shows no reset."""

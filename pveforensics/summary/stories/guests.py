@@ -237,7 +237,7 @@ def _describe_downtime(rows: _Rows) -> str:
     if any(row.outage_count > 1 for row in rows):
         return f", after going down {rows[0].outage_count} times" if len(rows) == 1 else ""
     duration = joint_duration(rows)
-    downtime = "unplanned downtime" if any(row.unplanned_from for row in rows) else "downtime"
+    downtime = "unplanned downtime" if any(row.omits_planned_stop for row in rows) else "downtime"
     return f", after {duration} of {downtime}" if duration else ""
 
 

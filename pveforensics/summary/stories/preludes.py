@@ -1,15 +1,16 @@
 """Tells what is logged before a failure, as an order of events and without claiming a cause."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import failure_time, has_held_up_guest, is_failed_start
+from pveforensics.incidents.failures import failure_time, has_held_up_guest, is_failed_start, is_reboot
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, GuestOutage, NarrativeRole, NarrativeTopic, join_names
-from pveforensics.model.wording import list_guests, sort_names
-from pveforensics.summary.stories.statements import Statement
+from pveforensics.model.wording import list_guests, list_nodes, sort_names
+from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import DAY, Instant
 
@@ -40,6 +41,29 @@ def tell_first_stop(incident: AssessedIncident) -> Iterator[Statement]:
         lines = [line for stop in alike for line in stop.interval.evidence[:2]]
         text = f"{opening}, {_describe_stop(incident, guests, request, actor)}."
         yield Statement(NarrativeRole.MECHANISM, text, lines, "stopped", at, topic=NarrativeTopic.EXPLANATION)
+
+
+def tell_opening_shutdowns(
+    index: CaseIndex, incident: AssessedIncident, covered: Collection[str]
+) -> Iterator[Statement]:
+    """Yield the reboots from which guests did not return. Their rows begin then, which is before the failure."""
+    restarts = (down for down in incident.guests if down.is_failed_restart)
+    ends = index.look_up(dict.fromkeys(key for down in restarts for key in down.ended_by[:1] if key not in covered))
+    shutdowns = sorted((end for end in ends if end.rule == "orderly-shutdown"), key=time_order)
+    by_deed = group_by_key(("rebooted" if is_reboot(shutdown) else "shut down", shutdown) for shutdown in shutdowns)
+    for deed, alike in by_deed.items():
+        times = [shutdown.start for shutdown in alike if shutdown.start]
+        if not times:
+            continue
+        text = _describe_shutdowns({shutdown.nodes[0] for shutdown in alike}, deed, times)
+        yield Statement(NarrativeRole.MECHANISM, text, lines_of(alike), deed, times[0], topic=NarrativeTopic.PRELUDE)
+
+
+def _describe_shutdowns(nodes: Collection[str], deed: str, times: Sequence[Instant]) -> str:
+    if len(nodes) > 1:
+        return f"Starting {sentence_time(times[0])}, {list_nodes(nodes)} were {deed}, which stopped their guests."
+    again = f" and again {sentence_time(times[-1])}" if len(times) > 1 else ""
+    return f"{opening_time(times[0])}{again}, {list_nodes(nodes)} was {deed}, which stopped its guests."
 
 
 def _describe_stop(incident: AssessedIncident, guests: Collection[str], request: str, actor: str | None) -> str:

@@ -6,7 +6,7 @@ from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
-from pveforensics.incidents.totals import sum_by_subject
+from pveforensics.incidents.totals import join_restarts, sum_by_subject
 from pveforensics.model import Phrase, join_names
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import Ticket
@@ -58,7 +58,7 @@ def _date_ticket(match: TicketMatch, times: TimePhrases) -> Sentence:
 
 def remark_on_downtime(logs: LogContext, match: TicketMatch) -> HeadlinePart:
     """Return a second sentence on how long the subject of a confirmed ticket was out."""
-    total = max(sum_by_subject(match.measured), key=lambda total: total.seconds or 0)
+    total = max(sum_by_subject(join_restarts(match.measured)), key=lambda total: total.seconds or 0)
     label, length = start_with_label(label_ticket(logs, match.ticket)), describe_length([total])
     state = "down" if total.last.effect == "down" and match.ticket.guest else "unavailable"
     verb = "has been" if total.last.ongoing else "was"

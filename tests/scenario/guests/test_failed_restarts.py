@@ -9,6 +9,7 @@ from support.checks.invariants import find_contradictions
 from support.recordings.repaired_recordings import recorded_case
 
 from pveforensics.case.document import make_document
+from pveforensics.incidents.totals import sum_rows
 from pveforensics.pipeline import analyze
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
@@ -19,6 +20,7 @@ HOUR_S = 3600
 BOOT = "kernel: Linux version 6.8.12-13-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC"
 CRON = "CRON[2302]: (root) CMD (true)"
 UNIT_ENDED = "systemd[1]: pve-container@200.service: Deactivated successfully."
+POWER_OFF = ("powering down", "poweroff.target - Power Off")
 NO_DEVICE = "Device /dev/dri/card0 does not exist"
 
 
@@ -36,7 +38,7 @@ def shutdown(at, action="rebooting", target="reboot.target - System Reboot"):
     ]
 
 
-def failed_restart(boot):
+def failed_restart(boot, manner=()):
     """CT 200 is started just before a reboot stops it at 620 s. It fails to start 20 s after the boot."""
     return [
         (0, BOOT),
@@ -44,7 +46,7 @@ def failed_restart(boot):
         *task(592, 595, "vzshutdown"),
         (595, UNIT_ENDED),
         *task(600, 602, "vzstart"),
-        *shutdown(610),
+        *shutdown(610, *manner),
         task(616, 620, "vzshutdown", program="pve-guests")[0],
         (620, UNIT_ENDED),
         (boot, BOOT),
@@ -82,13 +84,13 @@ def seconds_of(row):
     return row.start.us // SECOND - START, row.end.us // SECOND - START
 
 
-def test_the_impact_begins_with_the_stop_and_the_sentences_count_only_the_unplanned_part(case_of):
+def test_a_guest_is_shown_from_its_stop_and_the_data_keep_the_planned_part_apart(case_of):
     case = case_of(failed_restart(boot=660))
-    assert "80 s longer than planned" in case.summary.headline
+    assert [(seconds_of(guest.first), guest.seconds) for guest in sum_rows(case.outages).guests] == [((620, 760), 140)]
     assert leading_impact(case)["ct:200"].planned_s == 60
     assert [seconds_of(row) for row in case.impact] == [(620, 760)]
-    assert "after 80 s of unplanned downtime." in screen_of(case)
-    assert "Duration: 80 s." in screen_of(case)
+    assert "after 2 min 20 s of downtime." in screen_of(case)
+    assert "Duration: 2 min 20 s." in screen_of(case)
     assert [(seconds_of(row), row.duration_s, row.planned) for row in case.downtimes[-2:]] == [
         ((620, 680), 60, True),
         ((680, 760), 80, False),
@@ -97,11 +99,21 @@ def test_the_impact_begins_with_the_stop_and_the_sentences_count_only_the_unplan
     assert [row.at.us // SECOND - START for row in case.story if row.key] == [610, 620, 660, 680, 760]
 
 
+@pytest.mark.parametrize(
+    ("boot", "manner", "shown_from"), [(660, POWER_OFF, 620), (HOUR_S, (), 620), (HOUR_S, POWER_OFF, HOUR_S + 20)]
+)
+def test_only_a_long_power_off_was_meant_to_last(case_of, boot, manner, shown_from):
+    case = case_of(failed_restart(boot, manner))
+    (guest,) = sum_rows(case.outages).guests
+    assert seconds_of(guest.first) == (shown_from, boot + 100)
+    assert any(sentence.topic == "prelude" for sentence in case.summary.narrative) is (shown_from == 620)
+
+
 def test_after_a_long_stop_the_report_says_that_it_counts_from_the_failure(case_of):
     boot = 3 * HOUR_S
-    case = case_of(failed_restart(boot))
+    case = case_of(failed_restart(boot, POWER_OFF))
     assert leading_impact(case)["ct:200"].omits_planned_stop
-    assert "80 s longer than planned" in case.summary.impact
+    assert "80 s beyond a planned stop" in case.summary.impact
     assert [seconds_of(row) for row in case.impact] == [(boot + 20, boot + 100)]
     assert "after 80 s of unplanned downtime." in screen_of(case)
     assert "Duration: 1 min 20 s." in screen_of(case)
@@ -118,7 +130,7 @@ def test_a_shutdown_long_before_a_failure_leaves_only_its_boot_in_the_timeline(c
 
 
 def test_two_power_offs_of_a_node_are_not_one_period(case_of):
-    power_offs = (line for at in (600, 1800) for line in shutdown(at, "powering down", "poweroff.target - Power Off"))
+    power_offs = (line for at in (600, 1800) for line in shutdown(at, *POWER_OFF))
     case = case_of([(0, BOOT), (1200, BOOT), (2400, BOOT), (2600, CRON), *power_offs])
     assert [(seconds_of(row), row.planned) for row in case.outages] == [((631, 1200), True), ((1831, 2400), True)]
     assert "10:30" in case.summary.headline

@@ -7,6 +7,8 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.records import guest_records
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.impact.downtime import is_restart
+from pveforensics.incidents.totals import sum_rows
 from pveforensics.summary.incident_summary import NO_DOWNTIME
 from pveforensics.timebase import MINUTE, SECOND
 from support.checks.case_facts import sentences_about
@@ -76,6 +78,17 @@ def an_incident_begins_with_its_first_row(case):
             yield f"{row.subject} was out before the first sign of its incident"
 
 
+def a_guest_is_shown_from_the_stop_of_its_restart(case):
+    by_incident = group_by_key((row.incident, row) for row in case.outages)
+    for down in case.guest_outages:
+        if not (down.unplanned_from and is_restart(down.interval, down.unplanned_from)):
+            continue
+        own = [row for row in by_incident[down.incident] if row.subject == down.guest]
+        for total in sum_rows(own).guests:
+            if not any(row.start_us <= down.down_from.us < row.end_us for row in total.rows):
+                yield f"{down.guest} is shown as up after its stop at {down.down_from}"
+
+
 def _overlap(one, other):
     return one.start_us <= other.end_us and other.start_us <= one.end_us
 
@@ -87,5 +100,6 @@ LAWS_OF_ROWS = (
     a_guest_is_affected_while_its_disk_is_out,
     no_guest_recovers_by_its_stop,
     a_logged_recovery_ends_the_row_of_its_storage,
+    a_guest_is_shown_from_the_stop_of_its_restart,
     an_incident_begins_with_its_first_row,
 )
