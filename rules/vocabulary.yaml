@@ -401,7 +401,7 @@ states:
 
   outage:  # A main outage that no other rule states, by its depth. These states are derived last.
     node: {fields: capability aspect effect basis name unit guests closed_by}
-    uplink: {fields: capability aspect effect basis name unit guests closed_by}
+    uplink: {fields: capability aspect effect basis name unit guests unknown_guests closed_by}
     quorum: {fields: capability aspect effect basis name unit guests closed_by}
     pmxcfs: {fields: capability aspect effect basis name unit guests closed_by}
     storage: {fields: capability aspect effect basis name unit guests closed_by}

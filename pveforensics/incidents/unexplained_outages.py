@@ -51,6 +51,8 @@ def _describe(outage: Outage) -> Iterator[Interval]:
         "guests": resource.name if is_guest else " ".join(guests),
         "closed_by": _closed_by(outage),
     }
+    if first.has_unknown_guests:
+        fields["unknown_guests"] = "yes"
     subject = f"{_SUBJECT}:{resource.name}@{outage.node}"
     yield Interval(subject, depth.name.lower(), first.at, outage.end, fields, outage.evidence)
 

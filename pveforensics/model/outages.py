@@ -229,6 +229,8 @@ class Observation(Struct, frozen=True, gc=False):
     """Whether a finding merely lasts until the capability works again. That does not show that it was out."""
     condition: str = ""
     """What was wrong with a storage or a backup, such as `full` or `missed`."""
+    has_unknown_guests: bool = False
+    """Whether the bundle does not show which guests needed what failed."""
 
     @property
     def resource(self) -> Resource:

@@ -10,12 +10,22 @@ _CHANGES_PATH = LazyPattern(
     r"ip (?:-\w )?(?:r|route|a|addr|address) (?:add|del|delete|replace|change|flush)\b|route (?:add|del)\b"
     r"|ip (?:l|link) set .*\b(?:(?:no)?master|mtu|name|down)\b|brctl (?:add|del)if|bridge vlan del|ovs-vsctl del"
 )
+_OF_HOST = LazyPattern(
+    r"^ip (?:-\w )?(?:r|route|a|addr|address) |^route | -[AIP] (?:INPUT|OUTPUT)\b|^nft .* (?:input|output) "
+    r"|^sed .*s\W+(?:address|gateway|\d+\\?\.\d+)\b"
+)
 _ONLY_ADMITS = LazyPattern(r"(?i)(?: -[AI] | add | insert | create ).*\baccept\b")
 
 
 def is_network_edit(action: Action) -> bool:
     """Return whether a command changed a route, an address, a bridge port or the firewall of a node."""
     return acts_at_once(action) or edits_interfaces(action)
+
+
+def affects_only_host(edit: Action) -> bool:
+    """Return whether a network edit concerns an address, a route or the node's own traffic, and nothing bridged."""
+    is_of_host_firewall = edit.resource is not None and edit.resource.name.endswith("/host.fw")
+    return is_of_host_firewall or _OF_HOST.search(edit.command) is not None
 
 
 def acts_at_once(action: Action) -> bool:

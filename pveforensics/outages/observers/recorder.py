@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.index.recorded import recorded_periods
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
@@ -12,8 +13,9 @@ from pveforensics.outages.observers.states import failed, worked
 _OF_SERVICES = {"pveproxy": Aspect.WEB, "pmxcfs": Aspect.PMXCFS}
 
 
-def observe_recorder(_: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
+def observe_recorder(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
     """Yield the start and the end of each recorded failure."""
+    yield from _responding_storages(view, intervals)
     for state in intervals:
         if not state.is_about("recorded") or state.start is None:
             continue
@@ -25,6 +27,16 @@ def observe_recorder(_: TimelineIndex, intervals: Sequence[Interval]) -> Iterato
             )
             if state.end and state.fields["closed_by"] == ClosedBy.BACK:
                 yield worked(capability, state.end, state.evidence[-1:])
+
+
+def _responding_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield when a storage that had been offline was mounted again, which pvestatd does not log."""
+    offline = {(state.node, state.subject_name) for state in intervals if state.qualified_state == "storage.offline"}
+    for node in view.nodes:
+        for line in (period.first for period in recorded_periods(view, node)["storage"]):
+            is_mounted = line.state == "responding" and line.fields.get("was") == "unmounted"
+            if is_mounted and (node, line.name) in offline:
+                yield Observation(Capability(Aspect.STORAGE, line.name, node), line.at, evidence=line.evidence)
 
 
 def _failed_capabilities(state: Interval, guests: Sequence[str]) -> Iterator[tuple[Capability, Effect]]:

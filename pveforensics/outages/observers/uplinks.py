@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, index_intervals, open_span, span_of_times
-from pveforensics.history.actions.logins import logins_at
+from pveforensics.history.actions.logins import logins_at, nodes_by_address
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.nodes.states import NodeCondition, state_at
 from pveforensics.index.recorded import recorded_periods
@@ -18,10 +18,12 @@ from pveforensics.model.outages import LONGEST_RETRY_US, Aspect, Capability, Eff
 from pveforensics.outages.observers.clients import ClientPause, find_client_pauses
 from pveforensics.outages.observers.states import failed, worked
 from pveforensics.outages.symptoms.cut_off_guests import GuestsBehindPorts
+from pveforensics.outages.symptoms.host_faults import is_fault_of_host
 from pveforensics.outages.symptoms.network_restarts import last_restart
 from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.setup.collected.interfaces import network_of, parse_ip
+from pveforensics.setup.collected.interfaces import parse_ip
 from pveforensics.setup.dated import setup_of
+from pveforensics.setup.management import infer_management_network, uplink_to
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _TOGETHER_US = MINUTE
@@ -59,15 +61,9 @@ def observe_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
             yield worked(reachable, restart.started, lines)
         losses = list(_find_lost_peers(view, node, by_node[node], find_client_pauses(view, node, intervals)))
         losses += list(_find_lost_targets(view, node, losses, by_node))
-        for uplink, behind in group_by_key((_uplink_to(view, node, loss.address), loss) for loss in losses).items():
+        for uplink, behind in group_by_key((uplink_to(view, node, loss.address), loss) for loss in losses).items():
             for together in _lost_together(view, node, uplink, behind) if uplink else ():
-                yield from _of_dead_uplink(reachable, uplink, together, guests)
-
-
-def _uplink_to(view: TimelineIndex, node: str, address: str) -> str:
-    ip = parse_ip(address)
-    stanza = network_of(view, node).interface_to(ip) if ip else None
-    return stanza.name if stanza else ""
+                yield from _of_dead_uplink(view, reachable, uplink, together, guests)
 
 
 def _find_lost_peers(
@@ -169,9 +165,9 @@ def _lost_together(
         together = [loss for loss in near if loss.kind != "link" or loss.address in running]
         # A server that had been off all along does not show that the uplink worked.
         lost = {loss.address for loss in (*together, *by_period.around(first.start))}
-        expected = {address for address in running if _uplink_to(view, node, address) == uplink}
+        expected = {address for address in running if uplink_to(view, node, address) == uplink}
         has_survivor = not lost >= expected or _has_spared_storage(view, node, together, losses)
-        if has_survivor or not _are_independent(together):
+        if has_survivor or not _are_independent(together) or _may_be_one_machine(view, together):
             continue
         if not _has_carried_traffic(view, node, uplink, together):
             covered_us = first.start.us + _TOGETHER_US
@@ -196,6 +192,16 @@ def _are_independent(losses: Sequence[_LostPeer]) -> bool:
     # The QDevice often runs on the NAS or next to the backup server, under an address of its own.
     kinds = {"storage" if loss.kind == "qdevice" else loss.kind for loss in losses}
     return len({loss.address for loss in losses}) > 1 and len(kinds) > 1
+
+
+def _may_be_one_machine(view: TimelineIndex, losses: Sequence[_LostPeer]) -> bool:
+    """Return whether only a node that may have crashed and one server were lost, which can be a guest of that node."""
+    peers = {nodes_by_address(view).get(loss.address, ""): loss.start for loss in losses if loss.kind == "link"}
+    servers = {loss.address for loss in losses if loss.kind != "link"}
+    if len(peers) != 1 or len(servers) != 1:
+        return False
+    ((peer, lost),) = peers.items()
+    return not state_at(view, peer, lost.plus(1)).is_alive
 
 
 def _has_carried_traffic(view: TimelineIndex, node: str, uplink: str, losses: Sequence[_LostPeer]) -> bool:
@@ -230,7 +236,16 @@ def _has_client_connected(view: TimelineIndex, node: str, uplink: str, losses: S
     end = _end_of(losses)
     last_us = end.us - _RETRY_US if end else FOREVER_US
     during = (login for login in logins_at(view, node, start.us, last_us) if start.us < login.start.us < last_us)
-    return any(_uplink_to(view, node, login.address) == uplink for login in during)
+    return any(_may_have_come_through(view, node, uplink, login.address) for login in during)
+
+
+def _may_have_come_through(view: TimelineIndex, node: str, uplink: str, client: str) -> bool:
+    """Return whether a client is behind an uplink. Without the routes, any remote one can be behind its gateway."""
+    if known := uplink_to(view, node, client):
+        return known == uplink
+    ip = parse_ip(client)
+    is_remote = ip is not None and not ip.is_loopback and client not in nodes_by_address(view)
+    return is_remote and infer_management_network(view, node) is not None
 
 
 def _end_of(losses: Sequence[_LostPeer]) -> Instant | None:
@@ -252,7 +267,7 @@ def _start_of(losses: Sequence[_LostPeer]) -> Instant:
 
 
 def _of_dead_uplink(
-    reachable: Capability, uplink: str, losses: Sequence[_LostPeer], guests: GuestsBehindPorts
+    view: TimelineIndex, reachable: Capability, uplink: str, losses: Sequence[_LostPeer], guests: GuestsBehindPorts
 ) -> Iterator[Observation]:
     start = _start_of(losses)
     end = _end_of(losses)
@@ -265,9 +280,12 @@ def _of_dead_uplink(
     behind = guests.fields_of(Interval(f"node:{reachable.node}", "cut_off", start, end), uplink).get("guests", "")
     # Clients and servers are also lost through a wrong address or route of the node, which its guests do not use.
     needs_clients = not _are_independent([loss for loss in losses if loss.kind != _CLIENTS])
-    sids = () if needs_clients else tuple(behind.split())
+    are_guests_spared = needs_clients or is_fault_of_host(view, reachable.node, uplink, start, end)
+    sids = () if are_guests_spared else tuple(behind.split())
+    inferred = infer_management_network(view, reachable.node)
+    is_unknown = inferred is not None and not inferred.interface and not are_guests_spared
     for capability in (reachable, *(Capability(Aspect.REACHABLE, sid) for sid in sids)):
         failure = replace(failed(capability, Effect.UNREACHABLE, start, end), evidence=lines, node=reachable.node)
-        yield replace(failure, is_open=end is None, guests=sids, is_inferred=True)
+        yield replace(failure, is_open=end is None, guests=sids, is_inferred=True, has_unknown_guests=is_unknown)
         if end:
             yield worked(capability, end)

@@ -16,11 +16,12 @@ from pveforensics.model.actions import NETWORKING
 from pveforensics.model.dependencies import DefectKind, ResourceKind, UnmetRequirement
 from pveforensics.outages.symptoms.cut_off_guests import GuestsBehindPorts
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.interfaces import LiveInterface, NodeNetwork, network_of, parse_ip
+from pveforensics.setup.collected.interfaces import LiveInterface, NodeNetwork, network_of
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.network_users import is_spare_bridge
 from pveforensics.setup.dependencies.node_defects import locate_option
+from pveforensics.setup.management import infer_management_network, management_address_on, uplink_to
 from pveforensics.setup.versions.file_times import modification_times
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
@@ -48,41 +49,57 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         for loss in _date_by_reloads(view, losses, intervals):
             bridge = loss.fields["bridge"]
             unused = "yes" if is_spare_bridge(view, node, bridge) else ""
-            users = {"unused": unused, "address": _address_on(view, node, bridge), **guests.fields_of(loss, bridge)}
+            users = {
+                "unused": unused,
+                "address": management_address_on(view, node, bridge),
+                **guests.fields_of(loss, bridge),
+            }
             yield _with_new_name(view, replace(loss, fields={**loss.fields, **users}), intervals)
 
 
 def track_missing_bridges(view: TimelineIndex, _: Configuration, __: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `not_created` for the bridge with the address of a node that booted without networking.service.
 
-    It ends with the first sign of the bridge. While the bridge is still missing, the collected state shows that.
+    It ends with the first sign of the bridge. While the bridge is still missing, a listing of the interfaces shows that.
     """
     errors = (pair for pair in view.events_of_all("guest.bridge_missing") if pair[1].program == "pve-guests")
+    boots = set()
     ends = set()
     for at, error in errors:
         node, bridge = error.node, error.fields["bridge"]
-        address = _address_on(view, node, bridge)
-        if not address or not _has_booted_without_network(view, node, at):
+        booted = _boot_without_network(view, node, at)
+        address = _address_lost_with(view, node, bridge, at) if booted else ""
+        if not address or (node, booted) in boots:
             continue
+        boots.add((node, booted))
         signs = list(_signs_of_bridge(view, node, bridge, at))
         existed_us = min((shown.us for shown, _ in signs), default=FOREVER_US)
         signs += _logins_through(view, node, bridge, at, existed_us)
         end, lines = min(signs, key=lambda sign: sign[0], default=(None, ()))
-        if end is None or (node, end) in ends:
+        if (node, end) in ends or (end is None and network_of(view, node).listing is not None):
             continue
         ends.add((node, end))
-        fields = {"bridge": bridge, "address": address, "closed_by": ClosedBy.BACK}
+        fields = {"bridge": bridge, "address": address, "closed_by": ClosedBy.BACK if end else ClosedBy.NOTHING}
         evidence = (*error.evidence[:1], *lines[:1])
-        yield Interval(f"bridge:{bridge}@{node}", "not_created", at.meant_as(Meaning.DETECTED), end, fields, evidence)
+        yield Interval(f"bridge:{bridge}@{node}", "not_created", booted, end, fields, evidence)
 
 
-def _has_booted_without_network(view: TimelineIndex, node: str, at: Instant) -> bool:
-    """Return whether a complete log shows that networking.service had not run since the boot. Only one that ran stops."""
+def _address_lost_with(view: TimelineIndex, node: str, bridge: str, missed: Instant) -> str:
+    """Return the address that a node lacked with a bridge. A late first start of the network shows that it had none."""
+    inferred = infer_management_network(view, node)
+    starts = _changes_of_networking(view, node, missed.us, "service.started")
+    is_started_late = any(view.boot_at(node, started) is view.boot_at(node, missed) for started, _ in starts[:1])
+    return inferred.address if inferred and is_started_late else management_address_on(view, node, bridge)
+
+
+def _boot_without_network(view: TimelineIndex, node: str, at: Instant) -> Instant | None:
+    """Return the start of a boot whose complete log shows that networking.service had not run. Only one that ran stops."""
     boot = view.boot_at(node, at)
     if boot is None or boot.start is None or not view.covered(node, boot.start.plus(_EARLY_BOOT_S), at):
-        return False
+        return None
     changes = _changes_of_networking(view, node, boot.start.us, "service.started", "service.stopped", "service.failed")
-    return all(changed > at and change.kind != "service.stopped" for changed, change in changes[:1])
+    has_run = any(changed <= at or change.kind == "service.stopped" for changed, change in changes[:1])
+    return None if has_run else boot.start
 
 
 def _changes_of_networking(view: TimelineIndex, node: str, since_us: int, *kinds: str) -> list[tuple[Instant, Event]]:
@@ -109,7 +126,7 @@ def _logins_through(
     errors = view.events_between(node, missed.us, until_us, "guest.bridge_missing")
     last_missed = max((at for at, error in errors if error.fields["bridge"] == bridge), default=missed)
     for login in logins_at(view, node, last_missed.us, until_us):
-        if login.start > last_missed and _is_reached_through(view, node, login.address, bridge):
+        if login.start > last_missed and uplink_to(view, node, login.address) == bridge:
             yield login.start.meant_as(Meaning.DETECTED), login.evidence
 
 
@@ -121,12 +138,6 @@ def _starts_on_bridge(view: TimelineIndex, node: str, bridge: str, after: Instan
         guest = setup.guest(sid, start.at).value if start else None
         if start and guest and bridge in guest.bridges:
             yield start.at.meant_as(Meaning.DETECTED), start.evidence
-
-
-def _is_reached_through(view: TimelineIndex, node: str, address: str, bridge: str) -> bool:
-    client = parse_ip(address)
-    stanza = network_of(view, node).interface_to(client) if client and not client.is_loopback else None
-    return stanza is not None and stanza.name == bridge
 
 
 def _date_by_reloads(
@@ -172,7 +183,7 @@ def _reloads_before(view: TimelineIndex, loss: Interval, intervals: Sequence[Int
 
 def _storages_behind(view: TimelineIndex, node: str, bridge: str, at: Instant) -> Iterator[str]:
     for storage in setup_of(view).storages_on(node, at):
-        if any(_is_reached_through(view, node, server, bridge) for server in storage.servers):
+        if any(uplink_to(view, node, server) == bridge for server in storage.servers):
             yield storage.id
 
 
@@ -208,13 +219,6 @@ def _with_new_name(view: TimelineIndex, loss: Interval, intervals: Sequence[Inte
     return replace(loss, fields={**loss.fields, **fields}, evidence=evidence)
 
 
-def _address_on(view: TimelineIndex, node: str, bridge: str) -> str:
-    """Return the address of a node on a bridge that has its gateway, where its web interface is reached."""
-    stanza = network_of(view, node).stanzas.get(bridge)
-    addresses = stanza.addresses if stanza and stanza.gateway else ()
-    return addresses[0].partition("/")[0] if addresses else ""
-
-
 def _logged_losses(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the periods from the error about a missing port until an uplink of that bridge forwards traffic."""
     episodes = NodeEpisodes(view, node, FOREVER_US, outlives_boot=True)
@@ -234,18 +238,21 @@ def _logged_losses(view: TimelineIndex, node: str) -> list[Interval]:
 
 
 def _end_by_shares(view: TimelineIndex, loss: Interval) -> Interval:
-    """Return an open loss as ended if a share behind the bridge has come back, and the log would not show its end.
+    """End a loss when a share behind the bridge came back, if the log would show its end only at the next boot.
 
     A share whose route is unknown proves nothing. The loss is then only last seen at its error.
     """
     node, start, bridge = loss.node, loss.start, loss.fields["bridge"]
-    if start is None or loss.end is not None or view.events_of(node, "bridge_port_state"):
+    if start is None or view.events_of(node, "bridge_port_state"):
         return loss
-    errors = view.events_between(node, start.us, FOREVER_US, "storage.offline")
+    until_us = loss.end.us if loss.end else FOREVER_US
+    errors = view.events_between(node, start.us, until_us, "storage.offline")
     last_errors = {error.fields["storage"]: at for at, error in errors}
-    are_routes_known = bridge in network_of(view, node).stanzas
-    shares = last_errors.keys() & _storages_behind(view, node, bridge, start) if are_routes_known else last_errors
-    uses = [use for share in sorted(shares) for use in starts_from_storage(view, node, share, last_errors[share])]
+    behind = last_errors.keys() & _storages_behind(view, node, bridge, start)
+    are_routes_known = bool(behind) or bridge in network_of(view, node).stanzas
+    shares = sorted(behind if are_routes_known else last_errors)
+    starts = (use for share in shares for use in starts_from_storage(view, node, share, last_errors[share]))
+    uses = [(at, lines) for at, lines in starts if at.us < until_us]
     if not uses:
         return loss
     if not are_routes_known:
@@ -331,7 +338,7 @@ def _logins_after_edit(view: TimelineIndex, node: str, bridge: str, error_us: in
     # A client that logged in during the failure is on this side of the uplink, as a guest is.
     local_clients = {login.address for login in logins if login.start.us < edited.us}
     for login in logins:
-        if login.address not in local_clients and _is_reached_through(view, node, login.address, bridge):
+        if login.address not in local_clients and uplink_to(view, node, login.address) == bridge:
             yield login.start, login.evidence
 
 

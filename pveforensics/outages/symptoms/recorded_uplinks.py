@@ -6,12 +6,11 @@ from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.outages.symptoms.cut_off_guests import GuestsBehindPorts
+from pveforensics.outages.symptoms.host_faults import is_fault_of_host
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.timebase import SECOND
 
 _PARTIAL_FAULTS = ("lossy", "dropping-large")
-_FAULTS_OF_HOST = ("unaddressed",)
-"""A bridge without an address still forwards the traffic of its guests."""
 _TOGETHER_US = 10 * SECOND
 
 
@@ -30,7 +29,9 @@ def find_extent(
         fault = path.fields["fault"]
         if path.start is None or not _has_cut_off(path):
             continue
-        guests = "" if fault in _FAULTS_OF_HOST else behind.fields_of(path, path.fields["via"]).get("guests", "")
+        uplink = path.fields["via"]
+        are_guests_spared = is_fault_of_host(view, path.node, uplink, path.start, path.end)
+        guests = "" if are_guests_spared else behind.fields_of(path, uplink).get("guests", "")
         is_uplink = bool(guests) or "gateway" in path.fields["roles"]
         alike = (other for other in by_start.around(path.start, _TOGETHER_US) if other.fields["fault"] == fault)
         # The two ends of a direct cable lose their links together too, but each of them has only one target.

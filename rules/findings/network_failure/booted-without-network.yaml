@@ -2,7 +2,7 @@ id: booted-without-network
 class: network_failure
 check: "Start of the network at boot"
 title: "{node} booted without its network"
-summary: "networking.service did not run when {node} booted, so bridge {loss.fields.bridge} with the address {loss.fields.address} did not exist.[[ The bridge existed again by {loss.end}.]]"
+summary: "networking.service did not run when {node} booted, so the node lacked bridge {loss.fields.bridge} and the address {loss.fields.address}.[[ The bridge existed again by {loss.end}.]]"
 course: outage
 headline:
   says: "had no network connection"
@@ -27,7 +27,14 @@ diagnose:
     command: "systemctl is-enabled networking"
     expect: "`enabled`. Otherwise, run `systemctl enable networking`."
 avoid: []
-fix: []
+fix:
+  - text: "Start networking.service from the console of {node}"
+    aim: restore
+    on: "{node}"
+    command: "systemctl start networking"
+    while: lasting
+prevent:
+  - text: "Check that networking.service is enabled on {node} before its next reboot"
 why: |
   networking.service creates the bridges and assigns the addresses of the node. It does not run at boot if it is
   disabled or masked, or if a unit that it requires has failed.

@@ -12,6 +12,7 @@ headline:
   now: "has no network connection"
   now_many: "have no network connection"
   recovered: "had a network connection again"
+  consequence: "{outage.fields.unknown_guests}"
   reason: "the node[[ {elsewhere}]] lost its network connection"
 criticality: high
 severity_reason: "neither the node nor its guests could be reached"
@@ -20,6 +21,7 @@ breaks: "{capability}"
 find:
   - {as: outage, state: outage.uplink}
 phrases:
+  outage.fields.unknown_guests: {"yes": "The guests on that network may have been cut off too."}
   outage.fields.basis: {inferred: "It lost contact with all of its peers on one interface at the same time, although they are independent of each other.", logged: "Its network was being restarted."}
 guests: "{outage.fields.guests}"
 impact: {effect: unreachable, text: "Unreachable, because the uplink of its node failed"}

@@ -1,0 +1,92 @@
+"""The network on which a node is managed, also for a bundle without /etc/network/interfaces."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.index.by_node import remembered
+from pveforensics.index.recorded import recorded_periods
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.setup.collected.build import configuration_of_view
+from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_ip, parse_subnets
+from pveforensics.setup.dependencies.guest_networks import network_devices
+from pveforensics.setup.references import parse_properties
+
+_INSTALLED_BRIDGE = "vmbr0"
+"""The installer puts the address here. Guests in the same subnet on another bridge can have a NIC of their own."""
+_USUAL_PREFIXES = {4: 24, 6: 64}
+
+
+class ManagementNetwork(NamedTuple):
+    """The address to which the name of a node resolves, with its subnet. `interface` is empty if it is unknown."""
+
+    address: str
+    subnet: Subnet
+    interface: str
+
+    @property
+    def uplink(self) -> str:
+        """The name of the interface, or else the subnet, which no guest has as its bridge."""
+        return self.interface or str(self.subnet)
+
+
+def uplink_to(view: TimelineIndex, node: str, address: str) -> str:
+    """Return the interface through which a node reaches an address, or an empty string if that is unknown."""
+    ip = parse_ip(address)
+    if ip is None or ip.is_loopback:
+        return ""
+    if inferred := infer_management_network(view, node):
+        return inferred.uplink if ip in inferred.subnet else ""
+    stanza = network_of(view, node).interface_to(ip)
+    return stanza.name if stanza else ""
+
+
+def management_address_on(view: TimelineIndex, node: str, bridge: str) -> str:
+    """Return the address of a node on a bridge, if its web interface is reached there."""
+    if inferred := infer_management_network(view, node):
+        return inferred.address if inferred.interface == bridge else ""
+    stanza = network_of(view, node).stanzas.get(bridge)
+    addresses = stanza.addresses if stanza and stanza.gateway else ()
+    return addresses[0].partition("/")[0] if addresses else ""
+
+
+@remembered
+def infer_management_network(view: TimelineIndex, node: str) -> ManagementNetwork | None:
+    """Return what the recorder and the guests show of that network, or None if the node's configuration is at hand."""
+    if network_of(view, node).stanzas:
+        return None
+    address = resolved_address(view, node)
+    ip = parse_ip(address)
+    if ip is None:
+        return None
+    of_guests = ((subnet, _INSTALLED_BRIDGE) for subnet in _subnets_of_installed_bridge(view))
+    for subnet, interface in (*_recorded_subnets(view, node), *of_guests):
+        if ip in subnet:
+            return ManagementNetwork(address, subnet, interface)
+    (usual,) = parse_subnets([f"{ip}/{_USUAL_PREFIXES[ip.version]}"])
+    return ManagementNetwork(address, usual, "")
+
+
+def resolved_address(view: TimelineIndex, node: str) -> str:
+    """Return the address that pmxcfs last found for the name of a node, or an empty string."""
+    logged = [start.fields.get("ip") for start in reversed(view.events_of(node, "pmxcfs_started"))]
+    listed = [row.get("ip") for dump in view.dumps("members") for row in dump.rows if row.get("name") == node]
+    return next(filter(None, (*logged, *listed)), "")
+
+
+def _recorded_subnets(view: TimelineIndex, node: str) -> Iterator[tuple[Subnet, str]]:
+    for period in reversed(recorded_periods(view, node)["address"]):
+        if interface := period.first.fields.get("on"):
+            yield from ((subnet, interface) for subnet in parse_subnets([period.first.name]))
+
+
+@remembered
+def _subnets_of_installed_bridge(view: TimelineIndex) -> Sequence[Subnet]:
+    """Return the subnets of the untagged guests on that bridge. A VM shows its own only through cloud-init."""
+    addresses: list[str] = []
+    for guest in configuration_of_view(view).guests.values():
+        for key in network_devices(guest):
+            cloud_init = parse_properties(guest.options.get(key.replace("net", "ipconfig"), ""))
+            device = {**cloud_init, **parse_properties(guest.options[key])}
+            if device.get("bridge") == _INSTALLED_BRIDGE and not device.get("tag"):
+                addresses += (device[family] for family in ("ip", "ip6") if family in device)
+    return list(dict.fromkeys(parse_subnets(addresses)))
