@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.first_instances import unlogged_first_instances
 from pveforensics.history.guests.guest_changes import STOPS, GuestChange, GuestChangeKind
 from pveforensics.history.guests.guest_listings import listed_processes
 from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
@@ -32,7 +33,9 @@ def find_first_runs(
     for guest in dict.fromkeys((*first_downs, *changes_by_guest, *homes)):
         down = first_downs.get(guest)
         migration = _first_live_migration(changes_by_guest[guest])
-        if down is None:
+        if instance := unlogged_first_instances(view).get(guest):
+            sign: GuestChange | None = instance.sighting
+        elif down is None:
             sign = migration or listings.get(guest) or _last_sighting(view, guest, homes.get(guest, ""))
         else:
             sign = _sign_before(down, migration)
@@ -84,6 +87,8 @@ def _run_until(view: TimelineIndex, sign: GuestChange, changes: Sequence[GuestCh
     if span is None or boot is None:
         return None
     tasks = requests_between(view, sign.guest, span[0].us, sign.at.us - 1)
+    if sign.guest in unlogged_first_instances(view):
+        tasks = [task for task in tasks if task.node == sign.node]
     has_start = any(change.what is GuestChangeKind.STARTED and change.at < sign.at for change in changes)
     if has_start or any(_implies_new_process(task, sign.at) for task in tasks):
         return None

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.guests.first_instances import unlogged_first_instances
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.index.by_node import remembered
 from pveforensics.index.command_outputs import GUEST_TYPES, listed_as_running, listed_guests
@@ -28,7 +29,8 @@ def listed_names(view: TimelineIndex) -> Mapping[str, str]:
 
 
 def guest_sightings(view: TimelineIndex) -> Iterator[GuestChange]:
-    """Yield a `seen` change for each replication run that found its guest running."""
+    """Yield a `seen` change for each replication run that found its guest running, and for unlogged instances."""
+    yield from (instance.sighting for instance in unlogged_first_instances(view).values())
     for node in sorted(view.nodes):
         for at, event in view.dated_events(node, "replication.run_guest"):
             if event.fields.get("running", "0") != "0":

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster.forced_splits import MERGE_US, ForcedSplit, forced_splits
 from pveforensics.history.cluster.membership import losses_of_node
+from pveforensics.history.guests.first_instances import unlogged_first_instances
 from pveforensics.history.guests.guest_changes import (
     PROCESS_ENDED,
     SAME_END_US,
@@ -277,7 +278,8 @@ def _is_about_surplus(word: GuestChange, copy: _SecondCopy) -> bool:
 
 def remaining_starts(view: TimelineIndex, changes: Sequence[GuestChange]) -> dict[str, GuestChange]:
     """Return, for each guest that ran twice, the last start on the node of the instance that remained."""
-    remaining = {copy.taken.guest: copy.remaining.node for copy in _second_copies(view)}
+    remaining = {guest: instance.second_node for guest, instance in unlogged_first_instances(view).items()}
+    remaining |= {copy.taken.guest: copy.remaining.node for copy in _second_copies(view)}
     return {
         word.guest: word
         for word in changes
