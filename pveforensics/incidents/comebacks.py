@@ -8,6 +8,7 @@ from msgspec import Struct
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import Evidence, Interval, OutageRow
 from pveforensics.model.actions import Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -78,7 +79,14 @@ def find_comebacks(
     links = _lost_links(disruptions, found)
     reboots = [step for step in steps if step.action.verb in (Verb.BOOT, Verb.REBOOT) and not step.action.guest]
     own = (back for back in found if not _was_behind(links, back) and not _only_ends_reboot(back, reboots))
-    return sorted(own, key=lambda back: back.at.us)
+    uplinks = SortedTimes.build(back.at for back in found if back.kind is ComebackKind.UPLINK)
+    distinct = (back for back in own if not _is_link_over_uplink(back, uplinks))
+    return sorted(distinct, key=lambda back: back.at.us)
+
+
+def _is_link_over_uplink(back: Comeback, uplinks: SortedTimes) -> bool:
+    """Return whether a node merely reached a peer again whose network had just come back."""
+    return back.kind is ComebackKind.LINK and uplinks.any_between(back.at.us - _NOTICED_US, back.at.us + _NOTICED_US)
 
 
 def _of_rows(rows: Sequence[OutageRow], known: Sequence[Comeback]) -> Iterator[Comeback]:

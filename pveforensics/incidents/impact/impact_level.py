@@ -12,7 +12,7 @@ from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.outage_rows import OutageTable
-from pveforensics.model import Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
+from pveforensics.model import LIKELY, Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.wording import count_words
 from pveforensics.resources import read_table
@@ -56,7 +56,8 @@ def rate_impact(
     if reason := _lost_writes(failures, rows) or _large_outage(outages):
         return ImpactRating(ImpactLevel.MAJOR, reason)
     if service := _interrupted_service(index, ongoing):
-        return ImpactRating(ImpactLevel.MAJOR, f"The failure is still disrupting {service}.")
+        verb = "is still" if any(failure.confidence >= LIKELY for failure in ongoing) else "may still be"
+        return ImpactRating(ImpactLevel.MAJOR, f"The failure {verb} disrupting {service}.")
     if outages:
         return _rate_small_outage(outages, status)
     if status is Status.NO_FAILURE:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.impact_rows import are_operations
 from pveforensics.incidents.record import AssessedIncident
@@ -100,8 +101,12 @@ def _was_stopped(index: CaseIndex, guest: str, at: Instant | None) -> bool:
 
 
 def _has_exposed(index: CaseIndex, incident: AssessedIncident, match: TicketMatch) -> bool:
-    """Return whether a failure of that time names the guest of a ticket, although its effect on that guest is unknown."""
+    """Return whether a failure of that time names the guest of a ticket or may have cut it off, without a row."""
     guest = match.ticket.guest
+    link = find_suspect_link(index, incident.cause.finding)
+    is_behind_link = bool(guest) and link is not None and nodes_of_subject(index, match) == [link.node]
+    if is_behind_link and _was_in_effect(index, incident.cause.finding, match):
+        return True
     naming = (problem for problem in incident.view.problems if guest in problem.guests and is_failure(problem))
     return any(_was_in_effect(index, failure, match) for failure in naming if _can_impair(index, failure, match))
 

@@ -22,6 +22,7 @@ _ASPECTS = {
     "storage": Aspect.STORAGE,
     "service": Aspect.SERVICE,
 }
+_LONGEST_GAP_US = 2 * MINUTE
 _OF_OWN_LOG = ("rebooted_itself", "service_ignored")
 
 
@@ -57,14 +58,17 @@ def find_guest_activity(index: CaseIndex, match: TicketMatch) -> GuestActivity |
         return None
     # A busy guest receives something in each sample, and a quiet one still gets the broadcasts of each minute.
     receiving = [sample for sample in samples if sample.values.get(Quantity.NET_IN, 0) >= 1]
-    kept_receiving = bool(receiving) and not _has_gap(receiving, start, end)
+    is_long_enough = end.us - start.us > _LONGEST_GAP_US  # A shorter outage fits between two broadcasts.
+    kept_receiving = is_long_enough and bool(receiving) and not _has_gap(receiving, start, end)
     return GuestActivity(samples[len(samples) // 2], all(sample.is_running for sample in samples), kept_receiving)
 
 
 def _has_gap(samples: Sequence[MetricSample], start: Instant, end: Instant) -> bool:
     ends_us = [start.us, *(sample.at.us for sample in samples)]
     starts_us = [*(sample.start.us for sample in samples), end.us]
-    return any(following_us - last_us > 2 * MINUTE for last_us, following_us in zip(ends_us, starts_us, strict=True))
+    return any(
+        following_us - last_us > _LONGEST_GAP_US for last_us, following_us in zip(ends_us, starts_us, strict=True)
+    )
 
 
 def find_unbroken_run(index: CaseIndex, match: TicketMatch) -> tuple[Evidence, ...]:

@@ -33,6 +33,7 @@ _LOSSES = {
     "backup.not_run": _Loss(Aspect.BACKUP, Effect.FAILING, "guest"),
     "backup.missed": _Loss(Aspect.BACKUP, Effect.FAILING, "guest"),
     "bridge.lost_guest": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest"),
+    "bridge.regained_guest": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest", is_inferred=True),
     "bridge.cuts_off_guests": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests"),
     "bridge.without_port": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests"),
     "bridge.silent": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests", is_inferred=True),

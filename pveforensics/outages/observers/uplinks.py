@@ -47,6 +47,8 @@ class _LostPeer(NamedTuple):
     is_end_logged: bool
     evidence: tuple[Evidence, ...]
     storages: Sequence[str] = ()
+    answer: tuple[Evidence, ...] = ()
+    """The line with which the peer was back."""
 
 
 def observe_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
@@ -79,8 +81,10 @@ def _find_lost_peers(
         end = state.end or (Instant(int(state.fields[LAPSED_AT])) if LAPSED_AT in state.fields else None)
         is_end_logged = state.fields.get("ended") == "up"
         storages = state.fields.get("ids", "").split() if state.is_about("storage") else ()
+        lines = state.evidence[:1]
+        answer = state.evidence[-1:] if is_end_logged else ()
         for address in _addresses_of(view, state):
-            yield _LostPeer(state.subject_kind, address, state.start, end, is_end_logged, state.evidence[:1], storages)
+            yield _LostPeer(state.subject_kind, address, state.start, end, is_end_logged, lines, storages, answer)
     offline: dict[str, tuple[Instant, tuple[Evidence, ...]]] = {}
     for at, event in view.dated_events(node, "time.source"):
         source = event.fields.get("source", "")
@@ -284,8 +288,9 @@ def _of_dead_uplink(
     sids = () if are_guests_spared else tuple(behind.split())
     inferred = infer_management_network(view, reachable.node)
     is_unknown = inferred is not None and not inferred.interface and not are_guests_spared
+    answer = next((loss.answer for loss in losses if loss.end == end), ())
     for capability in (reachable, *(Capability(Aspect.REACHABLE, sid) for sid in sids)):
         failure = replace(failed(capability, Effect.UNREACHABLE, start, end), evidence=lines, node=reachable.node)
         yield replace(failure, is_open=end is None, guests=sids, is_inferred=True, has_unknown_guests=is_unknown)
         if end:
-            yield worked(capability, end)
+            yield worked(capability, end, answer)

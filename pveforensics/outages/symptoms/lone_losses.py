@@ -5,10 +5,11 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Interval
+from pveforensics.model import LAPSED_AT, Interval
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dated import setup_of
-from pveforensics.timebase import MINUTE
+from pveforensics.setup.earlier.requirements import network_written_at
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
 _SIGNS_OF_SERVER = ("how", "lacks", "host", "stopped_server", "refused", "mount_error")
 """With one of these fields, the server has responded or is known to have been down."""
@@ -17,7 +18,7 @@ _SIGNS_OF_SERVER = ("how", "lacks", "host", "stopped_server", "refused", "mount_
 def find_lone_losses(
     view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]
 ) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield `lost_by` and `lacks` for each such outage, with the index of its interval."""
+    """Yield `lost_by`, `lacks` and `ended_with_edit` for each such outage, with the index of its interval."""
     losses = {index: state for index, state in enumerate(intervals) if state.qualified_state == "storage.offline"}
     by_storage = group_by_key((loss.subject_name, loss) for loss in losses.values())
     by_time = {name: index_intervals(own) for name, own in by_storage.items()}
@@ -29,3 +30,12 @@ def find_lone_losses(
         at_same_time = by_time[loss.subject_name].around(loss.start, MINUTE)
         if has_server and all(other.node == loss.node for other in at_same_time):
             yield index, {"lost_by": loss.node, "lacks": "contact"}
+            if _has_ended_with_network_edit(view, loss, loss.start):
+                yield index, {"ended_with_edit": "yes"}
+
+
+def _has_ended_with_network_edit(view: TimelineIndex, loss: Interval, start: Instant) -> bool:
+    """Return whether the errors stopped within a round of timeouts of an edit that was made during the outage."""
+    edited = network_written_at(view, loss.node)
+    last_error_us = loss.end.us if loss.end else int(loss.fields.get(LAPSED_AT, FOREVER_US))
+    return edited is not None and start < edited and abs(last_error_us - edited.us) <= MINUTE

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.fences import describe_earlier_fault
 from pveforensics.incidents.causes.root_cause import cause_name, find_lead_up
@@ -21,6 +22,7 @@ from pveforensics.model import LIKELY, Course, Finding, NarrativeRole, Narrative
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action
 from pveforensics.model.changes import ChangeRole
+from pveforensics.model.scope import UnloggedLinkLoss
 from pveforensics.model.wording import list_guests, list_nodes, without_parentheses
 from pveforensics.summary.accepted_findings import mark_if_accepted
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
@@ -87,6 +89,18 @@ def _describe_diverged_replica(failover: Finding, fields: Mapping[str, str]) -> 
         return f"The replica of {guest} was out of date because its replication {failure}."
     stay = f"{guest} ran on a replica on {fields['node_after']} with {fields['data']}"
     return f"{stay} until it returned to its original disks on {fields['node_before']}. Its replication {failure}."
+
+
+def tell_ended_instance(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield which instance of a guest that had been started twice ended, and when."""
+    doubled = [finding for finding in incident.view.findings if finding.rule == "running-on-two-nodes"]
+    instances = matches_of(doubled, "twice")
+    if len(instances) != 1 or instances[0].end is None:
+        return
+    fields, end = instances[0].fields, instances[0].end
+    node = fields.get("surplus") or fields["other"]
+    text = f"The instance of {list_guests([fields['guest']])} on {node} ended {sentence_time(end)}."
+    yield Statement(NarrativeRole.EFFECT, text, lines_of(doubled))
 
 
 def tell_overwritten_data(incident: AssessedIncident) -> Iterator[Statement]:
@@ -215,6 +229,13 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     if fault is not None and not fault.headline.because:
         clause = in_mid_sentence(describe([fault], logs), logs.nodes)
         yield Statement(NarrativeRole.UNKNOWN, f"The logs do not show why {clause}.")
+
+
+def tell_suspect_link(loss: UnloggedLinkLoss | None) -> Iterator[Statement]:
+    """Yield that a NIC has lost its link at an unknown time, which can be the cause."""
+    if loss is not None:
+        question = f"Whether NIC {loss.nic} on {loss.node} lost its link then, and cut off any guests that use it."
+        yield Statement(NarrativeRole.UNKNOWN, f"{question} Its counter shows a loss, but not when.", loss.evidence)
 
 
 def _is_answered(incident: AssessedIncident) -> bool:

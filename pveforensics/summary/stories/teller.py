@@ -9,6 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.requesters import find_stop_requests
+from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, role_of_requirement
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
@@ -137,6 +138,8 @@ class _Narration:
             labeled += background.tell_contributing(self._index, self._incident, self._covered)
         if SharedPart.UNKNOWN not in self._replaced:
             labeled += background.tell_open_cause(self._index, self._incident)
+        if self._incident.trigger is None:
+            labeled += background.tell_suspect_link(find_suspect_link(self._index, self._incident.cause.finding))
         labeled += background.tell_open_end(self._index, self._incident)
         yield from (claim for claim in labeled if claim.role is NarrativeRole.CONTRIBUTING and claim.evidence)
         yield from (question for question in labeled if question.role is NarrativeRole.UNKNOWN)
@@ -175,7 +178,11 @@ class _Narration:
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
         disk_errors = tell_earlier_disk_errors(index, incident, self._covered)
-        afterward = (*background.tell_overwritten_data(incident), *background.tell_related(index, incident))
+        afterward = (
+            *background.tell_ended_instance(incident),
+            *background.tell_overwritten_data(incident),
+            *background.tell_related(index, incident),
+        )
         return [*events[:end], *still_down, *self._next_obstacles, *events[end:], *afterward, *disk_errors]
 
     def _tell_chain(self) -> list[list[Statement]]:

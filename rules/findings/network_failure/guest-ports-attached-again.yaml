@@ -5,10 +5,11 @@ title: "{guests} had to be attached to bridge {port.fields.bridge}[[ on {node}]]
 summary: "Bridge {port.fields.bridge}[[ on {node}]] was missing {port.when}, and a user attached {guests} to it[[ at {port.end}]]. No kernel line shows when the connection was lost."
 headline:
   subject: "{guests}"
-  says: "had likely lost the connection to bridge {port.fields.bridge}"
+  says: "likely lost the connection to bridge {port.fields.bridge}"
   since: "has likely had no connection to bridge {port.fields.bridge}"
   now: "likely has no connection to bridge {port.fields.bridge}"
   recovered: "had been attached to {port.fields.bridge} again"
+  because: "that bridge had been removed or renamed"
   weight: -40  # The failed start is a logged fact, and this is an inference.
 criticality: low
 severity_reason: "only the repair suggests that running guests had no network"
@@ -17,11 +18,11 @@ course: outage
 per: node
 merge: {within: 5s, edges: both}
 guests: "{port.fields.guest}"
-impact: {effect: unknown, text: "Likely without a network until it was attached to {port.fields.bridge} again"}
+impact: {effect: unreachable, text: "Likely without a network until it was attached to {port.fields.bridge} again"}
 find:
   - {as: port, state: bridge.regained_guest, on: same}
   - {as: command, event: change.network_command, on: same, between: [port.end, port.end]}
-proof: [command]
+proof: [port, command]
 diagnose: []
 avoid: []
 fix: []

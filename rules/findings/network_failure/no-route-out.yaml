@@ -26,7 +26,7 @@ phrases:
     no_route: "the default route through gateway {route.fields.gateway} is missing"
     outside: "gateway {route.fields.gateway} is outside the subnet {route.fields.subnet} of {route.fields.iface}"
     silent: "gateway {route.fields.gateway} does not respond on {route.fields.iface}"
-    suspect: "gateway {route.fields.gateway} has stopped responding to time requests (NTP)"
+    suspect: "its traffic appears not to reach gateway {route.fields.gateway}"
 check: "Address, default route and gateway of each node"
 course: fault
 kind: state

@@ -10,7 +10,7 @@ headline:
   now: "is {store.fields.lacks}"
   recovered: "was available again"
   nodes_after: "{store.fields.lost_by}"
-  because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]][[the storage server, {store.fields.stopped_server}, was shut down]]"
+  because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]][[the storage server, {store.fields.stopped_server}, was shut down]][[{store.fields.ended_with_edit}]]"
   consequence: "[[{store.fields.hung_backup}]]"
   reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} was {store.fields.lacks}"
 phrases:
@@ -18,6 +18,7 @@ phrases:
     "": "[[The outage includes storage {store.fields.other_storages} on the same server, {store.fields.lost_server}.]]"
     ongoing: "The backup of {store.fields.backing_up} hangs on it and keeps the guest locked."
     interrupted: "The backup of {store.fields.backing_up} hung."
+  store.fields.ended_with_edit: {"yes": "the network configuration of the node was likely wrong"}
   store.fields.lacks: {"": "offline", vg: "unavailable", contact: "unreachable"}
   store.fields.lost_by: {"": "on", "*": "from"}
   store.fields.named_by: {vg: "on volume group"}
@@ -47,6 +48,7 @@ causes:
       - {weight: 2.0, because: "a NIC, bond or link of the node had errors around that time", event: [nic_link_down, net.nic_reset, net.nic_error, nic_tx_hang], dependency: true, on: same, between: [store.start - 5m, store.start + 2m]}
       # A storage fails only while its network is down, so errors that had ended well before do not explain it.
       - {weight: 2.0, because: "the node had corosync or NIC errors around that time", state: node.network_trouble, where: {explained_by: "", shape: {not: qdevice}}, dependency: true, on: same, between: [store.start - 30s, store.start + 2m]}
+      - {weight: 2.5, because: "the errors stopped when the network configuration of the node was edited", state: storage.offline, where: {storage: "{store.fields.storage}", ended_with_edit: "yes"}, on: same, between: [store.start, store.start]}
       - {weight: 6.0, stated: true, because: "the recorder saw the network path to the storage server fail", state: recorded.path, where: {roles: {has: storage}}, on: same, between: [store.start, store.start]}
     decided_by: "whether the node can reach the storage server with `ping` and on the port of the service during an outage"
   - name: storage

@@ -40,6 +40,13 @@ def test_a_late_collection_changes_nothing(recording):
     assert find_changes(*unchanged(recording), ("later",), SEED) == {}
 
 
+@pytest.mark.parametrize(
+    ("recording", "name"), [("networking-disabled", "delay"), ("wrong-bridge-port-reset", "later")]
+)
+def test_a_lost_bridge_keeps_its_lead_and_its_end(recording, name):
+    assert find_changes(*unchanged(recording), (name,), SEED) == {}
+
+
 def test_a_finished_backup_does_not_explain_the_end_of_its_container():
     _, facts = unchanged("installer-stops-containers")
     assert facts["guests"] == ["ct:251", "ct:252"]

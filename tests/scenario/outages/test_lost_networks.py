@@ -1,8 +1,14 @@
 """A node that lost its network is told as that, also from a plain bundle. A fault of the host spares its guests."""
 
+
 import pytest
-from pve import case
+from pve import case, pack
+from support.bundles.edited_node import INTERFACES, STORAGES, EditedNode
 from support.checks.laws_of_networks import LAWS_OF_NETWORKS
+from support.shared_cases import recording_case
+
+from pveforensics.model import Options
+from pveforensics.pipeline import analyze
 
 ADDRESSES = {"alpha": "192.0.2.11", "beta": "192.0.2.12", "gamma": "192.0.2.13"}
 START = "<root@pam> end task UPID:alpha:000F4240:05F5E100:69B4C0B0:vzstart:200:root@pam: OK"
@@ -114,3 +120,49 @@ def test_a_missing_bridge_is_a_lost_network_only_if_the_node_needed_it(bridge, n
         *((at, "systemd[1]: Finished networking.service - Network initialization.") for at in network_starts),
     ]
     assert ("node:alpha" in cut_off(bundle(lines, device=f"bridge={bridge},ip=192.0.2.50/24"))) is is_out
+
+
+def test_a_guest_that_ran_twice_was_cut_off_although_its_first_start_is_not_logged():
+    report = recording_case("both-copies-run-with-clients")
+    assert "unreachable" in {row.effect for row in report.outages if row.subject == "vm:410"}
+    assert ("vm:410", "running", "mill2") in {(guest.guest, guest.state, guest.node) for guest in report.at_end.guests}
+
+
+@pytest.mark.parametrize(("has_reboot", "count", "is_named"), [(False, 1, True), (True, 1, False), (False, 0, False)])
+def test_the_counter_of_a_nic_is_a_lead_only_for_a_loss_in_its_boot(has_reboot, count, is_named):
+    lines = [line for line in lost_peers() if "pvestatd" not in line[1]]
+    lines.append(("02:13:12", "corosync[15]:   [TOTEM ] A new membership (1.16) was formed. Members left: 2 3"))
+    lines.append(("02:13:12", "corosync[15]:   [TOTEM ] Failed to receive the leave message. failed: 2 3"))
+    lines.append(("02:16:08", "corosync[15]:   [TOTEM ] A new membership (1.1a) was formed. Members joined: 2 3"))
+    if has_reboot:
+        lines.append(("02:35:00", "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP"))
+    counters = "### [alpha] query link_returns ###\n# began 2026-03-14T02:40:00+0000, limit 10 s\n"
+    counters += "iface=eno1\tcount=1\n" * count + "# ended 2026-03-14T02:40:01+0000, ok, exit 0\n"
+    report = case({**bundle(lines), "alpha/commands/link-returns.txt": counters})
+    story = [sentence.text for incident in report.summary.incidents for sentence in incident.narrative]
+    assert any("eno1" in sentence for sentence in story) is is_named
+    assert "unreachable" not in {row.effect for row in report.outages if row.subject == "ct:200"}
+
+
+@pytest.mark.parametrize(("old_end", "is_cut_off"), [("02:20:00", True), ("02:10:00", False)])
+def test_the_end_of_a_process_shows_that_it_ran_until_then(old_end, is_cut_off):
+    files = bundle(lost_peers((old_end, "systemd[1]: 100.scope: Deactivated successfully.")))
+    files["alpha/etc/pve/nodes/beta/qemu-server/100.conf"] = "name: db\nnet0: virtio=BC:24:11:00:00:01,bridge=vmbr0\n"
+    files["beta/var/log/syslog"] = "2026-03-14T02:15:00+00:00 beta qm[26]: VM 100 started with PID 2708.\n"
+    assert (("vm:100", "unreachable") in {(row.subject, row.effect) for row in case(files).outages}) is is_cut_off
+
+
+@pytest.mark.parametrize(("edited_s", "is_cause"), [(290, True), (60, False), (900, False)])
+def test_an_edit_of_the_network_explains_only_a_loss_that_ended_with_it(tmp_path, edited_s, is_cause):
+    node = EditedNode()
+    node.write(STORAGES, "nfs: nas\n\tserver 192.0.2.20\n\texport /data\n\tpath /mnt/pve/nas\n\tcontent backup\n")
+    lost = node.now + 3600
+    for second in range(0, 1800, 10):
+        node.now = lost + second
+        if second < 300:
+            node.say("pvestatd[18]: storage 'nas' is not online")
+        if second == edited_s:
+            node.edit(INTERFACES, "auto lo", "auto lo")
+    findings = analyze([node.collect(tmp_path)], pack(), Options(jobs=1)).findings
+    (loss,) = (finding for finding in findings if finding.rule == "storage-offline")
+    assert bool(loss.headline.because) is is_cause
