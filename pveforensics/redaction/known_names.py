@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from pveforensics.case import schema
 from pveforensics.common.masking import mask_secrets
 from pveforensics.model import Cluster, is_id_name
+from pveforensics.model.guest_logs import SOURCE_KIND as GUEST_LOG
 from pveforensics.redaction.collect import FORMS, KIND_OF_FIELD, Collector
 from pveforensics.redaction.values import collect_names
 from pveforensics.sources.documents.dumps.queries import QUERY_COLUMNS
@@ -13,6 +14,7 @@ from pveforensics.sources.read import Sources
 from pveforensics.sources.readings import Document, NodeNames, ScannedLog, Setting, UndatedSnapshot
 
 _SECTION = re.compile(r"(\w+)\.[\w-]+:(.+)")
+_ABSOLUTE_PATH = re.compile(r"(?<![\w/])/[\w./-]+")
 
 _QUERY_FILE = re.compile(r"\bcommands/([a-z-]+)\.txt$")
 _KNOWN_COLUMNS = frozenset(FORMS["public_columns"].split()).union(KIND_OF_FIELD)
@@ -73,9 +75,20 @@ def collect_from_report(document: schema.Document, collector: Collector) -> None
     collect_names(document, collector)
     for line in document.evidence.values():
         collect_from_cited_row(line.path, line.text, collector)
+    _collect_from_lines_of_guests(document, collector)
     # A name such as `node4` that no line contains stands for a corosync id.
     quoted = set(re.findall(r"\bnode\d+\b", " ".join(line.text for line in document.evidence.values())))
     collector.numbered_nodes.update(name for name in collector.found["host"] if is_id_name(name) and name not in quoted)
+
+
+def _collect_from_lines_of_guests(document: schema.Document, collector: Collector) -> None:
+    """Take each unknown word that a guest logged for a name. No file of a node lists its sites, databases or users."""
+    paths = {source.path for source in document.sources if source.kind == GUEST_LOG}
+    messages = (line.text.split(": ", 1)[-1] for line in document.evidence.values() if line.path in paths)
+    for message in messages:
+        collector.add("label", message)
+        for path in _ABSOLUTE_PATH.findall(message):
+            collector.add("file_path", path)
 
 
 def _collect_aliases(aliases: Iterable[tuple[str, str]], collector: Collector) -> None:

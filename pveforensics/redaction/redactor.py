@@ -48,6 +48,11 @@ def _without_context(lines: Sequence[Evidence]) -> tuple[Evidence, ...]:
     return tuple(replace(line, before=(), after=()) for line in lines)
 
 
+def _without_typed_paths(document: schema.Document) -> schema.Document:
+    options = {name: value for name, value in document.generator.options.items() if name != "guest_logs"}
+    return replace(document, generator=replace(document.generator, options=options))
+
+
 class Redactor:
     """Everything must be learned before the first value is redacted, because that fixes the pseudonyms."""
 
@@ -109,7 +114,7 @@ class Redactor:
         """
         if is_redacted(document):
             return document
-        document = remove_secrets(keep_known_lines(document, events), self._secrets())
+        document = remove_secrets(keep_known_lines(_without_typed_paths(document), events), self._secrets())
         collect_from_report(document, self.collector)
         return self._rewrite_document(document)
 
@@ -145,7 +150,7 @@ class Redactor:
         field_names = ("summary", "at_end", "impact", "story", "benign", "notes", "options", "next_failure")
         parts = {name: self.redact(getattr(case, name)) for name in field_names}
         parts["log_excerpts"] = restore_excerpts(document)
-        parts["options"] = replace(parts["options"], accept=None, redact=True)
+        parts["options"] = replace(parts["options"], accept=None, guest_logs=(), redact=True)
         parts["events"] = self.redact(events) if keeps_events else ()
         return replace(restore_case(document), **parts), document
 
