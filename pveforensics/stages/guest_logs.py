@@ -19,9 +19,11 @@ from pveforensics.sources.known_machines import ListedGuest, list_guests, names_
 from pveforensics.sources.read import Sources, read_sources
 from pveforensics.sources.readings import GuestScan, ScannedLog
 
+_UNNAMED_HOSTS = frozenset({"", "localhost"})
+
 
 def add_guest_logs(sources: Sources, options: Sequence[str], pack: RulePack, limits: Limits) -> Sources:
-    """Return the sources with the logs that options name. Raises UsageError for an unknown guest or a node's log."""
+    """Return the sources with the logs that options name. Raises UsageError for an unknown guest or a foreign log."""
     guests = list_guests(sources.documents)
     nodes = names_of_nodes(sources.logs, sources.documents, guests)
     for number, option in enumerate(dict.fromkeys(options), 1):
@@ -33,7 +35,8 @@ def add_guest_logs(sources: Sources, options: Sequence[str], pack: RulePack, lim
             sources = sources._replace(not_read=(*sources.not_read, replace(read, path=folder)))
             continue
         node = guests[guest].node if guest in guests else ""
-        logs = [replace(_of_guest_alone(log, typed, nodes), path=f"{folder}/{log.path}") for log in read.logs]
+        own = (_of_guest_alone(log, typed, guest, guests, nodes) for log in read.logs)
+        logs = [replace(log, path=f"{folder}/{log.path}") for log in own]
         problems = (replace(problem, path=f"{folder}/{problem.path}") for problem in read.not_read)
         hashes = {log.sha256 for log in logs}
         sources = sources._replace(
@@ -73,10 +76,26 @@ def _read_file(path: str, pack: RulePack, limits: Limits, guest: str) -> Sources
     return read if read.logs else no_log
 
 
-def _of_guest_alone(log: ScannedLog, typed: str, nodes: set[str]) -> ScannedLog:
-    hosts = set(map(machine_name, log.hosts)) - {""}
-    if hosts and hosts <= nodes:
+def _of_guest_alone(
+    log: ScannedLog, typed: str, guest: str, guests: Mapping[str, ListedGuest], nodes: set[str]
+) -> ScannedLog:
+    """Return the lines of the host with the guest's name, or else those of the only host that the bundle does not know."""
+    hosts = set(map(machine_name, log.hosts)) - _UNNAMED_HOSTS
+    if not hosts:
+        return log
+    names = {sid: machine_name(listed.name) for sid, listed in guests.items()}
+    unknown = hosts - nodes - set(names.values())
+    own = (hosts - nodes) & {names.get(guest, "")} or unknown
+    if len(own) != 1:
+        writers = "several hosts" if own else _name_writer(hosts, names, nodes)
         raise UsageError(
-            f"--guest-log {typed}: {printable(log.path)} is the log of the node {min(hosts)}. Save it inside the guest."
+            f"--guest-log {typed}: {printable(log.path)} is the log of {writers}. Save it inside the guest."
         )
-    return without_hosts(log, hosts & nodes)
+    alone = without_hosts(log, hosts - own)
+    # An unknown host can also be this guest after a rename, so a recovery may be among the dropped lines.
+    return replace(alone, lacks_records=True) if unknown - own else alone
+
+
+def _name_writer(hosts: set[str], names: Mapping[str, str], nodes: set[str]) -> str:
+    others = [sid for sid, name in names.items() if name in hosts and name not in nodes]
+    return guest_label(min(others)) if others else f"the node {min(hosts)}"
