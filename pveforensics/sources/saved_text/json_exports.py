@@ -9,7 +9,7 @@ import msgspec
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.damaged_json import find_objects
-from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange
+from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange, join_lines
 from pveforensics.sources.saved_text.log_records import RecordReader
 from pveforensics.sources.saved_text.printed_objects import write_json
 from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
@@ -117,7 +117,7 @@ class _JsonDocument(RecordChange):
         text = self.take_whole(source)
         without_title = itertools.dropwhile(lambda line: not _BRACKET.match(line), text)
         try:
-            document = _read_value("\n".join(without_title))
+            document = _read_value(join_lines(without_title))
         except (msgspec.DecodeError, RecursionError, UnicodeError):
             document, self.damaged = find_objects("\n".join(text))
         records = _find_records(document)
@@ -216,6 +216,8 @@ def _shortfall(response: dict[str, Any], returned: int) -> Iterator[str]:
 
 def _interruptions(response: dict[str, Any]) -> Iterator[str]:
     """Yield a clause for each reason why the server did not search all of its data."""
+    if response.get("out-truncated"):
+        yield "the guest agent returned only the beginning of the log"
     if response.get("timed_out") is True:
         yield "the search timed out on the log server"
     if response.get("terminated_early") is True:

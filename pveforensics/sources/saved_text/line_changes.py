@@ -62,6 +62,11 @@ def split_lines(pieces: Iterable[str]) -> Iterator[str]:
         yield carry
 
 
+def join_lines(lines: Iterable[str]) -> str:
+    """Return the text that `split_lines` has split. The guest agent puts a whole log into one overlong line."""
+    return "".join(line if len(line) == LONGEST_LINE else f"{line}\n" for line in lines).removesuffix("\n")
+
+
 def change_each(change: Callable[[str], str]) -> LineChange:
     """Return a change that applies a function to each line separately."""
     return functools.partial(map, change)
