@@ -32,6 +32,7 @@ from pveforensics.common.user_text import parse_json
 from pveforensics.errors import InputError, UsageError
 from pveforensics.model.case import STATEMENT_KINDS, Annotation
 from pveforensics.model.findings import has_no_effect
+from pveforensics.model.guest_logs import without_absolute_path
 from pveforensics.model.known_secrets import secrets_near
 
 # Cited events are always kept. Of the others, an even sample of at most this size is kept.
@@ -300,6 +301,8 @@ def _generator(case: model.Case) -> schema.Generator:
         chosen["at"] = options.at
     if options.baseline is not None:
         chosen["baseline"] = True
+    if options.guest_logs:
+        chosen["guest_logs"] = list(map(without_absolute_path, options.guest_logs))
     chosen.update(options.manual_clocks())
     # Only the directory name of a rule pack is recorded, because its path would identify the analyst's machine.
     rules = [re.split(r"[/\\]", path.rstrip("/\\"))[-1] for path in options.rules]

@@ -31,7 +31,7 @@ def date_guest_logs(
 def _date_log(scans: Sequence[GuestScan], names: NodeNames, dated: DatedEvents, year: int | None) -> GuestLog:
     guest = scans[0].guest
     node = names.aliases.get(scans[0].node.lower(), scans[0].node) or only_name(set(names.nodes)) or UNKNOWN
-    own = _date_in_likely_zone(scans, node, dated.common, year)
+    own, has_assumed_zone = _date_in_likely_zone(scans, node, dated.common, year)
 
     def moved(at: Instant | None) -> Instant | None:
         """A container has the clock of its node, and a VM has its own."""
@@ -58,6 +58,7 @@ def _date_log(scans: Sequence[GuestScan], names: NodeNames, dated: DatedEvents, 
         tuple(replace(source, node="", kind=SOURCE_KIND) for source in own.sources),
         until=None if is_filtered else max(filter(None, ends), default=None),
         is_excerpt=_is_excerpt(scans, own.events),
+        has_assumed_zone=has_assumed_zone,
     )
 
 
@@ -65,8 +66,13 @@ def _is_excerpt(scans: Sequence[GuestScan], events: Sequence[Event]) -> bool:
     return not any(event.kind in BOOT_KINDS for event in events) and not any(scan.log.whole for scan in scans)
 
 
-def _date_in_likely_zone(scans: Sequence[GuestScan], node: str, timeline: Timeline, year: int | None) -> Timeline:
-    """Date local times in the zone of the node, unless the boots show that the guest has kept its default of UTC."""
+def _date_in_likely_zone(
+    scans: Sequence[GuestScan], node: str, timeline: Timeline, year: int | None
+) -> tuple[Timeline, bool]:
+    """Date local times in the zone of the node, unless the boots show that the guest has kept its default of UTC.
+
+    The second result is whether the choice matters, and no boot has decided it.
+    """
     zone = timeline.clocks.get(node, NodeClock()).timezone
     end = max((span.end for span in timeline.coverage), default=None)
     has_offsets = all(run.first.epoch_us is not None for scan in scans for run in scan.log.runs)
@@ -74,8 +80,10 @@ def _date_in_likely_zone(scans: Sequence[GuestScan], node: str, timeline: Timeli
     vmid = scans[0].guest.partition(":")[2]
     tasks = (event for event in timeline.events if event.kind == "task.start" and event.fields.get("tid") == vmid)
     starts_us = [task.at.us for task in tasks if task.at]
-    choices = (_date_in_zone(scans, name, end, year) for name in zones)
-    return max(choices, key=lambda choice: _count_boots_after(choice.events, starts_us))
+    choices = [_date_in_zone(scans, name, end, year) for name in zones]
+    likely = max(choices, key=lambda choice: _count_boots_after(choice.events, starts_us))
+    ends_us = {tuple(source.last.us for source in choice.sources if source.last) for choice in choices}
+    return likely, len(ends_us) > 1 and not _count_boots_after(likely.events, starts_us)
 
 
 def _count_boots_after(events: Sequence[Event], starts_us: Sequence[int]) -> int:

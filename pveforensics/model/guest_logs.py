@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable
+from pathlib import PurePath
 
 from msgspec import Struct
 
@@ -14,7 +15,14 @@ SHUTDOWN_KINDS = frozenset(
     {"clean_shutdown_target", "clean_reboot_target", "clean_poweroff_target", "clean_target_stopped", "journal_stopped"}
 )
 UNIT_KINDS = frozenset(
-    {"service.started", "service.stopped", "service.exited", "service.failed", "service.start_failed"}
+    {
+        "service.started",
+        "service.stopped",
+        "service.exited",
+        "service.failed",
+        "service.start_failed",
+        "service.restarted",
+    }
 )
 READ_KINDS = BOOT_KINDS | SHUTDOWN_KINDS | UNIT_KINDS | {"kernel_panic", "oom_kill"}
 """The kinds of events that are taken from the log of a guest."""
@@ -37,6 +45,8 @@ class GuestLog(Struct, frozen=True):
     sources: tuple[SourceInfo, ...]
     until: Instant | None = None
     is_excerpt: bool = False
+    has_assumed_zone: bool = False
+    """Whether its times would differ in UTC, and no boot shows that they are in the zone of the node."""
 
 
 def split_guest_log_option(option: str) -> tuple[str, str]:
@@ -50,3 +60,10 @@ def split_guest_log_option(option: str) -> tuple[str, str]:
 def paths_of_guest_logs(options: Iterable[str]) -> list[str]:
     """Return the files that values of `--guest-log` name."""
     return [path for _, path in map(split_guest_log_option, options)]
+
+
+def without_absolute_path(option: str) -> str:
+    """Return a value of `--guest-log` as a report stores it. An absolute path would identify the analyst's machine."""
+    guest, typed = split_guest_log_option(option)
+    path = PurePath(typed)
+    return f"{guest}={path.name if path.is_absolute() else typed}"

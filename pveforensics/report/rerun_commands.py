@@ -21,7 +21,9 @@ def timeline_command(doc: schema.Document, times: Sequence[int]) -> str:
 
 def analyze_command(doc: schema.Document) -> str:
     """Return the shell command that reads the same files with the same clocks, to which options can be appended."""
-    return shlex.join(["pveforensics", "analyze", *_bundle_names(doc), *_clock_options(doc.generator.options)])
+    options = doc.generator.options
+    inputs = [*_bundle_names(doc), *_guest_log_options(options)]
+    return shlex.join(["pveforensics", "analyze", *inputs, *_clock_options(options)])
 
 
 def option_time(us: int) -> str:
@@ -36,6 +38,11 @@ def _bundle_names(doc: schema.Document) -> list[str]:
     if doc.redaction or not names or not are_usable:
         return ["BUNDLE"]
     return [f"./{name}" if name.startswith("-") else name for name in names]
+
+
+def _guest_log_options(options: Mapping[str, Any]) -> list[str]:
+    logs = options.get("guest_logs")
+    return [f"--guest-log={log}" for log in logs if str(log).isprintable()] if isinstance(logs, list) else []
 
 
 def _clock_options(options: Mapping[str, Any]) -> Iterator[str]:

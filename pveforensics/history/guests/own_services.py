@@ -42,6 +42,7 @@ class _UnitStep(enum.Enum):
     STARTED = enum.auto()
     STOPPING = enum.auto()
     STOPPED = enum.auto()
+    RESTARTING = enum.auto()
     ERROR = enum.auto()
     EXITED = enum.auto()
     FAILED = enum.auto()
@@ -51,11 +52,14 @@ class _UnitStep(enum.Enum):
 _STEPS_OF_KINDS = {
     "service.started": _UnitStep.STARTED,
     "service.stopped": _UnitStep.STOPPED,
+    "service.restarted": _UnitStep.RESTARTING,
     "service.exited": _UnitStep.EXITED,
     "service.failed": _UnitStep.FAILED,
     "service.start_failed": _UnitStep.START_FAILED,
     unit_errors.KIND: _UnitStep.ERROR,
 }
+_BETWEEN_RUNS_OF_SERVICE = frozenset({_UnitStep.STOPPING, _UnitStep.STOPPED, _UnitStep.RESTARTING})
+"""One of these precedes the next start of a service. An automatic restart logs no `Stopping`."""
 
 
 class _UnitLine(NamedTuple):
@@ -118,7 +122,7 @@ class _UnitLife:
 
     def _note(self, line: _UnitLine) -> None:
         if line.step is _UnitStep.STARTED:
-            is_running = _UnitStep.STARTED in self.recent and _UnitStep.STOPPING not in self.recent
+            is_running = _UnitStep.STARTED in self.recent and _BETWEEN_RUNS_OF_SERVICE.isdisjoint(self.recent)
             # Copies of a line in two files, and a folded series, are no second start.
             self.is_job |= is_running and self.recent[_UnitStep.STARTED].event is not line.event
             self.recent = {}
@@ -196,7 +200,8 @@ def _unit_of(event: Event, units: Mapping[str, str]) -> str:
 def _units_by_description(events: Sequence[Event]) -> dict[str, str]:
     """Return the services that a description stands for. After a failure, systemd logs both within a line."""
     units = {}
-    for failure, following in pairwise(event for event in events if event.kind in UNIT_KINDS):
+    kinds = UNIT_KINDS - {"service.restarted"}
+    for failure, following in pairwise(event for event in events if event.kind in kinds):
         is_result = following.kind == "service.start_failed" or following.fields.get("what") == "Stopped"
         is_adjacent = following.evidence[0].line - failure.evidence[0].line in (1, 2, 3)
         if failure.kind == "service.failed" and is_result and is_adjacent and "unit" not in following.fields:

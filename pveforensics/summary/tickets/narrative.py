@@ -15,6 +15,7 @@ from pveforensics.metrics.samples import Quantity
 from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic, cite_sample
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
+from pveforensics.model.guest_logs import GuestLog
 from pveforensics.model.subject_labels import start_with_label
 from pveforensics.model.wording import guest_label
 from pveforensics.summary.tickets.headline import label_ticket
@@ -145,10 +146,30 @@ def _tell_inside(
     if not of_guests:
         return
     inside = guest_label(of_guests[0].ticket.guest) if len(of_guests) == 1 else "the guests"
-    if view is not None and all(signs.has_own_log(index, view, match) for match in of_guests):
+    logs = view.timeline.guest_logs if view else ()
+    limits = (_limit_of(index, match, log) for match in of_guests for log in logs if log.guest == match.ticket.guest)
+    if limit := next(filter(None, limits), ""):
+        yield _unknown(f"What happened inside {inside}, and in the network beyond the node. {limit}")
+    elif view is not None and all(signs.has_own_log(index, view, match) for match in of_guests):
         yield _unknown(f"What happened in the applications of {inside}, and in the network beyond the node.")
     else:
         yield _unknown(f"What happened inside {inside}, and in the network beyond the node.")
+
+
+def _limit_of(index: CaseIndex, match: TicketMatch, log: GuestLog) -> str:
+    """Return a sentence on why the log of a guest may not show the time of its ticket, or an empty string."""
+    name = f"log of {guest_label(log.guest)}"
+    times = [at for source in log.sources for at in (source.first, source.last) if at]
+    start, _ = signs.searched_period(index, match)
+    if not times:
+        return f"The {name} has no dates."
+    if log.has_assumed_zone:
+        return f"The {name} states no time zone, so its times may be off by hours."
+    if start < min(times):
+        return f"The {name} begins only at {min(times).utc_words()}."
+    if max(times) < start:
+        return f"The last line in the {name} is earlier, at {max(times).utc_words()}."
+    return ""
 
 
 def _is_blind_edit(action: Action) -> bool:
