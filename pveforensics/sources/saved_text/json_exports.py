@@ -14,6 +14,8 @@ from pveforensics.sources.saved_text.log_records import RecordReader
 from pveforensics.sources.saved_text.printed_objects import write_json
 from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
 
+CUT_BY_AGENT = "the guest agent returned only the beginning of the output"
+
 _decode = msgspec.json.Decoder().decode
 _SAMPLE = 50
 _UPTIME = LazyPattern(r"\d{1,9}\.\d+")
@@ -217,7 +219,7 @@ def _shortfall(response: dict[str, Any], returned: int) -> Iterator[str]:
 def _interruptions(response: dict[str, Any]) -> Iterator[str]:
     """Yield a clause for each reason why the server did not search all of its data."""
     if response.get("out-truncated"):
-        yield "the guest agent returned only the beginning of the log"
+        yield CUT_BY_AGENT
     if response.get("timed_out") is True:
         yield "the search timed out on the log server"
     if response.get("terminated_early") is True:

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.sources.saved_text.json_exports import read_object
-from pveforensics.sources.saved_text.line_changes import LineChange, take_document
+from pveforensics.sources.saved_text.json_exports import CUT_BY_AGENT, read_object
+from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange, join_lines, take_document
 from pveforensics.sources.saved_text.line_order import stamp_of
 from pveforensics.sources.saved_text.printed_objects import write_json
 from pveforensics.sources.saved_text.table_exports import read_rows
@@ -18,6 +18,7 @@ _OF_PYTHON = LazyPattern(r"\s*[\[{]\s*'")
 _ENDS = ("", '"', "'")
 """The first lines of a document may end within a string, so parsing is tried with each of these appended."""
 _LINE_NUMBER = LazyPattern(r"\d{1,7}")
+_TRUNCATED = LazyPattern(r'out-truncated"? ?: ?(?:1|true)\b')
 _LEAST = 3
 _MOST_COLUMNS = 3
 _SAMPLE = 100
@@ -33,7 +34,7 @@ def find_change(lines: list[str]) -> LineChange | None:
         rows = [split(line) for line in filled]
         if (column := _column_of_output(rows[1:])) is not None and len(rows[0]) == len(rows[1]):
             return functools.partial(_take_column, split, column)
-    return _read_document if _DOCUMENT.search("\n".join(filled[:4])) and _output_in("\n".join(lines)) else None
+    return _StoredOutput() if _DOCUMENT.search("\n".join(filled[:4])) and _output_in("\n".join(lines)) else None
 
 
 def _split_object(line: str) -> tuple[str, ...]:
@@ -75,12 +76,16 @@ def _take_column(split: _Split, column: int, lines: Iterable[str]) -> Iterator[s
         yield cells[column] if column < len(cells) else ""
 
 
-def _read_document(lines: Iterable[str]) -> Iterator[str]:
-    """Yield the command output in a YAML or JSON document, or the unchanged text if it holds none."""
-    source = iter(lines)
-    text = take_document(source)
-    yield from _output_in("\n".join(text)) or text
-    yield from source
+class _StoredOutput(RecordChange):
+    """Yields the command output in a YAML or JSON document, or the unchanged text if it holds none."""
+
+    def __call__(self, lines: Iterable[str]) -> Iterator[str]:
+        source = iter(lines)
+        taken = take_document(source)
+        text = join_lines(taken)
+        self.missing_records = CUT_BY_AGENT if _TRUNCATED.search(text) else ""
+        yield from _output_in(text) or taken
+        yield from source
 
 
 def _output_in(text: str) -> Sequence[str]:
