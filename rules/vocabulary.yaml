@@ -227,8 +227,8 @@ states:
     outbound_only: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
     disconnected: {fields: guest how direction usual remaining option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
     disk_was_full: {fields: guest option mount percent lasted ended on_node has_log closed_by, shown_by: metrics}
-    service_down: {fields: guest unit result error how lacks_nesting closed_by}
-    service_ignored: {fields: guest unit result error how lacks_nesting closed_by}
+    service_down: {fields: guest unit result error how lacks_nesting unprivileged closed_by}
+    service_ignored: {fields: guest unit result error how lacks_nesting unprivileged closed_by}
     panicked: {fields: guest reason closed_by}
     killed_process: {fields: guest comm}
     rebooted_itself: {fields: guest manner}

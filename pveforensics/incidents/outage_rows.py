@@ -109,7 +109,10 @@ def list_outages(
 ) -> tuple[OutageRow, ...]:
     """Return the rows in order of time. `owners` has the incident of each finding."""
     observed = (row for group in index.reported.groups for row in _rows_of_group(index, group, owners))
-    rows = [*_join_overlaps((*observed, *_rows_of_collected_state(index, owners))), *_planned_rows(index, owners)]
+    rows = [
+        *_join_overlaps(index, (*observed, *_rows_of_collected_state(index, owners))),
+        *_planned_rows(index, owners),
+    ]
     by_subject = group_by_key((row.subject, row) for row in rows)
     rows = [part for own in by_subject.values() for part in _one_state_at_a_time(index, own)]
     rows += (row_of_guest(index, row, owners) for row in downtimes if row.effect != "unknown")
@@ -251,18 +254,26 @@ def _with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant |
     return replace(row, duration_s=seconds, bound=bound) if is_known else row
 
 
-def _join_overlaps(rows: Iterable[OutageRow]) -> Iterator[OutageRow]:
+def _join_overlaps(index: CaseIndex, rows: Iterable[OutageRow]) -> Iterator[OutageRow]:
     """Yield one row where several capabilities of a subject were out at once. A node has one for each effect."""
     keyed = (((row.subject, row.effect if row.subject.startswith("node:") else ""), row) for row in rows)
     for alike in group_by_key(keyed).values():
         current, *later = sorted(alike, key=lambda row: row.start.us if row.start else 0)
         for row in later:
-            if not _is_within(row, current):
+            if current.start and _prolongs_outage_of_services(row, current):
+                current = _with_times(index, current, current.start, row.end)
+            elif not _is_within(row, current):
                 yield current
                 current = row
             elif row.effect == Effect.DOWN and (row.duration_s or 0) >= (current.duration_s or 0) - _RESTART_S:
                 current = replace(current, effect=row.effect)  # Its other errors only follow from that.
         yield current
+
+
+def _prolongs_outage_of_services(row: OutageRow, current: OutageRow) -> bool:
+    """Return whether another service of a guest failed before the first was back, and stayed down for longer."""
+    are_of_services = row.condition == current.condition == "service_down"
+    return are_of_services and row.start_us <= current.end_us < row.end_us
 
 
 def _one_state_at_a_time(index: CaseIndex, rows: Sequence[OutageRow]) -> Iterator[OutageRow]:

@@ -549,7 +549,7 @@
   says: A service was started.
   program: [systemd]
   pid: '1'
-  match: '^Started (?P<unit>[\w@:.\\-]+)\.service - (?P<desc>[A-Za-z].+?)\.\s*$'
+  match: '^Started (?P<unit>[\w@:.\\-]+)\.service(?: - (?P<desc>["\w].+?))?\.\s*$'
   versions: systemd 249 and later; earlier versions omit the unit name
   source: 'systemd/systemd:src/core/job.c'
   severity: info
@@ -629,7 +629,7 @@
   says: A systemd unit was started. The message identifies the unit only by its description.
   program: [systemd]
   pid: '1'
-  match: '^Started (?P<desc>[A-Z].+?)\.\s*$'
+  match: '^Started (?P<desc>(?:[A-Z]|[a-z0-9][\w-]*[ :,]).+?|[a-z][\w-]*)\.\s*$'
   versions: before systemd 249
   source: 'systemd/systemd:src/core/job.c'
   severity: info

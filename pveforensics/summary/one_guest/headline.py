@@ -266,6 +266,13 @@ class GuestHeadline:
         when = self._times.lasting(row.start, joint_duration([row])) if row.start else ()
         return (Phrase(f"{self._label} {past}", strong=True), *when)
 
+    def about_services(self, group: Sequence[Finding]) -> Sentence:
+        """Return the headline for a running guest whose own log shows that services in it were down."""
+        own = [failure for failure in group if self._guest in failure.guests]
+        statement, *when = state_failure(self._index, own, self._times).sentence
+        error = [(Phrase(f" {own[0].headline.consequence}"),)] if len(own) == 1 and own[0].headline.consequence else []
+        return _followed_by_one((statement, *when, Phrase(".")), *error)
+
     def without_downtime(self, group: Sequence[Finding]) -> Sentence:
         """Return the headline for a guest without downtime. `group` is its main failure, if any."""
         downtime = "unplanned downtime" if self._index.outages_of(self._guest) else "downtime"

@@ -16,6 +16,7 @@ from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US, distance_to_outage_us, distance_us, find_incident_at
 from pveforensics.model import Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Status, StoryRow
+from pveforensics.model.outages import Aspect
 from pveforensics.model.wording import guest_label
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.one_guest.headline import GuestHeadline, name_requester
@@ -140,7 +141,10 @@ class GuestOpener:
         headline = self._headline
         stopping = {incident.id: _failures_that_may_stop(incident.view, headline) for incident in incidents}
         if lead := self._choose([incident for incident in incidents if stopping[incident.id]]):
-            return Opening(headline.without_downtime(stopping[lead.id]), lead.status, lead)
+            failures = stopping[lead.id]
+            is_inside = all(failure.breaks(Aspect.GUEST_SERVICE) for failure in failures)
+            sentence = headline.about_services(failures) if is_inside else headline.without_downtime(failures)
+            return Opening(sentence, lead.status, lead)
         if lead := self._choose([incident for incident in incidents if is_problem(incident.view.head)]):
             # The recovery of a node says nothing about a guest that may have gone down with it.
             is_in_doubt = lead.status is Status.RECOVERED and bool(headline.end_of_node())
