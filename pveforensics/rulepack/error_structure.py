@@ -83,6 +83,7 @@ class ErrorStructure(Struct, frozen=True):
     mild: str = ""
     grave: str = ""
     data_at_risk: str = ""
+    storage_path: str = ""
 
     def locate(self, program: str, message: str) -> ErrorOrigin:
         """Return the Perl module, the subject and the class of an error message."""
@@ -112,6 +113,10 @@ class ErrorStructure(Struct, frozen=True):
         """Return whether an error is about a disk, the memory or a file system. The name of a Perl file shows nothing."""
         text = _PERL_MODULE.sub("", message[:_JUDGED_CHARACTERS])
         return bool(self.data_at_risk and _search(self.data_at_risk, f"{program}: {text}"))
+
+    def concerns_storage_path(self, program: str, message: str) -> bool:
+        """Return whether an error is about the protocol or the adapter through which a node reaches a storage."""
+        return bool(self.storage_path and _search(self.storage_path, f"{program}: {message[:_JUDGED_CHARACTERS]}"))
 
     def _find_names(self, text: str) -> dict[str, str]:
         """Return the first name of each kind in a message."""

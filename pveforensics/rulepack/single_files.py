@@ -179,6 +179,7 @@ _STRUCTURE: Table = {
     "mild": fields.parse_expression,
     "grave": fields.parse_expression,
     "data_at_risk": fields.parse_expression,
+    "storage_path": fields.parse_expression,
 }
 
 

@@ -18,6 +18,8 @@ _LEAD_UP_US, _AFTERMATH_US = 5 * MINUTE, 2 * MINUTE
 _BEFORE_CRASH_US = 15 * MINUTE
 _SURGE = 10
 """An old message is new again once it is logged this many times as often as in all the time before."""
+_SHORTEST_SERIES = 5
+"""Fewer lines show no interval at which the next one would be due."""
 _MOST_PASTED_LINES = 200
 """Without command output, a log of up to this many lines counts as an excerpt."""
 
@@ -96,6 +98,8 @@ def find_background(
         events = [line.event for line in alike]
         onset, last, is_new = _date_message(events, work.log_starts_us[node])
         endangers_data = structure.endangers_data(program, alike[0].message)
+        if structure.concerns_storage_path(program, alike[0].message):
+            endangers_data |= _continues(events, onset, last, work.log_ends_us[node])
         message = _RepeatedMessage(node, program, subject, endangers_data, onset, last, is_new)
         if (is_new and endangers_data) or not work.shows_subject_of(message) or failures.show_effect_of(message):
             continue
@@ -128,6 +132,13 @@ def _date_message(events: Sequence[Event], log_start_us: int) -> tuple[Instant, 
     return first, last, first.us - log_start_us > usual_silence_us
 
 
+def _continues(events: Sequence[Event], onset: Instant, last: Instant, log_end_us: int) -> bool:
+    """Return whether a message is more than one burst, and its next line is not overdue when the log ends."""
+    count = sum(event.count for event in events)
+    is_series = count >= _SHORTEST_SERIES and last.us - onset.us > MINUTE
+    return is_series and log_end_us - last.us <= longest_pause_us(onset, last, count)
+
+
 def _resources_of(subject: ErrorSubject, node: str) -> tuple[Resource, ...]:
     """Return the forms in which observations can name a subject: on its node, and in the whole cluster."""
     kind = ResourceKind.SERVICE if subject.kind == "service" else _KINDS_WITH_OWN_STATE.get(subject.kind)
@@ -144,6 +155,7 @@ class _ShownWork:
         self._history = facts.history
         logs = [span for span in facts.coverage if span.whole]
         self.log_starts_us = dict(sorted(((span.node, span.start.us) for span in logs), reverse=True))
+        self.log_ends_us = dict(sorted((span.node, span.end.us) for span in logs))
         self._lines = group_by_key((span.node, span.lines or 0) for span in logs)
 
     @cached_property

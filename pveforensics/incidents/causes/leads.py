@@ -209,9 +209,23 @@ class LeadFinder:
                 own.append(message)
             elif self._is_news(message, onset):
                 others.append(message)
+        own += (message for message in self._storage_errors_around(onset, incident) if message not in (*own, *others))
         closest_first = _first_of_each_program(others)
         closest_first.sort(key=lambda message: message.at.us, reverse=True)
         return [*_first_of_each_program(own), *closest_first]
+
+    def _storage_errors_around(self, onset: _Onset, incident: AssessedIncident) -> Iterator[ErrorMessage]:
+        """Yield the new, unknown errors of storage that preceded a hang and ended with it. Caches can delay the hang."""
+        end = self._index.end if incident.ongoing else onset.fault.end
+        if end is None or (onset.fault.impact.effect != "hung" and onset.fault.class_ != "storage_failure"):
+            return
+        for message in self._messages.first_logged(onset.at.us - HOUR, onset.at.us):
+            if message.node not in onset.nodes or message.signature or is_stated_by(message, (onset.fault,)):
+                continue
+            is_new = message.at.us - self._first_lines_us.get(message.node, 0) > STARTUP_US
+            has_same_end = message.last > onset.at and abs(message.last.us - end.us) <= _SHORTLY_US
+            if is_new and has_same_end and self._messages.is_of_storage(message):
+                yield message
 
     def _is_news(self, message: ErrorMessage, onset: _Onset) -> bool:
         """Return False for a symptom, and for a mild line that looks new only because the log has nothing to compare."""

@@ -178,3 +178,34 @@ def test_an_error_that_outlasts_its_outage_is_a_lead_and_sets_no_status():
 def test_a_chronic_message_does_not_hide_a_new_error():
     case = analyze(*repeat(KERNEL_ERROR, 30), *repeat("pvedaemon[910]: cannot frob VM 100: disk error", 6600))
     assert [finding.class_ for finding in unrecognized(case.findings)] == ["task_failure"]
+
+
+SHARE_ERROR = "kernel: CIFS: VFS: cannot frob the lease, error -5"
+HANG = (
+    "pvestatd[900]: VM 100 qmp command failed - VM 100 qmp command 'query-proxmox-support' failed - "
+    "unable to connect to VM 100 qmp socket - timeout after 51 retries"
+)
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_all_clear"),
+    [
+        (repeat(SHARE_ERROR, 4000), False),
+        (repeat("kernel: gfs2: fsid=lab:vms.0: fatal: cannot frob the journal", 4000), False),
+        (repeat(SHARE_ERROR, 30), True),
+        (repeat(SHARE_ERROR, 3000, 3600), True),
+    ],
+    ids=["share", "cluster file system", "old", "over"],
+)
+def test_a_new_storage_error_that_continues_prevents_an_all_clear(lines, is_all_clear):
+    assert (analyze(*lines).summary.status == "no_failure") is is_all_clear
+
+
+@pytest.mark.parametrize(
+    ("error", "until_s", "is_lead"),
+    [(SHARE_ERROR, 5400, True), (SHARE_ERROR, 3000, False), (KERNEL_ERROR, 5400, False)],
+)
+def test_a_storage_error_that_precedes_a_hang_and_ends_with_it_is_a_lead(error, until_s, is_lead):
+    case = analyze(*repeat(error, 2400, until_s), *repeat(HANG, 4200, 5400, 10))
+    leads = (lead for incident in make_document(case).summary.incidents for lead in incident.leads)
+    assert any("frob" in lead.text for lead in leads) is is_lead
