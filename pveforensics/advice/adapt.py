@@ -12,10 +12,10 @@ from pveforensics.advice.preconditions import PreconditionEvidence
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.remedies import extend_until
 from pveforensics.findings.same_steps import split_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.history.nodes.versions import major_versions
 from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.model import (
     LIKELY,

@@ -34,7 +34,7 @@ from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import guard_facts
 from pveforensics.advice.states.storage_leftovers import find_storage_leftovers
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
-from pveforensics.advice.taken_addresses import forbid_starts_with_taken_address, without_replaced_guests
+from pveforensics.advice.taken_addresses import adapt_starts_to_addresses, forbid_starts_with_taken_address
 from pveforensics.advice.unreachable_nodes import require_access
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
@@ -86,7 +86,7 @@ class RepairPlanner:
         needs += attempt(notes, (), find_storage_leftovers, context, loss=_LOSS)
         needs = combine_needs(_complete(needs, context), self._corrections)
         needs = list(add_storage_checks(needs, needs, context))
-        starts = add_storage_checks(_complete(without_replaced_guests(starts, self._view), context), needs, context)
+        starts = add_storage_checks(_complete(adapt_starts_to_addresses(starts, self._view), context), needs, context)
         prohibitions = find_prohibitions(case.findings, context.gate)
         by_repairs = Prohibitions()
         for prohibition in (*self._list_prohibitions(needs), *forbid_starts_with_taken_address(self._view)):

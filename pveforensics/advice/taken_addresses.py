@@ -2,6 +2,8 @@
 
 from collections.abc import Hashable, Iterable, Iterator
 
+from msgspec.structs import replace
+
 from pveforensics.advice.needs import Need
 from pveforensics.advice.states.guests_down import GUEST_STOPPED
 from pveforensics.index.timeline_index import TimelineIndex
@@ -10,7 +12,8 @@ from pveforensics.setup.dependencies.unique_addresses import find_taken_addresse
 
 def forbid_starts_with_taken_address(view: TimelineIndex) -> Iterator[tuple[str, Hashable, str]]:
     """Yield each command that would start such a guest, with the use of the address and the reason."""
-    for wanted, owner in find_taken_addresses(view):
+    certain = (taken for taken in find_taken_addresses(view) if taken.is_certain)
+    for wanted, owner in certain:
         kind, _, vmid = wanted.guest.partition(":")
         reason = (
             f"{owner.user} is using its {wanted.family} address, {wanted.address}. "
@@ -21,7 +24,13 @@ def forbid_starts_with_taken_address(view: TimelineIndex) -> Iterator[tuple[str,
             yield f"ha-manager {verb} {wanted.guest} --state started", wanted, reason
 
 
-def without_replaced_guests(starts: Iterable[Need], view: TimelineIndex) -> list[Need]:
-    """Return the starts without those of such guests that somebody stopped. One that failed gets the prohibition."""
-    taken = {wanted.guest for wanted, _ in find_taken_addresses(view)}
-    return [start for start in starts if start.procedure != GUEST_STOPPED or start.subject not in taken]
+def adapt_starts_to_addresses(starts: Iterable[Need], view: TimelineIndex) -> Iterator[Need]:
+    """Yield the starts, except those of such guests that somebody stopped. A suspected conflict only adds a check."""
+    by_guest = {taken.wanted.guest: taken for taken in find_taken_addresses(view)}
+    for start in starts:
+        taken = by_guest.get(start.subject)
+        if taken is not None and not taken.is_certain:
+            facts = {"shared_address": taken.wanted.address, "address_owner": taken.owner.user}
+            yield replace(start, facts={**start.facts, **facts})
+        elif taken is None or start.procedure != GUEST_STOPPED:
+            yield start

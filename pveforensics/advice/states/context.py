@@ -10,9 +10,9 @@ from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.restart_obstacles import RestartObstacles
 from pveforensics.common.grouping import group_by_key, only_name
-from pveforensics.findings.pve_versions import major_versions
 from pveforensics.findings.same_steps import ANY_NODE
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.history.nodes.versions import major_versions
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex

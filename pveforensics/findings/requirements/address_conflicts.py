@@ -37,8 +37,7 @@ def track(view: TimelineIndex, configuration: Configuration, _intervals: Sequenc
             "vmid": vmid,
             "disconnected": _disconnected_nic(configuration, newest),
             "nic": newest.key.replace("ipconfig", "net"),
-            # The operating system of a VM can override what cloud-init has set.
-            "basis": "suspected" if any(use.key.startswith("ipconfig") for use in uses) else "shown",
+            "basis": "shown" if all(use.is_certain for use in uses) else "suspected",
             "set_inside": "yes" if any(use.is_set_inside for use in uses) else "",
             "sids": " ".join(use.guest for use in uses if use.guest),
         }

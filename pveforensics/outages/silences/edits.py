@@ -30,6 +30,9 @@ _SHORTEST_US = MINUTE
 _MOST_ATTEMPTS = 20
 """The edit that began a lasting defect is among the last ones, after the attempts to repair it."""
 _FIREWALL = "firewall"
+_RATE_LIMIT = LazyPattern(r",rate=[\d.]+")
+_CONNECTED_BYTES_PER_S = 50_000
+"""Without replies, a guest sends only retries, which add up to far less. The rate limit of a container is not logged."""
 
 NetworkEdits = Mapping[str, Sequence[Action]]
 
@@ -84,7 +87,8 @@ def find_silences(view: TimelineIndex, record: GuestRecord, edits: Sequence[Acti
             continue
         reached_us = fall.last.end.us
         repairs = [later for later in edits[position + 1 :] if fall.ended_between(*period_of_effect(later.at))]
-        if repairs and _may_undo(repairs[-1], edit) and not metrics.is_habit(fall):
+        is_connected = metrics.mean_sent(fall.first.end, fall.last.start) >= _CONNECTED_BYTES_PER_S
+        if repairs and _may_undo(repairs[-1], edit) and not is_connected and not metrics.is_habit(fall):
             fields = {"how": "edits", "changed": _what_changed(edit, repairs[-1])}
             lines = distinct_lines(*edit.evidence[:1], *repairs[-1].evidence[:1])
             silence = metrics.as_state("silenced", record.node_at(edit.at), fall, fields, lines)
@@ -92,8 +96,12 @@ def find_silences(view: TimelineIndex, record: GuestRecord, edits: Sequence[Acti
 
 
 def _may_undo(repair: Action, edit: Action) -> bool:
-    """Return False for a tool that keeps setting the same value."""
-    return not edit.detail or (repair.options, repair.detail) != (edit.options, edit.detail)
+    """Return False for a tool that keeps setting the same value, or changes only a rate limit."""
+    return not edit.detail or (repair.options, _without_rate_limit(repair)) != (edit.options, _without_rate_limit(edit))
+
+
+def _without_rate_limit(edit: Action) -> str:
+    return _RATE_LIMIT.sub("", edit.change.new if edit.change and edit.change.new else edit.detail)
 
 
 def _what_changed(edit: Action, repair: Action) -> str:

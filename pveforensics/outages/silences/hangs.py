@@ -11,12 +11,15 @@ from pveforensics.metrics.falls import MINUTES_BEFORE, SHORTEST_MINUTES, Fall, m
 from pveforensics.metrics.rates import Rate, RateSeries
 from pveforensics.metrics.samples import MetricSample, Quantity
 from pveforensics.model import ClosedBy, Interval
+from pveforensics.model.actions import Action
 from pveforensics.outages.silences.traffic import TOGETHER_US, GuestMetrics
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, Instant
 
 _HARD_TASKS = {"qmreset": "reset", "qmstop": "stop"}
 _BUSY_CPUS = 0.5
 """A kernel that has locked up keeps at least one virtual CPU busy, of which an overloaded node may grant only half."""
+_IDLE_PERCENT = 5
+"""Timer interrupts can take this much of each idle virtual CPU, which adds up to a whole one in a large VM."""
 _REMAINING_TRAFFIC = 0.05
 _BOOT_US = 3 * MINUTE
 """A VM that boots has written to its disk within this time."""
@@ -24,14 +27,16 @@ _LONGEST_FREEZE_US = HOUR
 """A backup waits this long for the freeze before it tries the thaw."""
 
 
-def find_spinning_vms(view: TimelineIndex) -> Iterator[Interval]:
+def find_spinning_vms(view: TimelineIndex, actions: Sequence[Action]) -> Iterator[Interval]:
     """Yield `guest:<sid>@<n>` stalled for each time without work that a hard reset or stop ended."""
+    of_jobs = {(line.path, line.line) for action in actions if action.is_automatic for line in action.evidence}
     for task in guest_requests(view):
         if task.type in _HARD_TASKS and task.has_succeeded:
-            yield from _spin_before(GuestMetrics(view, task.guest), task)
+            is_automatic = any((line.path, line.line) in of_jobs for line in task.evidence)
+            yield from _spin_before(GuestMetrics(view, task.guest), task, is_automatic=is_automatic)
 
 
-def _spin_before(metrics: GuestMetrics, task: GuestRequest) -> Iterator[Interval]:
+def _spin_before(metrics: GuestMetrics, task: GuestRequest, *, is_automatic: bool) -> Iterator[Interval]:
     # Most VMs were writing when they were stopped, and the last minutes show that.
     recent = RateSeries(metrics.samples(task.at, task.at), Quantity.DISK_WRITE)
     stop = recent.position_at(task.at)
@@ -42,7 +47,8 @@ def _spin_before(metrics: GuestMetrics, task: GuestRequest) -> Iterator[Interval
     writes = RateSeries(samples, Quantity.DISK_WRITE)
     stop = writes.position_at(task.at)
     first = _first_without_writes(writes, stop)
-    if not _has_spun(writes.rates[first:stop]) or not _has_traffic_ended(samples, writes.rates[first], task.at):
+    has_spun = _has_spun(writes, first, stop, is_automatic=is_automatic)
+    if not has_spun or not _has_traffic_ended(samples, writes.rates[first], task.at):
         return
     # A VM that has never written anything is waiting for an installation or a network boot.
     if any(writes.minutes_before(max(first - 1, 0), MINUTES_BEFORE)):
@@ -75,8 +81,16 @@ def _next_with_writes(writes: RateSeries, start: int) -> int:
     return next((position for position in positions if writes.rates[position].value), len(writes.rates))
 
 
-def _has_spun(rates: Sequence[Rate]) -> bool:
-    return bool(rates) and average(_busy_cpus(rate.sample) for rate in rates) >= _BUSY_CPUS
+def _has_spun(writes: RateSeries, first: int, stop: int, *, is_automatic: bool) -> bool:
+    """Return whether a CPU was busy between two positions. Where an idle VM would look the same, its load must rise."""
+    during = writes.rates[first:stop]
+    if not during:
+        return False
+    busy = average(_busy_cpus(rate.sample) for rate in during)
+    may_be_idle = is_automatic or average(rate.sample.values[Quantity.CPU] for rate in during) <= _IDLE_PERCENT
+    before = writes.rates[writes.position_at(during[0].start.plus(-60 * MINUTES_BEFORE)) : first]
+    usual = average(_busy_cpus(rate.sample) for rate in before) if may_be_idle and before else 0
+    return busy - usual >= _BUSY_CPUS
 
 
 def _busy_cpus(sample: MetricSample) -> float:

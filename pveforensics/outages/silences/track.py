@@ -10,13 +10,16 @@ from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import History, Interval
+from pveforensics.model.actions import Action
 from pveforensics.outages.silences import hangs
 from pveforensics.outages.silences.addresses import find_shared_addresses
 from pveforensics.outages.silences.defects import HeldDefect, find_effect
 from pveforensics.outages.silences.edits import NetworkEdits, date_disconnection, find_network_edits, find_silences
 from pveforensics.outages.silences.firewalls import find_closed_firewalls
 from pveforensics.outages.silences.mtus import find_small_mtus
-from pveforensics.outages.symptoms.guest_firewalls import CERTAIN_BLOCKS, OUTBOUND_ONLY
+from pveforensics.outages.silences.traffic import GuestMetrics
+from pveforensics.outages.symptoms.guest_firewalls import OUTBOUND_ONLY, POSSIBLE_BLOCK
+from pveforensics.setup.dependencies.unique_addresses import find_taken_addresses
 from pveforensics.timebase import MINUTE
 
 _STORAGE_KINDS = ("storage", "ceph")
@@ -32,14 +35,16 @@ def add_silences(view: TimelineIndex, history: History) -> History:
     defects = (
         *find_shared_addresses(view, records),
         *find_closed_firewalls(view, records),
-        *find_small_mtus(view, records, history.actions),
+        *find_small_mtus(view, records, history),
     )
     of_defects = [_judge(view, defect) for defect in defects if not defect.is_brief]
-    states = list(_with_starts(view, history.intervals, edits, of_defects))
+    conflicts = [state for state in of_defects if state.fields["how"] == "address"]
+    dated = map(_weaken_outgoing_block, _with_starts(view, history.intervals, edits, conflicts))
+    states = list(_settle_stopped_copies(view, dated, conflicts))
     taken = {state.guest for state in states if state.state == "address_taken"}
     states += _in_window(view, (_with_next_boot(state, taken) for state in of_defects if not _is_collected(state)))
     if has_metrics:
-        states += _unexplained(states, _in_window(view, _find_bare_silences(view, records, edits)))
+        states += _unexplained(states, _in_window(view, _find_bare_silences(view, records, edits, history.actions)))
     return replace(history, intervals=tuple(states))
 
 
@@ -54,8 +59,11 @@ def _in_window(view: TimelineIndex, states: Iterable[Interval]) -> Iterator[Inte
 
 def _judge(view: TimelineIndex, defect: HeldDefect) -> Interval:
     """Return a defect as an outage if that is certain or the traffic shows it. Otherwise, the guest was only exposed."""
-    if defect.fields["how"] in CERTAIN_BLOCKS:
-        return defect._replace(fields={**defect.fields, "option": "the firewall"}).as_state("reconnected")
+    # Replies and existing connections pass before any rule of a guest (pve-firewall:src/PVE/Firewall.pm).
+    if defect.fields["how"] == "firewall_in" and defect.start and defect.end:
+        if not GuestMetrics(view, defect.guest).has_kept_sending(defect.start, defect.end):
+            return defect._replace(fields={**defect.fields, "option": "the firewall"}).as_state("reconnected")
+        defect = defect._replace(fields={**defect.fields, "how": POSSIBLE_BLOCK})
     exposed = defect._replace(fields={**defect.fields, "basis": "shown" if defect.is_shown else "assumed"})
     return find_effect(view, defect) or exposed.as_state("exposed")
 
@@ -70,31 +78,45 @@ def _with_next_boot(state: Interval, taken: Container[str]) -> Interval:
     return replace(state, fields={**state.fields, "at_boot": "yes"}) if state.fields.get("other") in taken else state
 
 
-def _with_starts(
-    view: TimelineIndex, intervals: Sequence[Interval], edits: NetworkEdits, of_defects: Sequence[Interval]
-) -> Iterator[Interval]:
-    """Yield the states, with a start for each collected defect that the traffic dates.
+def _weaken_outgoing_block(state: Interval) -> Interval:
+    """Return a firewall that drops outgoing connections as a risk, unless the traffic fell. A server still replies."""
+    if state.state != "disconnected" or state.fields["how"] != "firewall_out" or state.start:
+        return state
+    fields = {"how": "firewall_out", "basis": "shown"}
+    return HeldDefect(state.guest, state.node, None, None, fields, state.evidence).as_state("exposed")
 
-    A guest whose stop ended a conflict is not missing, so it is no longer `left_stopped`.
-    """
-    conflicts = [state for state in of_defects if state.fields["how"] == "address"]
+
+def _settle_stopped_copies(
+    view: TimelineIndex, states: Iterable[Interval], conflicts: Sequence[Interval]
+) -> Iterator[Interval]:
+    """Yield the states that hold. A guest whose stop ended a conflict is not missing, unless that is only suspected."""
+    proven = {state.fields["other"] for state in conflicts if state.state == "silenced"}
+    suspected = {taken.wanted.guest for taken in find_taken_addresses(view) if not taken.is_certain} - proven
+    withdrawn = {state.fields["other"] for state in conflicts if state.fields["ended_by"] == "stop"} - suspected
+    refuted = {"left_stopped": withdrawn, "address_taken": suspected}
+    return (state for state in states if state.state not in refuted or state.guest not in refuted[state.state])
+
+
+def _with_starts(
+    view: TimelineIndex, intervals: Sequence[Interval], edits: NetworkEdits, conflicts: Sequence[Interval]
+) -> Iterator[Interval]:
+    """Yield the states, with a start for each collected defect that the traffic dates."""
     lasting = {state.fields["address"]: state for state in conflicts if state.state == "silenced" and not state.end}
-    withdrawn = {state.fields["other"] for state in conflicts if state.fields["ended_by"] == "stop"}
     for state in intervals:
         if state.state in ("disconnected", OUTBOUND_ONLY) and view.timeline.metric_store:
             yield date_disconnection(view, state, edits.get(state.guest, ()))
         elif state.state == "address_conflict" and (silence := lasting.get(state.fields["address"])):
             yield replace(state, start=silence.start, evidence=distinct_lines(*state.evidence, *silence.evidence))
-        elif state.state != "left_stopped" or state.guest not in withdrawn:
+        else:
             yield state
 
 
 def _find_bare_silences(
-    view: TimelineIndex, records: Mapping[str, GuestRecord], edits: NetworkEdits
+    view: TimelineIndex, records: Mapping[str, GuestRecord], edits: NetworkEdits, actions: Sequence[Action]
 ) -> Iterator[Interval]:
     """Yield the outages whose witness shows that something was wrong, but not what."""
     yield from hangs.find_failed_thaws(view)
-    yield from hangs.find_spinning_vms(view)
+    yield from hangs.find_spinning_vms(view, actions)
     for guest, own in edits.items():
         if guest in records:
             yield from find_silences(view, records[guest], own)

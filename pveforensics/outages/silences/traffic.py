@@ -23,6 +23,9 @@ _MARGIN_BEFORE_S = 60 * (MINUTES_BEFORE + 5)
 _MARGIN_AFTER_S = 60 * (SHORTEST_MINUTES + 3)
 _HABIT_S = 2 * 3600
 _ALMOST_NOTHING = 0.02
+_UNCHANGED_SHARE = 0.75
+_IN_USE_BYTES_PER_S = 1_000
+"""The name lookups and time requests of an unused guest add up to less than this."""
 _CURRENT_S = 300
 """pvestatd has sampled a running guest within this time before the last line of its node."""
 
@@ -72,6 +75,16 @@ class GuestMetrics:
         """Return whether the guest works in bursts. One earlier lull can be the night, a break or another outage."""
         earlier = self.samples(fall.first.start.plus(-_HABIT_S), fall.first.start)
         return count_lulls(RateSeries(earlier, fall.quantity), fall) > 1
+
+    def mean_sent(self, start: Instant, end: Instant) -> float:
+        """Return the bytes per second that the guest sent in a period, or 0 if no sample shows that."""
+        sent = RateSeries(self.samples(start, end), Quantity.NET_OUT)
+        return sent.mean_between(sent.position_at(start), sent.position_at(end))
+
+    def has_kept_sending(self, start: Instant, end: Instant) -> bool:
+        """Return whether the guest was in use before a period, and sent about as much in it."""
+        before = self.mean_sent(start.plus(-60 * MINUTES_BEFORE), start)
+        return before >= _IN_USE_BYTES_PER_S and self.mean_sent(start, end) >= _UNCHANGED_SHARE * before
 
     def is_still_low(self, fall: Fall, node: str) -> bool:
         """Return whether a fall lasts to the end of the logs, as opposed to the end of the samples or a stop."""

@@ -46,6 +46,23 @@ class AddressUse(NamedTuple):
         """The name of its guest or node in a sentence."""
         return guest_label(self.guest) if self.guest else self.node
 
+    @property
+    def is_certain(self) -> bool:
+        """False for an address of cloud-init, which a clone inherits and its operating system can override."""
+        return not self.key.startswith("ipconfig")
+
+
+class TakenAddress(NamedTuple):
+    """An address of a guest that is not running, and its use by a running guest or a node."""
+
+    wanted: AddressUse
+    owner: AddressUse
+
+    @property
+    def is_certain(self) -> bool:
+        """Whether a start would cause a conflict, whatever is configured inside the guests."""
+        return self.wanted.is_certain and self.owner.is_certain
+
 
 def find_conflicts(view: TimelineIndex) -> list[Sequence[AddressUse]]:
     """Return the uses of each address that has several users. Stopped guests and separate VLANs do not count."""
@@ -55,15 +72,15 @@ def find_conflicts(view: TimelineIndex) -> list[Sequence[AddressUse]]:
     return [list(users.values()) for users in by_user if len(users) > 1 and any(use.guest for use in users.values())]
 
 
-def find_taken_addresses(view: TimelineIndex) -> Iterator[tuple[AddressUse, AddressUse]]:
-    """Yield an address of each guest that is not running, with the running guest or the node that has it."""
+def find_taken_addresses(view: TimelineIndex) -> Iterator[TakenAddress]:
+    """Yield one taken address of each guest that is not running, preferably a certain one."""
     in_use = _uses_by_address(view)
     for guest in configuration_of_view(view).guests.values():
         if guest.template or listed_status(view, guest) == "running":
             continue
-        taken = (use for use in addresses_of_guest(view, guest) if (use.address, use.segment) in in_use)
-        if wanted := next(taken, None):
-            yield wanted, in_use[wanted.address, wanted.segment][0]
+        wanted = (use for use in addresses_of_guest(view, guest) if (use.address, use.segment) in in_use)
+        if taken := [TakenAddress(use, in_use[use.address, use.segment][0]) for use in wanted]:
+            yield max(taken, key=lambda address: address.is_certain)
 
 
 @remembered

@@ -6,6 +6,7 @@ summary: "{guests}[[ on {node}]] ran {risk.fields.how}[[ from {risk.start}]][[ u
 phrases:
   risk.fields.how:
     address: "with the same {risk.fields.family} address as {risk.fields.other}, {risk.fields.address},"
+    firewall_out: "with a firewall that dropped its own outgoing connections"
     mtu: "behind {risk.fields.interface} with an MTU of only {risk.fields.mtu}"
 criticality: low
 severity_reason: "some connections to the guest may have failed"
@@ -15,8 +16,10 @@ per: node
 merge: {within: 1d, by: [how, interface, address], subjects: any}
 guests: "{risk.fields.guest}"
 find:
-  - {as: risk, state: guest.exposed, where: {how: [address, mtu], basis: shown}, on: same}
+  - {as: risk, state: guest.exposed, where: {how: [address, firewall_out, mtu], basis: shown}, on: same}
 prevent:
+  - text: "If {guests} has to open connections, as for DNS or updates, add outgoing rules for them to its firewall"
+    where: {how: firewall_out}
   - text: "Give a copy of a guest its own addresses, or disconnect its network device, before its first start"
     where: {how: address}
   - text: "Keep the MTU of {risk.fields.interface} at {risk.fields.guest_mtu} or more, or lower that of the guests too"

@@ -17,7 +17,6 @@ phrases:
   cut.fields.how:
     alone: "the network device {cut.fields.option} was attached to bridge {cut.fields.bridge}, which has no uplink and no other guest"
     firewall_in: its firewall dropped all incoming connections
-    firewall_out: its firewall dropped all outgoing connections
     link_down: "the network device {cut.fields.option} was set to “Disconnect” (link_down=1)"
 criticality: medium
 severity_reason: "a guest that is set up to run all the time had no network"

@@ -18,6 +18,7 @@ phrases:
   cut.fields.how:
     address: "{cut.fields.other} was running with the same {cut.fields.family} address"
     firewall: "its firewall dropped incoming connections"
+    firewall_out: "its firewall dropped outgoing connections"
     mtu: "the MTU of {cut.fields.interface} was lowered to {cut.fields.mtu}"
   cut.fields.remaining: {"": almost nothing}
 criticality: high
@@ -29,7 +30,7 @@ merge: {within: 1m, edges: both, by: [how, interface, other], subjects: any}
 guests: "{cut.fields.guest}"
 impact: {effect: unreachable, text: "Unreachable"}
 find:
-  - {as: cut, state: guest.silenced, where: {how: [address, firewall, mtu]}, on: same}
+  - {as: cut, state: guest.silenced, where: {how: [address, firewall, firewall_out, mtu]}, on: same}
 diagnose:
   - text: "Compare the MTU of {cut.fields.interface} with that of the other interfaces"
     where: {how: mtu}
@@ -48,7 +49,7 @@ prevent:
   - text: "Give a copy of a guest its own addresses, or disconnect its network device, before its first start"
     where: {how: address}
   - text: "Add the rules for the services of a guest before you enable its firewall"
-    where: {how: firewall}
+    where: {how: [firewall, firewall_out]}
 why: |
   Proxmox VE logs no error for any of these settings, and each of them can be harmless.
   The traffic of this guest ended when the setting took effect, or returned when it was corrected.

@@ -6,6 +6,7 @@ phrases:
   ticket.fields.how:
     address: "{ticket.fields.other} was running with the same {ticket.fields.family} address"
     firewall: "its firewall dropped incoming connections"
+    firewall_out: "its firewall dropped outgoing connections"
     mtu: "the MTU of {ticket.fields.interface} was lowered to {ticket.fields.mtu}"
 check: {name: "Network defects at the time of an outage given with --outage", fallback: true}
 course: outage
@@ -22,13 +23,13 @@ criticality: low
 severity_reason: "only the ticket shows an effect"
 confidence: 0.9
 find:
-  - {as: ticket, state: ticket.stated, where: {how: [address, firewall, mtu]}}
+  - {as: ticket, state: ticket.stated, where: {how: [address, firewall, firewall_out, mtu]}}
 guests: "{ticket.fields.guests}"
 diagnose:
   - text: "Check that {guests} and {ticket.fields.other} have different addresses before both run again"
     where: {how: address}
   - text: "Check that the firewall of {guests} has a rule for each of its services before it is enabled again"
-    where: {how: firewall}
+    where: {how: [firewall, firewall_out]}
   - text: "Check that the MTU of {ticket.fields.interface} is not below that of the guests"
     where: {how: mtu}
     on: "{node}"

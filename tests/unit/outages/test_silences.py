@@ -2,7 +2,7 @@
 
 import pytest
 from pve import case
-from support.bundles.busy_guests import BUSY, CUT_OFF, SILENT, BusyNode, Load, between, minute_of
+from support.bundles.busy_guests import BUSY, CUT_OFF, SILENT, BusyNode, Load, between, minute_of, second_of
 from support.bundles.query_outputs import query_output
 from support.checks.case_facts import cause_rule, leading_rows
 from support.checks.invariants import find_contradictions
@@ -68,6 +68,21 @@ def ended_by(task, load, before=BUSY):
     return BusyNode().guest(VM, between(15, 22, load, before)).task(22, VM, task)
 
 
+def with_jumbo_frames(guest, device=""):
+    interfaces = "auto vmbr0\niface vmbr0 inet manual\n\tbridge-ports eno1\n\tmtu 9000\n"
+    node = BusyNode().guest(guest, FALL, device).file("etc/network/interfaces", interfaces)
+    command = "sudo[410]:    admin : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/ip link set vmbr0 mtu"
+    return node.log(15, f"{command} 1500").log(22, f"{command} 9000")
+
+
+def reset_by_cron(before):
+    upid = f"UPID:alpha:0000138F:000BE618:{second_of(22):X}:qmreset:103:root@pam:"
+    node = BusyNode().guest(VM, between(15, 22, SPINNING, before))
+    node.log(22, "CRON[770]: (root) CMD (/usr/sbin/qm reset 103)").log(22, f"qm[771]: <root@pam> starting task {upid}")
+    return node.log(22.02, f"qm[771]: <root@pam> end task {upid} OK")
+
+
+NO_WAY_OUT = f"[OPTIONS]\nenable: 0\npolicy_out: DROP\n[RULES]\n{ACCEPT}\n"
 OPEN = f"[OPTIONS]\nenable: 1\n[RULES]\n{ACCEPT}\nIN DROP -p tcp -dport 22\n"
 RULE_ADDED = f'option=rules new="{ACCEPT}"'
 SWITCHED = ((15, "option=enable old=0 new=1"), (22, "option=enable old=1 new=0"))
@@ -101,6 +116,14 @@ HARMLESS = {
         lambda _: SILENT, OPEN, (15, "option=enable new=1"), (22, RULE_ADDED), settings=""
     ),
     "a client without services has a firewall": with_firewall(lambda _: BUSY, "[OPTIONS]\nenable: 0\n", *SWITCHED),
+    "a server may not open connections": with_firewall(lambda _: BUSY, NO_WAY_OUT, *SWITCHED),
+    "existing connections outlast a closed firewall": with_firewall(
+        lambda _: BUSY, OPEN, (15, f'option=rules old="{ACCEPT}"'), (22, RULE_ADDED)
+    ),
+    "only the rate limit of a VM changes": updated(f"{DEVICE},rate=0.5", f"{DEVICE},rate=100"),
+    "a container is throttled": edited(between(15, 22, Load(netout=10**6), Load(netout=10**8)), 14.9, 21.9),
+    "a cron job resets a VM with its usual load": reset_by_cron(BUSY._replace(cpu=0.5)),
+    "a VM never had the jumbo frames of its bridge": with_jumbo_frames(VM),
     "the MTU is raised": with_mtu(FALL, 9000),
     "the MTU still fits the guest": with_mtu(FALL, 1400, ",mtu=1300"),
     "a small MTU has no effect": with_mtu(lambda _: BUSY, 1400),
@@ -143,6 +166,11 @@ FAULTS = {
     "a copy with the same address": (with_copy(FALL, start=14.5), CT, "address", 15, 22.1),
     "a disabled rule": (with_firewall(lambda _: SILENT, OPEN, *RULE_DISABLED), CT, "firewall_in", 15, 22),
     "a firewall without rules": (with_firewall(FALL, "[OPTIONS]\nenable: 0\n", *SWITCHED), CT, "firewall", 15, 22.1),
+    "a client may not open connections": (with_firewall(FALL, NO_WAY_OUT, *SWITCHED), CT, "firewall_out", 15, 22.1),
+    "a wrong VLAN beside a rate limit": (updated(f"{DEVICE},rate=5,tag=3", DEVICE), VM, "edits", 15, 22.1),
+    "a VM spins until a cron job resets it": (reset_by_cron(BUSY), VM, "spinning", 15, 22.1),
+    "a container loses its jumbo frames": (with_jumbo_frames(CT), CT, "mtu", 15, 22.1),
+    "a VM loses the MTU of its bridge": (with_jumbo_frames(VM, ",mtu=1"), VM, "mtu", 15, 22.1),
     "a small MTU": (with_mtu(FALL, 1280), CT, "mtu", 15, 22.1),
     "a VM spins until its reset": (ended_by("qmreset", SPINNING), VM, "spinning", 15, 22.1),
     "a VM spins until its stop": (ended_by("qmstop", SPINNING), VM, "spinning", 15, 22),
@@ -302,3 +330,29 @@ def test_a_hang_is_over_after_a_stop_and_a_start(load):
 def test_a_fall_counts_only_in_the_selected_time(tmp_path, option, minute, is_reported):
     found = edited(FALL, 14.9, 21.9).analyze(tmp_path, **{option: f"2026-03-14T02:{minute}:00Z"})
     assert bool(found.outages) is is_reported
+
+
+@pytest.mark.parametrize(("device", "end"), [("", 18), (",mtu=1500", 22)])
+def test_a_start_ends_the_defect_of_a_container_that_inherits_its_mtu(device, end):
+    node = with_mtu(lambda _: BUSY, 1400, device).task(1, CT, "vzstart").task(17, CT, "vzstop").task(18, CT, "vzstart")
+    states = case(node.files(), rules=False).history.intervals
+    assert tuple(minute_of(state.end) for state in states if state.state == "exposed") == near(end)
+
+
+@pytest.mark.parametrize(("course", "is_outage"), [(LEAVES, True), (lambda _: BUSY, False)])
+def test_a_way_out_that_is_still_closed_needs_a_fall_or_a_ticket(tmp_path, course, is_outage):
+    node = with_firewall(course, NO_WAY_OUT.replace("enable: 0", "enable: 1")).request(14.9, "cluster/firewall/options")
+    result = case(node.files())
+    assert bool(result.outages) is is_outage
+    assert not find_contradictions(result)
+    cause = cause_rule(node.analyze(tmp_path, outages=("121",), at="02:17"))
+    assert cause == ("guest-disconnected" if is_outage else "reported-outage-with-defect")
+
+
+@pytest.mark.parametrize(("course", "is_conflict"), [(lambda _: BUSY, False), (FALL, True)])
+def test_a_common_address_of_cloud_init_keeps_a_vm_stopped_only_if_the_traffic_showed_a_conflict(course, is_conflict):
+    settings = f"onboot: 1\nide2: local-lvm:vm-103-cloudinit,media=cdrom\nipconfig0: ip={ADDRESS}\n"
+    node = BusyNode().guest(VM, course, settings=settings)
+    node.guest("vm:104", between(14.5, 22, BUSY, None), settings=settings.replace("103", "104"))
+    commands = commands_of(case(node.task(14.5, "vm:104", "qmstart").task(22, "vm:104", "qmshutdown").files()))
+    assert ("--onboot 0" in commands, "qm start 104" in commands) == (is_conflict, not is_conflict)
