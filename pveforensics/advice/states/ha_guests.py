@@ -11,11 +11,12 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.pve_versions import VERSIONS_WITH_HA_GROUPS
 from pveforensics.history.guests.guest_changes import GuestChangeKind, guest_changes, since_last_run
 from pveforensics.model import Finding, GuestState
-from pveforensics.model.outages import FOREVER_US, Aspect, Capability
+from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.outlook.cluster_state.ha_manager import find_ha_manager
 from pveforensics.outlook.placement.checks import PlacementRow, check_guest
 from pveforensics.setup.parts import ALWAYS_SHARED, Disk, HaResource
+from pveforensics.timebase import FOREVER_US
 
 _RECOVERY_RULE = "started-without-its-disk"
 _DISK_RULES = (_RECOVERY_RULE, "ha-start-without-disk")

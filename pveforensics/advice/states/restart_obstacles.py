@@ -6,9 +6,10 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.requirements.obstacles import blocks_start
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import join_names
-from pveforensics.model.outages import FOREVER_US, Aspect, Capability
+from pveforensics.model.outages import Aspect, Capability
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.parts import Guest
+from pveforensics.timebase import FOREVER_US
 
 _HARMLESS_LOCKS = ("", "mounted")
 """A container also starts while `pct mount` holds its lock (pve-container:src/lxc-pve-prestart-hook)."""
