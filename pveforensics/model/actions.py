@@ -14,9 +14,10 @@ HA = "HA"
 SCHEDULER = "a scheduled job"
 CRON_JOB = "a cron job"
 TIMER = "a systemd timer"
+HOOK_SCRIPT = "a hook script"
 START_AT_BOOT = "Start at boot"
 SYSTEMD = "systemd"
-JOBS = frozenset({SCHEDULER, CRON_JOB, TIMER})
+JOBS = frozenset({SCHEDULER, CRON_JOB, TIMER, HOOK_SCRIPT})
 AUTOMATIC_ACTORS = JOBS | {HA, START_AT_BOOT, SYSTEMD}
 
 

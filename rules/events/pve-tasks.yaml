@@ -48,7 +48,7 @@
 - id: task-start
   kind: task.start
   says: A task started.
-  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh, pvecm, pvenode]
+  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, qmrestore, pct, vzdump, termproxy, pvesh, pvecm, pvenode]
   routine: true
   match: '<(?P<actor>[^>\s]+)> starting task (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 2-9
@@ -72,7 +72,7 @@
   kind: task.end
   quoting: true
   says: A task ended and logged its exit status.
-  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, pct, vzdump, termproxy, pvesh, pvecm, pvenode]
+  program: [pvedaemon, pveproxy, pve-guests, pvescheduler, pve-ha-lrm, qm, qmrestore, pct, vzdump, termproxy, pvesh, pvecm, pvenode]
   routine: ': OK'
   match: '<(?P<actor>[^>\s]+)> end task (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):) (?P<status>OK|WARNINGS: \d+|unexpected status|.{3,})'
   versions: PVE 2-9
@@ -126,7 +126,7 @@
   kind: task.guest_action
   timeline: true
   says: A task began to start, stop, shut down, suspend, resume or destroy a VM.
-  program: [pvedaemon, qm, pve-ha-lrm, pve-guests, pvesh, pvenode]
+  program: [pvedaemon, qm, qmrestore, pve-ha-lrm, pve-guests, pvesh, pvenode]
   match: '\b(?P<action>start|stop|shutdown|suspend|resume|destroy) VM (?P<vmid>\d+): (?P<upid>UPID:(?P<node>[A-Za-z0-9.-]+):(?P<pid>[0-9A-Fa-f]{8}):(?P<pstart>[0-9A-Fa-f]{8,9}):(?P<starttime>[0-9A-Fa-f]{8}):(?P<type>[^:\s]+):(?P<tid>[^:\s]*):(?P<user>[^:\s]+):)'
   versions: PVE 2-9
   source: 'proxmox/qemu-server:src/PVE/API2/Qemu.pm'
@@ -196,7 +196,7 @@
 - id: vm-started-pid
   kind: task.vm_started
   says: The QEMU process of a VM started.
-  program: [pvedaemon, qm, pve-ha-lrm, pve-guests, pvesh, pvenode, pvescheduler, vzdump]
+  program: [pvedaemon, qm, qmrestore, pve-ha-lrm, pve-guests, pvesh, pvenode, pvescheduler, vzdump]
   match: 'VM (?P<vmid>\d+) started with PID (?P<pid>\d+)(?: using (?P<qemu>[^\s]+(?: [^\s]+)*))?\.'
   versions: PVE 8.3-9.x (package part in 9.x)
   source: 'proxmox/qemu-server:src/PVE/QemuServer.pm'
@@ -794,6 +794,20 @@
         reason: 'got timeout'
   not:
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: connection check for storage ''nas1'' failed - command ''/sbin/showmount --no-headers --exports 192.0.2.5'' failed: got timeout'
+- id: qmeventd-restart
+  kind: guest.restarting
+  says: A VM has shut down for a requested reboot, and qmeventd is starting it again.
+  program: [qmeventd]
+  match: '^Restarting VM (?P<vmid>\d+)$'
+  versions: PVE 6-9
+  source: 'proxmox/qemu-server:src/PVE/CLI/qm.pm'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha qmeventd[870]: Restarting VM 101'
+      fields:
+        vmid: '101'
+  not:
+    - 'Mar  4 02:14:31 alpha qmeventd[870]: Starting cleanup for 101'
 - id: qmeventd-cleanup
   kind: guest.cleanup
   says: The QEMU process of a VM exited, and qmeventd started or finished the cleanup.

@@ -137,11 +137,27 @@
   not:
     - 'Mar 14 00:00:04 alpha systemd[1]: Started logrotate.timer - Daily rotation of log files.'
 
+- id: transient-guest-command
+  kind: transient.command
+  says: A command that manages a guest was started through systemd-run. The line does not show its result.
+  program: [systemd]
+  pid: '1'
+  match: '^Started run-[\w-]+\.service - (?:\[systemd-run\] )?(?P<command>/\S*/(?:qm|pct) [a-z]+ \d+)\b'
+  routine: true
+  versions: systemd 249 and later
+  source: 'systemd/systemd:src/run/run.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:12:11 alpha systemd[1]: Started run-p1239-i1240.service - [systemd-run] /sbin/qm start 101.'
+      fields: {command: /sbin/qm start 101}
+  not:
+    - 'Mar 14 02:12:11 alpha systemd[1]: Started run-p1239-i1240.service - [systemd-run] /usr/bin/true.'
+
 - id: cron-administration
   kind: cron.command
   says: Cron started a command that manages guests or services. The line does not show its result.
   program: [cron, crond]
-  match: '^\(root\) CMD \((?:.*[ /])?(?:qm|pct|vzdump|ha-manager|systemctl) '
+  match: '^\(root\) CMD \((?:.*[ /])?(?:qm|pct|pvesh|pvenode|vzdump|ha-manager|systemctl) '
   general: true
   routine: true
   versions: all

@@ -53,6 +53,8 @@
   verdict: depends
   when: It is harmless if the VM stopped and starts again normally.
   diagnose: [guests]
+- kinds: [guest.restarting]
+  verdict: harmless
 - kinds: [guest.process_ended, guest.cleanup]
   verdict: depends
   when: It is normal when the VM was shut down, stopped or migrated. It matters if nobody requested that.

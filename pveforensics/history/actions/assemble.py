@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.span_index import Span, SpanIndex
-from pveforensics.history.actions import cluster, collected, commands, edits, nodes, tasks
+from pveforensics.history.actions import cluster, collected, commands, edits, nodes, tasks, web
 from pveforensics.history.actions.logins import sole_login
+from pveforensics.history.actions.operation_traces import OperationTraces
 from pveforensics.history.actions.resources import vmids_in
 from pveforensics.history.actions.schedules import mark_scheduled
 from pveforensics.history.episodes import end_of_logs_us
-from pveforensics.history.guests.requesters import origin_of_tool
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change
 from pveforensics.model.actions import CRON_JOB, HA, Action, ActionTrace, Verb
@@ -18,8 +18,7 @@ from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 SOURCES: tuple[Callable[[TimelineIndex], Iterable[Action]], ...] = (
-    commands.find_commands,
-    commands.find_cron_commands,
+    commands.logged_commands,
     commands.find_unlocks,
     commands.find_unlocks_at_boot,
     tasks.find_tasks,
@@ -39,7 +38,7 @@ SOURCES: tuple[Callable[[TimelineIndex], Iterable[Action]], ...] = (
     collected.find_network_runs,
     collected.find_published_keys,
     collected.find_storage_commands,
-    collected.find_web_requests,
+    web.find_web_requests,
     collected.find_monitor_resumes,
     collected.find_updates_without_journal,
 )
@@ -89,13 +88,13 @@ _EXECUTORS = ("", "root@pam", HA)
 
 def find_actions(view: TimelineIndex, changes: Sequence[Change]) -> tuple[Action, ...]:
     """Return the actions of all nodes in order of time."""
-    traces = list(edits.with_phrases((trace for source in SOURCES for trace in source(view)), changes))
-    traces = tasks.with_bulk_requesters(view, [_with_origin(view, trace) for trace in traces])
-    traces += edits.actions_of_changes(changes)
+    operations = OperationTraces(view)
+    others = (trace for source in SOURCES for trace in source(view) if not operations.replaces(trace))
+    traces = [*operations.traces, *edits.with_phrases(others, changes), *edits.actions_of_changes(changes)]
     collected_us = _end_of_collection_us(view)
     traces = [trace for trace in traces if trace.at.us <= collected_us]
     traces.sort(key=lambda trace: (_latest_us(trace), trace.trace))
-    joined = [tasks.with_refusal(view, action) for action in _join_traces(traces)]
+    joined = [tasks.with_refusal(view, action) for action in _join_traces(traces, operations)]
     actions = sorted(_without_side_effects(joined), key=lambda action: action.at.us)
     return tuple(_with_inferred_actor(view, action) for action in mark_scheduled(view, actions))
 
@@ -106,57 +105,46 @@ def _end_of_collection_us(view: TimelineIndex) -> int:
     return max(end_of_logs_us(view), *outputs_us) + MINUTE if outputs_us else FOREVER_US
 
 
-def _with_origin(view: TimelineIndex, trace: Action) -> Action:
-    """Return a task of root@pam with the account of the shell that ran its tool, or as the work of a scheduled job."""
-    if trace.actor != "root@pam" or not trace.guest:
-        return trace
-    return replace(trace, actor=origin_of_tool(view, trace.node, trace.guest, trace.at) or trace.actor)
-
-
 def _latest_us(trace: Action) -> int:
     """Return the latest time of a trace. The times of files are rounded down to the second."""
     return trace.at.us + SECOND - 1 if trace.trace is ActionTrace.FILE_TIME else trace.at.us
 
 
-def _join_traces(traces: Iterable[Action]) -> Iterator[Action]:
+def _join_traces(traces: Iterable[Action], operations: OperationTraces) -> Iterator[Action]:
     """Yield each action once, with the time and actor of its first trace and the result of its last."""
     chains: list[list[Action]] = []
     by_resource: dict[Resource | None, list[list[Action]]] = {}
+    by_trace: dict[int, list[Action]] = {}
     for trace in traces:
         own = by_resource.setdefault(trace.resource, []) if trace.resource else []
-        if own and _is_part_of(own[-1][-1], trace):
-            continue
-        if chain := next((chain for chain in _open_chains(own, trace) if _continues(chain, trace)), None):
+        request = operations.request_of(trace)
+        recorded = by_trace.get(id(request)) if request else None
+        if chain := recorded or _open_chain(own, trace, is_decided=trace in operations):
             chain.append(trace)
         elif own and _was_saved_for(own[-1], trace):
-            own[-1].insert(0, trace)
+            chain = own[-1]
+            chain.insert(0, trace)
         else:
-            own.append([trace])
-            chains.append(own[-1])
+            chain = [trace]
+            own.append(chain)
+            chains.append(chain)
+        by_trace[id(trace)] = chain
     return (_as_one_action(chain) for chain in chains if not _is_bare_cron_line(chain))
 
 
-def _open_chains(chains: Sequence[list[Action]], trace: Action) -> list[list[Action]]:
-    """Return those actions on its resource that a trace can still belong to, the latest first."""
-    recent = list(reversed(chains[-_MOST_OPEN_CHAINS:]))
-    if trace.trace is ActionTrace.HA_STATE:
-        return recent  # HA can take so long to notice a request that the next command comes first.
-    # A guest can be edited between the two halves of its reboot.
-    operations = [chain for chain in recent if chain[0].verb not in _EDITS]
-    if trace.verb is Verb.START and operations and operations[0][-1].verb is Verb.REBOOT:
-        return [operations[0], recent[0]]
-    return recent[:1]
+def _open_chain(chains: Sequence[list[Action]], trace: Action, *, is_decided: bool) -> list[Action] | None:
+    """Return the recent action on its resource that a trace continues. Nearness never changes a decided requester."""
+    # HA can take so long to notice a request that the next command comes first.
+    count = _MOST_OPEN_CHAINS if trace.trace is ActionTrace.HA_STATE else 1
+    for chain in reversed(chains[-count:]):
+        has_other_requester = is_decided and chain[0].actor not in ("", trace.actor)
+        if not has_other_requester and _continues(chain, trace):
+            return chain
+    return None
 
 
 def _is_bare_cron_line(chain: Sequence[Action]) -> bool:
     return len(chain) == 1 and chain[0].actor == CRON_JOB and chain[0].trace is ActionTrace.REQUEST
-
-
-def _is_part_of(task: Action, trace: Action) -> bool:
-    """Return whether a running migration or backup started, stopped or resumed its guest."""
-    is_step = trace.verb in (Verb.START, Verb.STOP, Verb.SHUT_DOWN, Verb.RESUME) and trace.actor in ("", "root@pam")
-    is_running = task.verb in (Verb.MIGRATE, Verb.BACK_UP) and trace.at.us <= task.last_us
-    return is_step and is_running and trace.has_succeeded is True
 
 
 def _continues(chain: Sequence[Action], trace: Action) -> bool:

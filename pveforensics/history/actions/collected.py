@@ -9,7 +9,6 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.actions.cluster import IN_HA
 from pveforensics.history.actions.commands import interpret_command, is_read_only, with_command
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.actions.resources import CONFIGURATION, METADATA, guest_resource, resource_on, vmids_in
@@ -23,7 +22,6 @@ from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Event, Evidence
 from pveforensics.model.actions import TRUSTED_KEYS, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
@@ -52,21 +50,6 @@ _SUFFIX_OF_COPY = LazyPattern(r"(?:\.~\d+)?~$|[._-](?:bak|backup|old|orig|save)(
 _SAVED_GUEST_FILE = LazyPattern(r"/root/\d+\.conf")
 _GUEST_UPDATE = LazyPattern(r"update (?P<type>VM|CT) (?P<vmid>\d+):(?! (?:resize|move) )")
 """The resize and the move of a disk log such a line too, but they are tasks."""
-_HA_GUEST = r"cluster/ha/resources/((?:vm|ct):\d+)"
-_REQUESTS = (
-    (rf"DELETE {_HA_GUEST}", Verb.REMOVE, ResourceKind.GUEST, "from HA"),
-    (rf"PUT {_HA_GUEST}", Verb.CHANGE, ResourceKind.GUEST, IN_HA),
-    (rf"POST {_HA_GUEST}/(?:migrate|relocate)", Verb.MIGRATE, ResourceKind.GUEST, ""),
-    (r"POST nodes/[^/]+/replication/(\d+-\d+)/schedule_now", Verb.START, ResourceKind.JOB, ""),
-    (r"PUT cluster/replication/(\d+-\d+)", Verb.CHANGE, ResourceKind.JOB, ""),
-    (r"DELETE cluster/replication/(\d+-\d+)", Verb.REMOVE, ResourceKind.JOB, ""),
-    (r"PUT cluster/ha/rules/([\w.-]+)", Verb.CHANGE, ResourceKind.HA_RULE, ""),
-    (r"PUT cluster/ha/groups/([\w.-]+)", Verb.CHANGE, ResourceKind.HA_GROUP, ""),
-    (r"PUT cluster/backup/([\w.-]+)", Verb.CHANGE, ResourceKind.BACKUP_JOB, ""),
-    (r"PUT storage/([\w.-]+)", Verb.CHANGE, ResourceKind.STORAGE, ""),
-    (r"PUT access/users/([\w.@-]+)(?:/unlock-tfa)?", Verb.CHANGE, ResourceKind.ACCOUNT, ""),
-)
-"""The requests that start no task, and that name what they change more closely than its file does."""
 
 
 class _DatedRow(NamedTuple):
@@ -268,17 +251,6 @@ def _storage_actions(
     vmids = vmids_in([row["arguments"]])
     resource = guest_resource(name_guest(view, vmids[0])) if vmids else resource_on(node, kind, name)
     yield replace(action, resource=resource, is_routine=program.startswith("zfs snap"))
-
-
-def find_web_requests(view: TimelineIndex) -> Iterator[Action]:
-    """Yield the requests that only the access log attributes to a user."""
-    for request in web_requests(view):
-        for pattern, verb, kind, detail in _REQUESTS:
-            if found := re.fullmatch(pattern, f"{request.method} {request.path}"):
-                resource = resource_on("", kind, found[1])
-                yield Action(
-                    request.at, "", verb, resource, ActionTrace.REQUEST, request.evidence, request.user, detail=detail
-                )
 
 
 def find_monitor_resumes(view: TimelineIndex) -> Iterator[Action]:

@@ -3,7 +3,7 @@
 import functools
 import posixpath
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from msgspec import Struct, convert
 from msgspec.structs import replace
@@ -13,11 +13,13 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
 from pveforensics.history.actions.signals import interpret_signal
 from pveforensics.history.guests.guest_ids import name_guest
+from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Event
 from pveforensics.model.actions import CRON_JOB, START_AT_BOOT, Action, ActionTrace, Login, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.resources import read_table
-from pveforensics.timebase import HOUR, MINUTE
+from pveforensics.timebase import HOUR, MINUTE, Instant
 
 
 class _CommandForm(Struct, frozen=True, forbid_unknown_fields=True):
@@ -38,6 +40,7 @@ _TABLE = read_table(__file__, "commands.toml")
 _FORMS = convert(_TABLE["commands"], list[_CommandForm])
 _READ_ONLY = LazyPattern(_TABLE["read_only"])
 _INTERACTIVE = LazyPattern(_TABLE["interactive"])
+_BULK = LazyPattern(_TABLE["bulk"])
 _WRITES_FILE = LazyPattern(r">>? ?/(?!dev/|tmp/)")
 _SUDO = LazyPattern(
     r"(?<!\S)(?P<user>[\w.@\\-]+) : (?:TTY=\S+ ; )?PWD=(?P<directory>.*?) ; (?:.*? ; )?COMMAND=(?P<command>.+)"
@@ -47,6 +50,12 @@ _DIRECTORY_OF_PROGRAM = LazyPattern(r"^/\S*/")
 _TAKES_FILES = ("rm", "rmdir", "unlink", "cp", "mv", "nano", "vi", "vim", "touch")
 _OPERAND = LazyPattern(r"(?<![^\s,])(?:[\w.-]*[/@][^\s,]+|(?:vm|ct):\d+|[\w.-]+:(?:vm|base|subvol)-\S+)")
 _LONGEST_COMMAND = 200
+
+
+@remembered
+def logged_commands(view: TimelineIndex) -> Sequence[Action]:
+    """Return the commands of sudo and cron by time. Those of one line are in the order in which they run."""
+    return sorted((*find_commands(view), *find_cron_commands(view)), key=lambda command: command.at.us)
 
 
 def find_commands(view: TimelineIndex) -> Iterator[Action]:
@@ -85,10 +94,15 @@ def has_run_unlogged_work(view: TimelineIndex, login: Login, at_us: int) -> bool
 def find_cron_commands(view: TimelineIndex) -> Iterator[Action]:
     """Yield what cron may have asked for. Its scripts have conditions, so only a later trace shows that it did."""
     for at, event in view.events_of_all("cron.command"):
-        request = Action(at, event.node, Verb.RUN, None, ActionTrace.REQUEST, event.evidence[:1], CRON_JOB)
-        found = _CRON.search(event.text)
-        for part in split_script(found["script"]) if found else ():
-            yield from _interpret_part(view, request, _without_directory(part.strip()), "")
+        if found := _CRON.search(event.text):
+            yield from (replace(part, actor=CRON_JOB) for part in interpret_script(view, at, event, found["script"]))
+
+
+def interpret_script(view: TimelineIndex, at: Instant, event: Event, script: str) -> Iterator[Action]:
+    """Yield the known commands of a script of one line that an event shows."""
+    request = Action(at, event.node, Verb.RUN, None, ActionTrace.REQUEST, event.evidence[:1])
+    for part in split_script(script):
+        yield from _interpret_part(view, request, _without_directory(part.strip()), "")
 
 
 def _without_directory(command: str) -> str:
@@ -98,7 +112,8 @@ def _without_directory(command: str) -> str:
 def _interpret_part(view: TimelineIndex, request: Action, part: str, directory: str) -> Iterator[Action]:
     """Yield the actions of one command of a script, if it is known."""
     shown = _with_absolute_paths(shorten_command(part), directory)
-    return (action for action in interpret_command(view, with_command(request, shown)) if action.resource)
+    actions = interpret_command(view, with_command(request, shown))
+    return (action for action in actions if action.resource or _BULK.match(shown))
 
 
 def _with_absolute_paths(command: str, directory: str) -> str:

@@ -12,6 +12,8 @@ from pveforensics.history.actions.resources import CONFIGURATION, guest_resource
 from pveforensics.history.changes.edits import LABEL_KEYS
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
+from pveforensics.history.operations.record import ROOT
+from pveforensics.history.operations.tools import origin_of_tool
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, join_names
@@ -43,9 +45,9 @@ def find_guest_updates(view: TimelineIndex) -> Iterator[Action]:
         identity = (at.us // SECOND, guest, event.fields["options"])
         if identity not in seen:
             seen.add(identity)
-            update = Action(
-                at, event.node, Verb.CHANGE, guest, ActionTrace.TASK, event.evidence[:1], event.fields["user"]
-            )
+            user = event.fields["user"]
+            origin = origin_of_tool(view, event.node, guest.name, at) if user == ROOT else ""
+            update = Action(at, event.node, Verb.CHANGE, guest, ActionTrace.TASK, event.evidence[:1], origin or user)
             yield _with_options(update, event.fields["options"])
 
 

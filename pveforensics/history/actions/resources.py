@@ -33,7 +33,6 @@ _USER_OF_SUDO = re.compile(r"\bsudo(?:\[\d+\])?: +(?P<user>[a-z_][\w.-]*) : .*\b
 _SERVICE = LazyPattern(r'(?P<name>pve(?<!\wpve)(?:-ha-lrm|-ha-crm|scheduler|-guests))(?:\[\d+\]:|: |")')
 _ACTORS_OF_SERVICES = {"pve-ha-lrm": HA, "pve-ha-crm": HA, "pvescheduler": SCHEDULER, "pve-guests": None}
 """These services run their tasks as root@pam, although no user asked. pve-guests only follows its node's shutdown."""
-_STARTERS = {"pve-ha-lrm": "ha", "pve-ha-crm": "ha", "pve-guests": "node"}
 
 
 def resource_on(node: str, kind: ResourceKind, name: str) -> Resource:
@@ -60,9 +59,8 @@ def vmids_in(names: Iterable[str]) -> list[str]:
 
 def actor_of(*lines: Evidence) -> str | None:
     """Return the user, API token, `SCHEDULER` or `HA` that the lines of one action name, or None."""
-    for line in lines:
-        if service := _SERVICE.search(line.text):
-            return _ACTORS_OF_SERVICES[service["name"]]
+    if service := service_of(*lines):
+        return _ACTORS_OF_SERVICES[service]
     for line in lines:
         for pattern in (_USER_OF_TASK, _USER_OF_REQUEST, _USER_OF_SUDO):
             if found := pattern.search(line.text):
@@ -70,7 +68,12 @@ def actor_of(*lines: Evidence) -> str | None:
     return None
 
 
+def service_of(*lines: Evidence) -> str:
+    """Return the service that logged one of these lines, if it is one that acts on guests by itself."""
+    services = filter(None, (_SERVICE.search(line.text) for line in lines))
+    return next((service["name"] for service in services), "")
+
+
 def starter_of(*lines: Evidence) -> str:
     """Return `ha` or `node` if HA or the start at boot logged the start of a guest, and otherwise an empty string."""
-    services = filter(None, (_SERVICE.search(line.text) for line in lines))
-    return next((_STARTERS.get(service["name"], "") for service in services), "")
+    return {"pve-ha-lrm": "ha", "pve-ha-crm": "ha", "pve-guests": "node"}.get(service_of(*lines), "")

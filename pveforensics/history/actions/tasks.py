@@ -7,19 +7,18 @@ from msgspec.structs import replace
 from pveforensics.history.actions.resources import actor_of, guest_resource, resource_on
 from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.guests.guest_ids import name_guest
-from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
+from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import WebRequest, refused_requests, web_requests
 from pveforensics.model import Evidence
-from pveforensics.model.actions import START_AT_BOOT, SYSTEMD, Action, ActionTrace, Verb
+from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.sources.task_types import ABORTED, look_up_task, noun_of_task
 from pveforensics.timebase import DAY, SECOND, Instant
 
 _ABORT_TAKES_US = 30 * SECOND
-_BULK_COMMANDS = ("pvenode startall", "pvenode stopall")
 _COMMANDS_WITH_TASKS = tuple(
     f"{tool} {verb} " for tool in ("qm", "pct") for verb in ("start", "stop", "shutdown", "reboot", "resume")
 )
@@ -36,38 +35,13 @@ _GUEST_TYPES = {"lxc": "ct", "qemu": "vm"}
 
 
 def find_tasks(view: TimelineIndex) -> Iterator[Action]:
-    """Yield the tasks that act on a guest, a service or a storage."""
-    for request in guest_requests(view):
-        form = look_up_task(request.type)
-        if form.verb and form.kind is ResourceKind.GUEST and not _repeats_update(view, request):
-            for guest in request.guest.split():
-                action = _action_of(request, _start_of(view, request), form.verb, guest_resource(guest))
-                yield replace(action, actor=_requester(view, request, form.verb))
+    """Yield the tasks that act on something other than a guest, such as a service or a storage."""
     for task in all_tasks(view):
         form = look_up_task(task.type)
         if form.verb and form.kind is not ResourceKind.GUEST and task.start:
             # The ID of a task on a volume is `VMID@STORAGE`.
             name = task.tid.rpartition("@")[2] if form.name is None else form.name
-            yield _action_of(task, task.start, form.verb, resource_on(task.node, form.kind, name))
-
-
-def with_bulk_requesters(view: TimelineIndex, traces: list[Action]) -> list[Action]:
-    """Return the traces with each logged `pvenode startall` or `stopall` replaced by its account on the tasks it ran."""
-    commands = [trace for trace in traces if trace.command.startswith(_BULK_COMMANDS) and trace.resource is None]
-    for command in commands:
-        if own := _run_by_bulk_command(view, command, traces):
-            others = (trace for trace in traces if trace is not command)
-            traces = [replace(trace, actor=command.actor) if trace in own else trace for trace in others]
-    return traces
-
-
-def _run_by_bulk_command(view: TimelineIndex, command: Action, traces: list[Action]) -> set[Action]:
-    bulks = (task for task in all_tasks(view) if task.node == command.node and task.type in command.command.split())
-    end = next((task.end for task in bulks if task.start and abs(task.start.us - command.at.us) <= _LAUNCH_US), None)
-    if end is None:
-        return set()
-    during = (trace for trace in traces if command.at.us - SECOND <= trace.at.us <= end.us)
-    return {trace for trace in during if trace.guest and (trace.node, trace.actor) == (command.node, "root@pam")}
+            yield action_of_task(task, task.start, form.verb, resource_on(task.node, form.kind, name))
 
 
 def with_refusal(view: TimelineIndex, action: Action) -> Action:
@@ -139,27 +113,8 @@ def _request_to_abort(view: TimelineIndex, node: str, at: Instant) -> WebRequest
     return recent[0] if len(recent) == 1 else None
 
 
-def _start_of(view: TimelineIndex, request: GuestRequest) -> Instant:
-    """Return when a task began. Most sources have only the second, in which an edit of its guest came first."""
-    last_us = request.at.us + SECOND - 1
-    if request.end and request.end.us > request.at.us:
-        last_us = min(last_us, request.end.us - 1)
-    vmid = request.guest.partition(":")[2]
-    updates = view.events_between(request.node, request.at.us, last_us, "guest.updated")
-    own = [at for at, update in updates if update.fields["vmid"] == vmid]
-    return replace(request.at, us=own[-1].us + 1) if own and request.type != "qmconfig" else request.at
-
-
-def _requester(view: TimelineIndex, request: GuestRequest, verb: Verb) -> str:
-    """Return who asked for a task. Without the system log, root@pam may be HA, a job or the start at boot."""
-    if request.program == "pve-guests":
-        return START_AT_BOOT if verb is Verb.START else SYSTEMD
-    can_be_automatic = request.actor == "root@pam" and verb in (Verb.START, Verb.MIGRATE, Verb.BACK_UP)
-    is_logged = bool(request.program) or view.covered(request.node, request.at, request.at)
-    return "" if can_be_automatic and not is_logged else request.actor
-
-
-def _action_of(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resource: Resource) -> Action:
+def action_of_task(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resource: Resource) -> Action:
+    """Return the trace that a task leaves on a resource."""
     form = look_up_task(task.type)
     return Action(
         at,
@@ -168,17 +123,10 @@ def _action_of(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resource:
         resource,
         ActionTrace.DELEGATING_TASK if form.delegates else ActionTrace.TASK,
         task.evidence[:1],
-        actor=actor_of(*task.evidence) or "",
+        actor=task.requester if isinstance(task, GuestRequest) else actor_of(*task.evidence) or "",
         has_succeeded=task.has_succeeded if task.status else None,
         end=task.end,
         part=form.part,
         detail=form.detail,
         is_routine=form.is_routine,
     )
-
-
-def _repeats_update(view: TimelineIndex, request: GuestRequest) -> bool:
-    """Return whether an `update VM` line, which also has the options, shows the same successful edit."""
-    if request.type != "qmconfig" or not request.has_succeeded:
-        return False
-    return view.times_of(request.node, "guest.updated").any_between(request.at.us - 2 * SECOND, request.at.us + SECOND)

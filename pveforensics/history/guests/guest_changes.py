@@ -14,13 +14,18 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import newest_of
 from pveforensics.history.guests.backup_processes import backup_at, backups_with_process
 from pveforensics.history.guests.guest_ids import name_guest
+from pveforensics.history.jobs.tasks import upid_of
 from pveforensics.history.nodes.states import state_at, unproven_fence, was_up_when_lost, went_down
+from pveforensics.history.operations.decide import operations_by_upid
+from pveforensics.history.operations.logged_tasks import CHANNELS
+from pveforensics.history.operations.record import Channel, GuestRequest
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.rings import rings_by_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Event, Evidence, Interval
+from pveforensics.model.actions import Verb
 from pveforensics.sources.task_types import (
     CONSOLE_TASKS,
     MOVING_TASKS,
@@ -29,6 +34,7 @@ from pveforensics.sources.task_types import (
     STARTING_TASKS,
     STOPPING_TASKS,
     TASK_TYPES,
+    TaskEffect,
     is_task_success,
 )
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
@@ -50,8 +56,6 @@ ORDER_HOLDS_US = {"stop": 15 * MINUTE, "move": HOUR, "backup": 6 * HOUR}
 
 _UNDECIDED_MOVES = ("migration problems", "unable to read tail", *NO_FAILURE)
 """After these results, the guest may be on either node. Any other error comes before its configuration is moved."""
-_STARTERS = {"pve-guests": "boot", **dict.fromkeys(("qm", "pct", "pvesh", "pvenode", "pvedaemon"), "user")}
-"""Who starts a guest through each program. These programs pass the start of an HA guest on to the LRM."""
 
 _SAME_START_S = 60
 """A process whose age differs more than this from a logged start has only reused its PID."""
@@ -200,21 +204,29 @@ def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestChan
     """Return the request that the start of a task shows, or the outcome that its end shows."""
     kind, number = event.fields.get("type", ""), event.fields.get("tid", "")
     if event.kind == "task.start":
-        to = _order_of_task(kind)
+        task = operations_by_upid(view).get(upid_of(event.fields))
+        to = _order_of(task) if task else ""
         what = GuestChangeKind.ORDER if to else None
     else:
         what = outcome_of_task(kind, event.fields.get("status", ""))
-        to = _STARTERS.get(event.program, "") if what == GuestChangeKind.STARTED else ""
+        to = _starter_of(CHANNELS.get(event.program)) if what == GuestChangeKind.STARTED else ""
     if not what or not _NUMBER.fullmatch(number):
         return None
     return GuestChange(at, name_guest(view, number, kind), what, event.node, to=to, evidence=event.evidence[:1])
 
 
-def _order_of_task(kind: str) -> str:
-    """Return what a task of this type requests for its guest: `stop`, `move`, or an empty string."""
-    if kind in STOPS:
-        return "stop"
-    return "move" if kind in MOVING_TASKS or kind == "hamigrate" else ""
+def _order_of(task: GuestRequest) -> str:
+    """Return what a task requests for its guest: `stop`, `move`, or an empty string."""
+    if task.definition.verb is Verb.MIGRATE:
+        return "move"
+    return "stop" if task.type in STOPS and task.effect is not TaskEffect.NONE else ""
+
+
+def _starter_of(channel: Channel | None) -> str:
+    """Return the `to` of a start. The API and the tools pass the start of an HA guest on to the LRM."""
+    if channel is Channel.NODE:
+        return "boot"
+    return "user" if channel in (Channel.API, Channel.TOOL) else ""
 
 
 def outcome_of_task(kind: str, status: str) -> GuestChangeKind | None:

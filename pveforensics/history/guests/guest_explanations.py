@@ -9,11 +9,10 @@ from msgspec.structs import replace
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.episodes import end_of_logs_us, is_due_to_shutdown, is_stopping
 from pveforensics.history.guests.backup_processes import backup_at, is_backup_without_stop
-from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US, STOPS
+from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import (
     GuestRequest,
-    guest_requests,
     is_stop_for_unlogged_reboot,
     requests_between,
 )
@@ -25,18 +24,19 @@ from pveforensics.history.guests.missed_guests import (
     find_undone_deletion,
     is_id_reused,
 )
-from pveforensics.history.guests.requesters import find_requester
 from pveforensics.history.guests.starts import starts_at_boot
+from pveforensics.history.operations.decide import requester_of_worker
+from pveforensics.history.operations.record import Channel, TaskOutcome
+from pveforensics.history.operations.stops import stop_request_at
 from pveforensics.index.by_node import remembered
-from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.evidence import distinct_lines, pid_of_line
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval
-from pveforensics.model.actions import HA
+from pveforensics.model.actions import HA, SYSTEMD
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import (
-    REBOOTING_TASKS,
     REMOVING_TASKS,
     REPLACING_TASKS,
     STARTING_TASKS,
@@ -45,13 +45,11 @@ from pveforensics.sources.task_types import (
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _OTHER_CAUSES = ("guest.vcpu_stopped", "oom_kill", "host.oom_detail", "service.oom_killed")
-_STOPS_OF_CONTAINERS = {"vzmigrate": "migration", "vzdump": "backup"}
 _REBOOT_TAKES_S = 30
 """A guest that is back this soon without HA was rebooted from inside."""
 _MISSED_WITHIN_US = 7 * DAY
 """A guest that nobody has started for this long is not missed, even if it is set to start at boot."""
 
-_COMMANDS = ("qm", "pct", "pvesh")
 _SCHEDULE_STEP_US = 5 * MINUTE
 _JITTER_US = 10 * SECOND
 _LONGEST_SCHEDULE_US = 8 * DAY
@@ -80,10 +78,8 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     node = down.fields["node_before"]
     if backup := _stopping_backup(view, setup.guest, node, since):
         lines = distinct_lines(*down.evidence[:1], *backup, *down.evidence[1:])
-        return _with_fields(
-            replace(down, evidence=lines), planned="yes", request="backup", actor=actor_of(*backup) or ""
-        )
-    if request := _request_to_stop(view, setup.guest, since):
+        return _with_backup(view, replace(down, evidence=lines), backup, since)
+    if request := stop_request_at(view, setup.guest, since):
         return _with_request(view, down, request, since)
     if is_due_to_shutdown(view, node, since):
         return _with_fields(down, planned="yes", request="node_shutdown")
@@ -91,38 +87,48 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         return _with_fields(down, request="stop", actor=actor_of(*down.evidence[:1]) or "")
     backup = _running_backup(view, setup.guest, node, since)
     if backup and _can_backup_end_process(view, setup.guest, node, since):
-        return _with_fields(down, planned="yes", request="backup", actor=actor_of(*backup) or "")
+        return _with_backup(view, down, backup, since)
     if down.fields["planned"]:
         return down
     return _explain_exit(view, down, setup, since)
 
 
-def _with_request(view: TimelineIndex, down: Interval, request: GuestRequest, since: Instant) -> Interval:
-    """Return a downtime as planned, with the task that asked for it. A job has the `account` under which it ran."""
-    purpose = "reboot" if request.type in REBOOTING_TASKS else "stop"
-    if _is_for_node_shutdown(view, request, down.fields["node_before"], since):
-        purpose = "node_shutdown"
-    requester = find_requester(view, request)
-    if requester != request.actor:
-        down = _with_fields(down, account=request.actor)
+def _with_request(view: TimelineIndex, down: Interval, task: GuestRequest, since: Instant) -> Interval:
+    """Return a downtime as planned, with the task that began it."""
+    # The line of a task that HA ran does not show who had asked for it.
+    request = (task.parent or task.command or task) if task.channel is Channel.HA else task
     lines = distinct_lines(*down.evidence[:1], *request.evidence, *down.evidence[1:])
-    return _with_fields(replace(down, evidence=lines), planned="yes", request=purpose, actor=requester)
+    down = _with_fields(down, hook_of=task.hook_of) if task.hook_of else down
+    return _with_fields(
+        replace(down, evidence=lines),
+        planned="yes",
+        request="node_shutdown" if _is_for_node_shutdown(view, task, since) else task.purpose_of_stop,
+        actor="" if task.requester == SYSTEMD else task.requester,
+        operation=task.definition.noun,
+    )
+
+
+def _with_backup(view: TimelineIndex, down: Interval, backup: tuple[Evidence, ...], since: Instant) -> Interval:
+    """Return a downtime as planned, with the requester of the backup whose worker logged the given line."""
+    requester = requester_of_worker(view, down.fields["node_before"], pid_of_line(backup[0].text), since)
+    return _with_fields(down, planned="yes", request="backup", actor=requester or actor_of(*backup) or "")
 
 
 def explain_stop_of_container(view: TimelineIndex, down: Interval) -> Interval:
-    """Return an unexplained downtime as planned if a migration or backup had just begun. Neither logs its stop."""
-    if down.start is None or down.fields["planned"] or not down.guest.startswith("ct:"):
+    """Return a downtime with the task within which it began, such as a reboot or a backup. Neither logs its stop."""
+    since = down.start
+    is_explained = "actor" in down.fields or down.fields.get("request") == "node_shutdown"
+    if since is None or down.is_unplanned or is_explained:
         return down
-    for task in requests_between(view, down.guest, down.start.us - ORDER_HOLDS_US["stop"], down.start.us)[-1:]:
-        if _is_finished_backup(view, task, down.start.plus(-1)):
+    if request := stop_request_at(view, down.guest, since):
+        return _with_request(view, down, request, since)
+    for task in requests_between(view, down.guest, since.us - ORDER_HOLDS_US["stop"], since.us)[-1:]:
+        is_backup_of_container = task.type == "vzdump" and down.guest.startswith("ct:")
+        if not is_backup_of_container or _is_finished_backup(view, task, since.plus(-1)):
             continue
-        if task.type == "vzdump" and is_backup_without_stop(view, task.node, down.guest, down.start):
-            continue
-        is_running = task.end is None or task.end.us + SECOND >= down.start.us
-        if is_running and task.type in _STOPS_OF_CONTAINERS and down.fields["state"] == "ended":
-            return _with_fields(
-                down, planned="yes", request=_STOPS_OF_CONTAINERS[task.type], actor=find_requester(view, task)
-            )
+        is_running = task.end is None or task.was_running_at(since)
+        if is_running and not is_backup_without_stop(view, task.node, down.guest, since):
+            return _with_fields(down, planned="yes", request="backup", actor=task.requester)
     return down
 
 
@@ -154,25 +160,10 @@ def _with_fields(down: Interval, **fields: str) -> Interval:
     return replace(down, fields={**down.fields, **fields})
 
 
-def _is_for_node_shutdown(view: TimelineIndex, request: GuestRequest, node: str, stopped: Instant) -> bool:
+def _is_for_node_shutdown(view: TimelineIndex, request: GuestRequest, stopped: Instant) -> bool:
     """Return whether `stopall` or HA requested a stop because the node was shutting down."""
-    is_stop_of_all = request.program == "pve-guests" or is_stop_for_unlogged_reboot(view, request)
-    return is_stop_of_all or (request.actor == HA and is_stopping(view, node, stopped))
-
-
-def _request_to_stop(view: TimelineIndex, guest: str, since: Instant) -> GuestRequest | None:
-    """Return the task that stopped a guest. If HA ran it for a user, that user's task is returned."""
-    found = None
-    until_us = since.us + SECOND
-    for request in requests_between(view, guest, since.us - ORDER_HOLDS_US["stop"], until_us):
-        if request.has_started_guest and request.at.us < since.us:
-            found = None
-        elif found is not None and request.type in REMOVING_TASKS:
-            break
-        elif request.type in (*STOPS, "hastop", "qmsuspend"):
-            is_for_user = found is not None and found.type == "hastop" and request.actor == HA
-            found = found if is_for_user else request
-    return found
+    is_stop_of_all = request.channel is Channel.NODE or is_stop_for_unlogged_reboot(view, request)
+    return is_stop_of_all or (request.requester == HA and is_stopping(view, request.node, stopped))
 
 
 def _stopping_backup(view: TimelineIndex, guest: str, node: str, stopped: Instant) -> tuple[Evidence, ...]:
@@ -235,8 +226,11 @@ def _may_have_task(view: TimelineIndex, guest: str, node: str, at: Instant) -> b
     if not shows_tasks or not (shows_start or shows_end):
         return True
     for request in reversed(requests_between(view, guest, at.us - DAY, at.us - 1)):
-        if request.has_started_guest:
+        has_restarted = request.definition.restarts and request.has_succeeded and not request.was_running_at(at)
+        if request.has_started_guest or has_restarted:
             return False  # Earlier tasks were about another process.
+        if request.outcome is TaskOutcome.REFUSED and request.type not in REPLACING_TASKS:
+            continue  # Only a rollback takes its lock again after it has stopped its guest.
         if _is_finished_backup(view, request, at) or (request.type in STARTING_TASKS and not request.status):
             continue
         end_us = request.end.us if request.end else request.at.us + ORDER_HOLDS_US["stop"]
@@ -278,7 +272,7 @@ def explain_open_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup
         return down
     if removal := _removal(view, setup.guest, down.start):
         removed = replace(down, evidence=distinct_lines(*down.evidence, *removal.evidence))
-        return _with_fields(removed, stays_down="removed", removed="yes", removed_by=removal.actor)
+        return _with_fields(removed, stays_down="removed", removed="yes", removed_by=removal.requester)
     if is_node_down and not down.fields["recovered_to"] and down.fields["state"] != "error":
         return _with_fields(down, stays_down="node_down")
     reason, lines = _why_not_started(view, down, setup, down.start)
@@ -344,7 +338,7 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     last_change = down.end or down.start
     if last_change is None or end_of_logs_us(view) - last_change.us > DAY:
         return
-    if is_stopped_by_user and setup.should_run and not is_swapped_out(view, setup.guest, node):
+    if is_stopped_by_user and setup.should_run and not _is_swapped_out(view, down):
         yield replace(down, subject=subject, state="left_stopped", fields={**fields, "actor": actor})
     elif why := _why_left_off(down, setup):
         yield replace(down, subject=subject, state="stayed_off", fields={"why": why})
@@ -356,7 +350,7 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
 
 def _is_by_account(down: Interval) -> bool:
     """Return whether a person or a script asked for a stop, and not Proxmox VE itself."""
-    return "account" in down.fields or "@" in down.fields.get("actor", "")
+    return down.fields.get("actor", "") not in ("", HA)
 
 
 def _as_missed(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Interval | None:
@@ -389,7 +383,7 @@ def _only_start(view: TimelineIndex, guest: str, since: Instant, until: Instant)
     tasks = requests_between(view, guest, since.us - SAME_END_US, until.us)
     starts = [task for task in tasks if task.type in STARTING_TASKS and task.at >= since]
     has_obstacle = any(task.type in REPLACING_TASKS and task.status and not task.has_succeeded for task in tasks)
-    is_plain = len(starts) == 1 and starts[0].has_succeeded and starts[0].program != "pve-guests"
+    is_plain = len(starts) == 1 and starts[0].has_succeeded and not starts[0].is_start_at_boot
     return starts[0] if is_plain and not has_obstacle else None
 
 
@@ -415,7 +409,7 @@ def is_scheduled_run(view: TimelineIndex, guest: str, ended: Instant) -> bool:
     """Return whether a run that ended by itself was a job: commands start the guest on a schedule, and nothing stops it."""
     tasks = requests_between(view, guest, ended.us - _LONGEST_SCHEDULE_US, ended.us)[-_COMPARED_TASKS:]
     since_last_stop = takewhile(lambda task: task.type not in STOPPING_TASKS, reversed(tasks))
-    starts = [task.at.us for task in since_last_stop if task.has_started_guest and task.program in _COMMANDS]
+    starts = [task.at.us for task in since_last_stop if task.has_started_guest and task.channel is Channel.TOOL]
     intervals_us = (later - earlier for later, earlier in pairwise(starts))
     return any(_fits_schedule(interval_us) and ended.us - starts[0] < interval_us for interval_us in intervals_us)
 
@@ -425,24 +419,6 @@ def _fits_schedule(interval_us: int) -> bool:
     return steps > 0 and offset_us <= 2 * _JITTER_US
 
 
-def is_swapped_out(view: TimelineIndex, guest: str, node: str) -> bool:
+def _is_swapped_out(view: TimelineIndex, down: Interval) -> bool:
     """Return whether the hook script of a guest that is running now stopped this one, as to take over its GPU."""
-    stop = _last_power_tasks(view).get(guest)
-    if stop is None or stop.program not in _COMMANDS:
-        return False
-    starts = (start for start in _starts_with_hooks(view) if start.node == node)
-    return any(start.end and start.at <= stop.at <= start.end for start in starts)
-
-
-@remembered
-def _last_power_tasks(view: TimelineIndex) -> dict[str, GuestRequest]:
-    types = STARTING_TASKS | STOPPING_TASKS
-    return {task.guest: task for task in guest_requests(view) if task.type in types}
-
-
-@remembered
-def _starts_with_hooks(view: TimelineIndex) -> list[GuestRequest]:
-    """Return the last start of each running guest that has a hook script."""
-    running = guests_listed_as_running(view)
-    starts = (task for sid, task in _last_power_tasks(view).items() if sid in running and task.has_started_guest)
-    return [start for start in starts if setup_of(view).option(start.guest, "hookscript", start.at).value]
+    return down.fields.get("hook_of") in guests_listed_as_running(view)

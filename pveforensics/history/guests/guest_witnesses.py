@@ -31,7 +31,7 @@ from pveforensics.timebase import DAY, FOREVER_US, HOUR, SECOND, Instant
 _UNWATCHED_US = DAY + HOUR
 """Without a log that would show its end, a guest is presumed to run from one nightly report to the next."""
 _SAMPLES_S = 1800
-_LEAVING_TASKS = frozenset({*STOPS, *MOVING_TASKS, "hastop", "qmsuspend"})
+_LEAVING_TASKS = frozenset({*STOPS, *MOVING_TASKS, "hastop"})
 
 _START_AT_BOOT = LazyPattern(r"starting task UPID:(?:[^:]+:){4}(?P<type>qmstart|vzstart):(?P<vmid>\d+):")
 _LEAVE_RUNNING = frozenset({*STARTING_TASKS, "qmreset", "qmresume", "vzreboot"})

@@ -7,10 +7,11 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.history.guests.guest_requests import requests_between
-from pveforensics.history.guests.requesters import requester_of
 from pveforensics.history.jobs.backup_runs import BackupRun, interrupted_vmid, runs_of_node
 from pveforensics.history.jobs.good_backups import good_backups_of
 from pveforensics.history.jobs.tasks import SETTERS, NodeTask, tasks_of_node, why_ended
+from pveforensics.history.operations.decide import operations_by_upid
+from pveforensics.history.operations.record import Channel
 from pveforensics.index.by_node import first_lines, remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import newest_time
@@ -165,7 +166,7 @@ def _describe_hold(
         "task": noun_of_task(holder.type),
         "type": holder.type,
         "upid": f"UPID:{holder.upid}:{holder.user}:" if holder.user else "",
-        "user": requester_of(view, holder.node, guest, holder.start, holder.user) if holder.start else holder.user,
+        "user": _requester_of(view, holder),
         "began": holder.start.utc_words() if holder.start else "",
         "error": holder.stated_error if why == "failed" else "",
         "refused": " or ".join(refused),
@@ -210,3 +211,8 @@ def _outage_of_target(view: TimelineIndex, task: NodeTask, offline: SpanIndex[In
     during = offline.touching(task.start.us, end.us if end else FOREVER_US)
     of_node = (outage for outage in during if outage.node == task.node)
     return next((outage for outage in of_node if scope and outage.fields.get("storage") == scope.storage), None)
+
+
+def _requester_of(view: TimelineIndex, holder: NodeTask) -> str:
+    task = operations_by_upid(view).get(holder.upid)
+    return (task.requester if task and task.channel is not Channel.NODE else "") or holder.user

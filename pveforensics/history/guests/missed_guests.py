@@ -5,7 +5,6 @@ from itertools import pairwise
 from pveforensics.common.medians import median
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
-from pveforensics.history.guests.requesters import requester_of
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.guests.startup_delays import find_startup_delay
 from pveforensics.index.by_node import remembered
@@ -49,7 +48,7 @@ def find_renamed_boot(view: TimelineIndex, down: Interval) -> Interval | None:
     if boot is None or boot.start is None or not down.start < boot.start < down.end:
         return None
     in_boot = requests_between(view, down.subject_name, boot.start.us, boot.end.us if boot.end else FOREVER_US)
-    if any(task.program == "pve-guests" and task.type in STARTING_TASKS for task in in_boot):
+    if any(task.is_start_at_boot for task in in_boot):
         return None  # The configuration had been moved before the reboot.
     names_of_node = {"former": before.fields["node"], "actual": after.fields["node"]}
     return _missed_since(down, boot.start, after.evidence[:1], why="renamed", **names_of_node)
@@ -78,9 +77,8 @@ def find_undone_deletion(view: TimelineIndex, down: Interval) -> Interval | None
     for removal, restore in _replacements(view, down):
         is_undone = _is_same_guest(view, removal, restore)
         if down.start and is_undone and restore.at.seconds_since(removal.at) >= _SHORTEST_ABSENCE_S:
-            actor = requester_of(view, removal.node, removal.guest, removal.at, removal.actor)
             lines = (*removal.evidence, *restore.evidence)
-            return _missed_since(down, down.start, lines, why="deleted", actor=actor or "a task")
+            return _missed_since(down, down.start, lines, why="deleted", actor=removal.requester or "a task")
     return None
 
 

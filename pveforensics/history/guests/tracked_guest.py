@@ -401,9 +401,9 @@ def _apply_end(guest: TrackedGuest, change: GuestChange) -> None:
     if guest.bookkeeping:
         guest.end_is_unknown()  # It had a process, so it was started at a time that is not in the logs.
     if not guest.is_down:
-        # Without an order, a shutdown from inside the guest and a crash look alike.
+        # A requested stop, a shutdown from inside the guest and a crash all end like this.
         guest.home = change.node
-        guest.goes_down(change, "ended", is_planned=True if order == "stop" else None)
+        guest.goes_down(change, "ended", is_planned=None)
 
 
 def _apply_kill(guest: TrackedGuest, change: GuestChange) -> None:

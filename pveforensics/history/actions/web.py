@@ -1,0 +1,44 @@
+"""The requests to the API that start no task."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from pveforensics.history.actions.cluster import IN_HA
+from pveforensics.history.actions.resources import resource_on
+from pveforensics.index.by_node import remembered
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.web_requests import web_requests
+from pveforensics.model.actions import Action, ActionTrace, Verb
+from pveforensics.model.dependencies import ResourceKind
+
+_HA_GUEST = r"cluster/ha/resources/((?:vm|ct):\d+)"
+_REQUESTS = (
+    (rf"DELETE {_HA_GUEST}", Verb.REMOVE, ResourceKind.GUEST, "from HA"),
+    (rf"PUT {_HA_GUEST}", Verb.CHANGE, ResourceKind.GUEST, IN_HA),
+    (rf"POST {_HA_GUEST}/(?:migrate|relocate)", Verb.MIGRATE, ResourceKind.GUEST, ""),
+    (r"POST nodes/[^/]+/replication/(\d+-\d+)/schedule_now", Verb.START, ResourceKind.JOB, ""),
+    (r"PUT cluster/replication/(\d+-\d+)", Verb.CHANGE, ResourceKind.JOB, ""),
+    (r"DELETE cluster/replication/(\d+-\d+)", Verb.REMOVE, ResourceKind.JOB, ""),
+    (r"PUT cluster/ha/rules/([\w.-]+)", Verb.CHANGE, ResourceKind.HA_RULE, ""),
+    (r"PUT cluster/ha/groups/([\w.-]+)", Verb.CHANGE, ResourceKind.HA_GROUP, ""),
+    (r"PUT cluster/backup/([\w.-]+)", Verb.CHANGE, ResourceKind.BACKUP_JOB, ""),
+    (r"PUT storage/([\w.-]+)", Verb.CHANGE, ResourceKind.STORAGE, ""),
+    (r"PUT access/users/([\w.@-]+)(?:/unlock-tfa)?", Verb.CHANGE, ResourceKind.ACCOUNT, ""),
+)
+"""The requests that start no task, and that name what they change more closely than its file does."""
+
+
+@remembered
+def find_web_requests(view: TimelineIndex) -> Sequence[Action]:
+    """Return the requests that only the access log attributes to a user."""
+    return list(_interpret_requests(view))
+
+
+def _interpret_requests(view: TimelineIndex) -> Iterator[Action]:
+    for request in web_requests(view):
+        for pattern, verb, kind, detail in _REQUESTS:
+            if found := re.fullmatch(pattern, f"{request.method} {request.path}"):
+                resource = resource_on("", kind, found[1])
+                yield Action(
+                    request.at, "", verb, resource, ActionTrace.REQUEST, request.evidence, request.user, detail=detail
+                )

@@ -1,0 +1,60 @@
+"""The tasks that are already decided, among which the next one looks for its parent."""
+
+from collections import defaultdict
+
+from pveforensics.common.span_index import SpanIndex, span_of_times
+from pveforensics.history.operations.record import GuestRequest, TaskOutcome
+from pveforensics.model.actions import Action
+from pveforensics.sources.task_types import STARTING_TASKS
+from pveforensics.timebase import SECOND, Instant
+
+
+class EarlierTasks:
+    """Indexes the tasks, which are added in order of time."""
+
+    def __init__(self) -> None:
+        self._by_worker: dict[tuple[str, str], GuestRequest] = {}
+        self._by_guest: dict[str, dict[str, GuestRequest]] = defaultdict(dict)
+        self._power_tasks: dict[str, GuestRequest] = {}
+        self._commanded: dict[str, GuestRequest] = {}
+        self._carried_out: set[tuple[int, str]] = set()
+        self._by_span: SpanIndex[GuestRequest] = SpanIndex((), lambda task: span_of_times(task.at, task.end))
+
+    def add(self, task: GuestRequest) -> None:
+        """Remember a decided task."""
+        if task.worker:
+            self._by_worker[task.node, task.worker] = task
+        self._by_guest[task.guest][task.type] = task
+        is_power_task = task.type in STARTING_TASKS or bool(task.definition.downtime)
+        if is_power_task and task.outcome is not TaskOutcome.REFUSED:
+            self._power_tasks[task.guest] = task
+        if task.command:
+            self._commanded[task.node] = task
+        if request := task.command or task.parent:
+            self._carried_out.add((id(request), task.type))
+        self._by_span.add(task)
+
+    def with_worker(self, node: str, pid: str) -> GuestRequest | None:
+        """Return the last task that had a process ID."""
+        return self._by_worker.get((node, pid))
+
+    def last_of(self, guest: str, *types: str) -> GuestRequest | None:
+        """Return the last task of a guest that has one of these types."""
+        tasks = filter(None, map(self._by_guest[guest].get, types))
+        return max(tasks, key=lambda task: task.at.us, default=None)
+
+    def last_power_task(self, guest: str) -> GuestRequest | None:
+        """Return the last task that can have started a guest or taken it down."""
+        return self._power_tasks.get(guest)
+
+    def last_commanded(self, node: str) -> GuestRequest | None:
+        """Return the last task of a node that carried out a logged command."""
+        return self._commanded.get(node)
+
+    def running_at(self, at: Instant) -> list[GuestRequest]:
+        """Return the tasks of all nodes that are known to have been running at a time, the latest first."""
+        return [other for other in reversed(self._by_span.around(at, SECOND)) if other.was_running_at(at)]
+
+    def has_carried_out(self, request: Action | GuestRequest, task_type: str) -> bool:
+        """Return whether a request already has its task of this type, so that it explains no further one."""
+        return (id(request), task_type) in self._carried_out

@@ -1,0 +1,85 @@
+"""Finds who ran the tool that started a task: a user of sudo, a line of cron, or the unit that a binary journal shows."""
+
+from collections.abc import Iterator
+
+from pveforensics.history.actions.commands import logged_commands
+from pveforensics.history.actions.logins import logins_at
+from pveforensics.history.operations.earlier_tasks import EarlierTasks
+from pveforensics.history.operations.parents import is_same_boot
+from pveforensics.history.operations.record import LAUNCH_US, GuestRequest
+from pveforensics.index.by_node import remembered
+from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model.actions import CRON_JOB, SCHEDULER, TIMER, Action
+from pveforensics.timebase import SECOND, Instant
+
+
+def find_command(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest) -> Action | None:
+    """Return the very command that started a task. One that merely ran at that time proves nothing."""
+    recent = _commands_on(view, task.node).between(task.at.us - LAUNCH_US, task.at.us + SECOND)
+    latest_first = sorted(recent, key=lambda command: -command.at.us)
+    is_outside_cron = origin_of_tool(view, task.node, task.guest, task.at) not in ("", CRON_JOB)
+    for command in (*latest_first, *_rest_of_scripts(view, earlier, task)):
+        if command.actor == CRON_JOB and is_outside_cron:
+            continue
+        if starts_task(command, task) and not earlier.has_carried_out(command, task.type):
+            return command
+    return None
+
+
+def starts_task(command: Action, task: GuestRequest) -> bool:
+    """Return whether a command has the tool, the verb and the guest of a task. A tool logs a task under its own name."""
+    words = command.command.replace("/", " ").split()
+    if not words or task.program not in ("", words[0]):
+        return False
+    if not command.guest or not task.guest:
+        return task.type in words
+    definition = task.definition
+    has_same_verb = command.verb in (definition.verb, definition.command_verb) and command.part == definition.part
+    return has_same_verb and command.guest in task.guest.split()
+
+
+def _rest_of_scripts(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest) -> Iterator[Action]:
+    """Yield the later commands of the one-line scripts that were still running. Only their beginning is logged."""
+    previous = earlier.last_commanded(task.node)
+    if previous and previous.command and previous.end and task.at.us - previous.end.us <= LAUNCH_US:
+        yield from _commands_after(view, previous.command)
+    previous = earlier.last_power_task(task.guest)
+    if previous is None or previous.command is None or not is_same_boot(view, previous, task):
+        return
+    # A script can fail at any other command, and a person in a shell then finishes its work.
+    is_sleeping = any(" sleep " in line.text for line in previous.command.evidence)
+    if previous.has_succeeded and (is_sleeping or not logins_at(view, task.node, task.at.us, task.at.us)):
+        yield from _commands_after(view, previous.command)
+
+
+def _commands_after(view: TimelineIndex, command: Action) -> list[Action]:
+    simultaneous = _commands_on(view, command.node).between(command.at.us, command.at.us)
+    script = [other for other in simultaneous if other.evidence == command.evidence]
+    return script[script.index(command) + 1 :] if command in script else []
+
+
+@remembered
+def _commands_on(view: TimelineIndex, node: str) -> TimeSequence[Action]:
+    own = (command for command in logged_commands(view) if command.node == node)
+    return TimeSequence(own, lambda command: command.at)
+
+
+def origin_of_tool(view: TimelineIndex, node: str, guest: str, started: Instant) -> str:
+    """Return the account whose shell ran a tool, or the job within which it ran. Only a binary journal shows that."""
+    for _, origin in view.events_between(node, started.us - SECOND, started.us + SECOND, "journal_origin"):
+        if origin.fields["vmid"] == guest.partition(":")[2]:
+            return origin.fields["user"] or _name_job(view, node, origin.fields["unit"])
+    return ""
+
+
+def _name_job(view: TimelineIndex, node: str, unit: str) -> str:
+    if unit in ("cron.service", "anacron.service"):
+        return CRON_JOB
+    return TIMER if unit.replace(".service", ".timer") in _custom_units(view, node) else SCHEDULER
+
+
+@remembered
+def _custom_units(view: TimelineIndex, node: str) -> frozenset[str]:
+    listings = view.snapshots_of(node, "custom_units", "changed_files")
+    return frozenset(row["path"].rpartition("/")[2] for listing in listings for row in listing.rows)
