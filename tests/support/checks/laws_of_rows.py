@@ -12,6 +12,7 @@ from pveforensics.incidents.totals import sum_rows
 from pveforensics.summary.incident_summary import NO_DOWNTIME
 from pveforensics.timebase import MINUTE, SECOND
 from support.checks.case_facts import sentences_about
+from support.checks.laws_of_operations import a_downtime_and_its_step_have_the_same_requester
 
 
 def each_subject_has_one_state_at_a_time(case):
@@ -102,4 +103,5 @@ LAWS_OF_ROWS = (
     a_logged_recovery_ends_the_row_of_its_storage,
     a_guest_is_shown_from_the_stop_of_its_restart,
     an_incident_begins_with_its_first_row,
+    a_downtime_and_its_step_have_the_same_requester,
 )
