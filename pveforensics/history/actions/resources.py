@@ -72,8 +72,3 @@ def service_of(*lines: Evidence) -> str:
     """Return the service that logged one of these lines, if it is one that acts on guests by itself."""
     services = filter(None, (_SERVICE.search(line.text) for line in lines))
     return next((service["name"] for service in services), "")
-
-
-def starter_of(*lines: Evidence) -> str:
-    """Return `ha` or `node` if HA or the start at boot logged the start of a guest, and otherwise an empty string."""
-    return {"pve-ha-lrm": "ha", "pve-ha-crm": "ha", "pve-guests": "node"}.get(service_of(*lines), "")

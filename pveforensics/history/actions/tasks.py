@@ -7,8 +7,9 @@ from msgspec.structs import replace
 from pveforensics.history.actions.resources import actor_of, guest_resource, resource_on
 from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.guests.guest_ids import name_guest
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import WebRequest, refused_requests, web_requests

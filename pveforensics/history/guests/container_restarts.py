@@ -10,7 +10,8 @@ from itertools import zip_longest
 
 from msgspec import Struct
 
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex

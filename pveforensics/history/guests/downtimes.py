@@ -28,7 +28,7 @@ from pveforensics.history.guests.guest_explanations import (
     explain_downtime,
     explain_late_start,
     explain_open_downtime,
-    explain_stop_of_container,
+    explain_remaining_stop,
     states_for_rules,
 )
 from pveforensics.history.guests.guest_implied_changes import guest_kills, with_implied_changes
@@ -154,7 +154,7 @@ def _explained_downtimes(
         downs = [_with_missing_logs(view, _planned_with_node(view, down)) for down in guest.found]
         setups = ((down, _setup_during(view, name, down)) for down in downs)
         downs = [explain_late_start(view, explain_downtime(view, down, setup), setup) for down, setup in setups]
-        downs = [explain_stop_of_container(view, down) for down in sampled[name].complete(downs)]
+        downs = [explain_remaining_stop(view, down) for down in sampled[name].complete(downs)]
         if not downs:
             continue
         node = downs[-1].fields["node_before"]

@@ -5,8 +5,9 @@ The process on the target starts paused, and that on the source is ended even if
 
 from collections.abc import Iterator
 
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks, is_outside_window
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.signs_of_use import first_resumed_write, has_kept_writing
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.evidence import distinct_lines

@@ -8,8 +8,9 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.first_instances import unlogged_first_instances
 from pveforensics.history.guests.guest_changes import STOPS, GuestChange, GuestChangeKind
 from pveforensics.history.guests.guest_listings import listed_processes
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.guest_witnesses import last_report
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import Evidence, Interval

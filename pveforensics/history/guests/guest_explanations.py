@@ -11,11 +11,7 @@ from pveforensics.history.episodes import end_of_logs_us, is_due_to_shutdown, is
 from pveforensics.history.guests.backup_processes import backup_at, is_backup_without_stop
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
-from pveforensics.history.guests.guest_requests import (
-    GuestRequest,
-    is_stop_for_unlogged_reboot,
-    requests_between,
-)
+from pveforensics.history.guests.guest_requests import is_stop_for_unlogged_reboot, requests_between
 from pveforensics.history.guests.missed_guests import (
     find_delayed_start,
     find_missed_boot,
@@ -26,7 +22,7 @@ from pveforensics.history.guests.missed_guests import (
 )
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.operations.decide import requester_of_worker
-from pveforensics.history.operations.record import Channel, TaskOutcome
+from pveforensics.history.operations.record import Channel, GuestRequest, TaskOutcome
 from pveforensics.history.operations.stops import stop_request_at
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, pid_of_line
@@ -114,8 +110,8 @@ def _with_backup(view: TimelineIndex, down: Interval, backup: tuple[Evidence, ..
     return _with_fields(down, planned="yes", request="backup", actor=requester or actor_of(*backup) or "")
 
 
-def explain_stop_of_container(view: TimelineIndex, down: Interval) -> Interval:
-    """Return a downtime with the task within which it began, such as a reboot or a backup. Neither logs its stop."""
+def explain_remaining_stop(view: TimelineIndex, down: Interval) -> Interval:
+    """Return a downtime that is still unexplained, such as one that only samples show, with the task that began it."""
     since = down.start
     is_explained = "actor" in down.fields or down.fields.get("request") == "node_shutdown"
     if since is None or down.is_unplanned or is_explained:
@@ -334,6 +330,12 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         yield replace(missed, subject=subject, state="missed", fields=fields | dict(missed.fields))
         return
     actor = down.fields.get("actor", "")
+    operation = down.fields.get("operation", "")
+    fields |= {
+        "operation": operation,
+        "how": operation if operation in ("hibernation", "rollback") else "stop",
+        "hook_of": down.fields.get("hook_of", ""),
+    }
     is_stopped_by_user = down.fields.get("stays_down") == "stopped_on_request" and _is_by_account(down)
     last_change = down.end or down.start
     if last_change is None or end_of_logs_us(view) - last_change.us > DAY:
@@ -345,6 +347,7 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     elif why := _why_started_again(view, down, setup):
         fields |= {"actor": actor, "why": why, "closed_by": ClosedBy.BACK.value}
         fields["requester"] = actor if why == "request" else ""
+        fields["how"] = fields["how"] if why == "request" else ""
         yield replace(down, subject=subject, state="started_again", fields=fields)
 
 

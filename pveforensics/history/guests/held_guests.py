@@ -2,9 +2,10 @@
 
 from collections.abc import Sequence
 
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.jobs.tasks import NodeTask
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.outages import PREPARATION_US
 from pveforensics.setup.dated import setup_of

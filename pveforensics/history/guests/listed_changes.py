@@ -11,8 +11,9 @@ from msgspec.structs import replace
 from pveforensics.common.span_index import SpanIndex, index_intervals, span_of_times
 from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, outcome_of_task
-from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
+from pveforensics.history.guests.guest_requests import guest_requests
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import remembered, sort_times_by_name
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex

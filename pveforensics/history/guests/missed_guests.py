@@ -4,9 +4,10 @@ from itertools import pairwise
 
 from pveforensics.common.medians import median
 from pveforensics.common.span_index import SpanIndex, span_of_times
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.guests.startup_delays import find_startup_delay
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence

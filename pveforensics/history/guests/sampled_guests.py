@@ -13,8 +13,9 @@ from pveforensics.history.cluster.membership import losses_by_start
 from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.backup_processes import backup_at
 from pveforensics.history.guests.guest_changes import find_second_instances
-from pveforensics.history.guests.guest_requests import GuestRequest, is_in_failed_start, requests_between
+from pveforensics.history.guests.guest_requests import is_in_failed_start, requests_between
 from pveforensics.history.nodes.states import NodeDeath, may_have_gone_down
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.columns import HEARTBEAT_S

@@ -10,9 +10,10 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
-from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
+from pveforensics.history.guests.guest_requests import guest_requests, requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.jobs.tasks import all_tasks
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import remembered, sort_times_by_name
 from pveforensics.index.finished_tasks import FinishedTask, finished_tasks
 from pveforensics.index.row_times import newest_time

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.guests.guest_listings import listed_as_stopped
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.guest_witnesses import GuestReport, newest_report, witness_of_run
 from pveforensics.history.guests.starts import (
     autostarts_after,
@@ -15,6 +15,7 @@ from pveforensics.history.guests.starts import (
 )
 from pveforensics.history.guests.tracked_guest import AUTOSTART_US
 from pveforensics.history.nodes.states import NodeDeath
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner

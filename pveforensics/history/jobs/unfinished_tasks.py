@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 
 from pveforensics.history.guests.guest_changes import PROCESS_ENDED, GuestChangeKind, changes_by_guest
-from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
+from pveforensics.history.guests.guest_requests import guest_requests
 from pveforensics.history.jobs.tasks import tasks_of_node, why_ended
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.timeline_index import TimelineIndex

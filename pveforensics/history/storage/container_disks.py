@@ -5,7 +5,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.history.episodes import end_of_logs_us
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.disk_plateaus import Plateau, find_plateaus, usage_of
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import newest_time

@@ -8,7 +8,8 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.history.endings import ENDINGS
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.named_storages import path_of_mount
 from pveforensics.index.command_outputs import mount_point_of, mount_table
 from pveforensics.index.row_times import newest_time

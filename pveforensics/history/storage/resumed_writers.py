@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator
 
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.paused_guests import paused_guests
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.sampled_storages import Exhaustion, find_exhaustion
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import WebRequest, web_requests

@@ -4,8 +4,9 @@ from collections.abc import Collection, Iterator, Mapping
 from itertools import dropwhile, pairwise
 from typing import NamedTuple
 
-from pveforensics.history.guests.guest_requests import GuestRequest, requests_between
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.moves import moves_of
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.sampled_storages import first_sample_with_less
 from pveforensics.history.storage.storage_signs import name_of_thin_pool
 from pveforensics.index.timeline_index import TimelineIndex

@@ -3,7 +3,8 @@
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
+from pveforensics.history.guests.guest_requests import guest_requests
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.disk_controllers import DETECTIONS, map_controllers
 from pveforensics.history.storage.disks import disk_of_partition
 from pveforensics.index.by_node import boot_end_after, first_lines

@@ -4,7 +4,8 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.actions.resources import starter_of
+from pveforensics.history.operations.logged_tasks import automatic_channel_of
+from pveforensics.history.operations.record import Channel
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Finding, GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
 from pveforensics.model.wording import list_nodes
@@ -106,7 +107,8 @@ def is_restart(down: Interval, started: Instant) -> bool:
 
 def _restarted_by(outage: GuestOutage) -> str:
     """Return what started the guest again. The start is the last line of a downtime that has ended."""
-    return starter_of(*outage.interval.evidence[-1:]) if outage.down_to else ""
+    channel = automatic_channel_of(*outage.interval.evidence[-1:])
+    return channel.value if outage.down_to and channel in (Channel.HA, Channel.NODE) else ""
 
 
 def is_presumably_down(index: CaseIndex, guest: str) -> bool:

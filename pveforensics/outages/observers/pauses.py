@@ -5,8 +5,9 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests
+from pveforensics.history.guests.guest_requests import guest_requests
 from pveforensics.history.guests.paused_guests import paused_guests
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.resumed_writers import (
     PAUSE_TASKS,
     REPAIR_S,

@@ -5,7 +5,8 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.medians import average
-from pveforensics.history.guests.guest_requests import GuestRequest, guest_requests, requests_between
+from pveforensics.history.guests.guest_requests import guest_requests, requests_between
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.falls import MINUTES_BEFORE, SHORTEST_MINUTES, Fall, make_fall
 from pveforensics.metrics.rates import Rate, RateSeries
