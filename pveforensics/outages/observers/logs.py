@@ -21,7 +21,7 @@ from pveforensics.sources.task_types import (
     STARTING_TASKS,
     STOPPING_TASKS,
 )
-from pveforensics.timebase import SECOND
+from pveforensics.timebase import SECOND, Meaning
 
 _SHOWN_BY_TASKS = {
     Aspect.RUNNING: STARTING_TASKS,
@@ -141,8 +141,26 @@ def observe_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
                 Observation(capability, at, Effect.FAILING, failure.evidence[:1], node=failure.node)
                 for capability in failed
             )
+        yield from _space_for_backups(view, failure)
     for capability, storage in storages.items():
         yield from _good_backups(view, capability, storage) if capability.name else _good_jobs(view, capability)
+
+
+def _space_for_backups(view: TimelineIndex, failure: Interval) -> Iterator[Observation]:
+    """Yield by when a full storage had taken the backups that it had refused. That of a smaller guest shows nothing."""
+    storage = failure.fields.get("full_storage")
+    if not storage or failure.end is None:
+        return
+    repeats = []
+    for guest in failure.fields["guest"].split():
+        backups = good_backups_of(view, guest.partition(":")[2], storage)
+        repeat = next((backup for backup in backups if backup.at > failure.end and backup.storage == storage), None)
+        if repeat is None:
+            return
+        repeats.append(repeat)
+    if last := max(repeats, key=lambda backup: backup.at, default=None):
+        at = (last.end or last.at).meant_as(Meaning.DETECTED)
+        yield Observation(Capability(Aspect.SPACE, storage, failure.node), at, None, last.evidence[:1])
 
 
 def _missed_backups(intervals: Sequence[Interval]) -> list[Capability]:

@@ -78,14 +78,25 @@ def _while_unmounted(share: Capability, since: Instant, down: Interval) -> Obser
 def _after_pmxcfs(
     view: TimelineIndex, share: Capability, down: Interval, outages: Sequence[Interval]
 ) -> Iterator[Observation]:
-    """Yield the first sign that a share was mounted after an outage of pmxcfs, unless it then failed by itself."""
+    """Yield the first signs that a share was mounted after an outage of pmxcfs, unless it then failed by itself."""
     if down.end is None:
         return
-    if sample := next(_samples(view, share, down.end), None):
-        yield sample
-        return
-    if not any(outage.end is None or outage.end >= down.end for outage in outages):
+    starts = starts_from_storage(view, share.node, share.name, down.end)
+    yield from (Observation(share, start.at, None, start.evidence) for start in starts)
+    samples = list(islice(_samples(view, share, down.end), 1))
+    yield from samples
+    # Without graphs, the only sample is that of the collection.
+    is_dated = any(sample.at <= down.end.plus(2 * POLL_S) for sample in samples)
+    if not is_dated and not any(outage.end is None or outage.end >= down.end for outage in outages):
         yield from _unlogged_mount(view, share, down.end)
+        if started := _next_start_of_pmxcfs(view, share.node, down.end):
+            yield from first_silent_poll(view, share, started, FOREVER_US)
+
+
+def _next_start_of_pmxcfs(view: TimelineIndex, node: str, since: Instant) -> Instant | None:
+    """Return when pmxcfs ran again. Its outage can also have ended with a shutdown."""
+    starts = view.events_between(node, since.us, FOREVER_US, "service.started")
+    return next((at for at, start in starts if unit_named_by(start) == "pve-cluster"), None)
 
 
 def _unlogged_mount(view: TimelineIndex, share: Capability, since: Instant) -> Iterator[Observation]:
