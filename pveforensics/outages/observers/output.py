@@ -278,12 +278,18 @@ def _ha_services(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator
                 yield _OutputReading(Capability(Aspect.HA_SERVICE, sid), is_cleared, dump.at, lines_of_rows(dump, row))
 
 
+def _is_held_lock_file(state: Interval) -> bool:
+    return state.qualified_state == "lock.held" and state.end is None and state.fields["why"] == "unfinished"
+
+
 def _guest_locks(
     view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
 ) -> Iterator[_OutputReading]:
     """Yield `unlocked:<guest>` for the guests with a refused action or a failed task. Other guests are too many."""
     collected = min(filter(None, (dump.at for dump in view.dumps("collect_manifest"))), default=None)
     refused = {interval.fields.get("guest", "") for interval in intervals if interval.state in ("met", "failed")}
+    # A task that is still running holds the lock file of its guest, which the configuration does not show.
+    refused -= {lock.fields["guest"] for lock in intervals if _is_held_lock_file(lock)}
     for sid in sorted(refused & configuration.guests.keys()):
         guest = configuration.guests[sid]
         if guest.evidence is not None:
