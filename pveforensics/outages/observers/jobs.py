@@ -22,17 +22,21 @@ def observe_jobs(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator
     configuration = configuration_of_view(view)
     absences = [state for state in intervals if state.is_about("node") and state.state in _AWAY]
     dated = [(last, failed) for failed in intervals if (last := last_failure_of_job(failed))]
+    dated.sort(key=lambda pair: pair[0].us)
     newest = {}
-    for last, failed in sorted(dated, key=lambda pair: pair[0].us):
+    for last, failed in dated:
         job = Capability(Aspect.JOB, failed.fields["jobid"])
         yield Observation(
             job, failed.start or last, Effect.FAILING, failed.evidence[:1], until_us=last.us, node=failed.node
         )
         newest[job, failed.node] = (failed, last)
+    last_of_job = {failed.fields["jobid"]: last for last, failed in dated}
     for (job, _), (failed, last) in newest.items():
         runs = _runs_on_any_node(view, configuration, job.name)
         yield from (Observation(job, run, source=SeenIn.INFERENCE) for run in runs)
-        yield from _after_last_failure(view, absences, failed, last)
+        # If the job worked and then failed on another node, its state tells only about that later failure.
+        if not any(last < run < last_of_job[job.name] for run in runs):
+            yield from _after_last_failure(view, absences, failed, last)
 
 
 def _after_last_failure(
