@@ -133,9 +133,10 @@ def with_moves_back(downtimes: Sequence[GuestOutage]) -> Iterator[GuestOutage]:
             yield stop
 
 
-def with_forgotten_guests(downtimes: Sequence[GuestOutage]) -> Iterator[GuestOutage]:
-    """Yield the downtimes. If a reboot left several guests off and one of them was missed, the others are as well."""
-    missed = (down for down in downtimes if "left_out" in down.interval.fields and down.unplanned_from)
+def with_forgotten_guests(index: CaseIndex, downtimes: Sequence[GuestOutage]) -> Iterator[GuestOutage]:
+    """Yield the downtimes. A guest that a reboot left off is missed if another one was, or if none can start."""
+    failed = (down for down in downtimes if down.unplanned_from)
+    missed = (down for down in failed if "left_out" in down.interval.fields or _waits_for_node(index, down))
     by_reboot = {reboot: down for down in missed for reboot in down.ended_by}
     for stop in downtimes:
         is_left_out = stop.planned and stop.stays_down == "no_onboot"
@@ -146,6 +147,14 @@ def with_forgotten_guests(downtimes: Sequence[GuestOutage]) -> Iterator[GuestOut
         forgotten = replace(stop, planned=False, unplanned_from=repaired.unplanned_from)
         forgotten = replace(forgotten, is_failed_restart=repaired.is_failed_restart and has_dated_stop(stop.interval))
         yield replace(forgotten, incident=repaired.incident, caused_by=repaired.caused_by)
+
+
+def _waits_for_node(index: CaseIndex, down: GuestOutage) -> bool:
+    """Return whether a guest is still down because its node cannot start any."""
+    cause = index.findings.get(down.caused_by or "")
+    if cause is None or down.down_to is not None:
+        return False
+    return cause.rule == "services-blocked" or _prevents_start_at_boot(cause)
 
 
 def _prevents_start_at_boot(failure: Finding) -> bool:

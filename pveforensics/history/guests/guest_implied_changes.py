@@ -3,7 +3,7 @@
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
-from itertools import pairwise, zip_longest
+from itertools import zip_longest
 
 from msgspec.structs import replace
 
@@ -27,7 +27,9 @@ from pveforensics.history.guests.guest_requests import (
     requests_between,
 )
 from pveforensics.history.guests.listed_changes import with_listed_changes
+from pveforensics.history.guests.starts import autostarts_after
 from pveforensics.history.guests.unlogged_starts import stops_in_broken_shutdowns
+from pveforensics.history.nodes.boot_ends import FINAL
 from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event
@@ -61,16 +63,28 @@ def _stops_with_node(view: TimelineIndex, changes: Sequence[GuestChange]) -> Ite
     """Yield the stop of each guest that a shutdown did not get to, as when it hung. No guest outlives its node."""
     telling = (change for change in changes if change.what not in (GuestChangeKind.ORDER, GuestChangeKind.SEEN))
     for own in group_by_key((change.guest, change) for change in telling).values():
-        for earlier, later in pairwise(own):
-            if not (earlier.what is later.what is GuestChangeKind.STARTED and earlier.node == later.node):
-                continue
-            boot = view.boot_at(earlier.node, earlier.at)
+        for start, later in zip_longest(own, own[1:]):
+            boot = view.boot_at(start.node, start.at) if start.what is GuestChangeKind.STARTED else None
             if boot is None or boot.end is None or boot.manner is not BootManner.CLEAN:
                 continue
-            if boot.end < later.at and _is_start_with_node(view, later):
-                # The log can break off long before the guest does, as when its disk has stalled.
-                at = boot.end.meant_as(Meaning.LAST_LINE)
-                yield GuestChange(at, later.guest, GuestChangeKind.STOPPED, later.node, evidence=boot.evidence[:1])
+            if (later is None or boot.end < later.at) and _was_due_after_boot(view, start, boot.end, later):
+                at = _end_of_shutdown(view, start.node, boot.end)
+                yield GuestChange(at, start.guest, GuestChangeKind.STOPPED, start.node, evidence=boot.evidence[:1])
+
+
+def _end_of_shutdown(view: TimelineIndex, node: str, last_line: Instant) -> Instant:
+    """Return when a shutdown ended the remaining guests. Its log can break off long before, as when a disk has stalled."""
+    is_complete = bool(view.events_between(node, last_line.us - SAME_END_US, last_line.us, *FINAL))
+    return last_line if is_complete else last_line.meant_as(Meaning.LAST_LINE)
+
+
+def _was_due_after_boot(view: TimelineIndex, start: GuestChange, boot_end: Instant, later: GuestChange | None) -> bool:
+    """Return whether the node on which a guest had started also started it after its shutdown, or tried to."""
+    is_started_again = later is not None and later.what is GuestChangeKind.STARTED and later.node == start.node
+    if later and is_started_again and _is_start_with_node(view, later):
+        return True
+    is_logged_throughout = view.covered(start.node, start.at, boot_end)
+    return is_logged_throughout and start.guest in autostarts_after(view, start.node, boot_end)
 
 
 def _is_start_with_node(view: TimelineIndex, start: GuestChange) -> bool:

@@ -176,7 +176,7 @@ class _OutageFinder:
     def find_all(self) -> tuple[GuestOutage, ...]:
         """Return the downtimes of all guests."""
         downtimes = [outage for guest in sorted(self._index.guests) for outage in self._of_guest(guest)]
-        return tuple(with_moves_back(list(with_forgotten_guests(downtimes))))
+        return tuple(with_moves_back(list(with_forgotten_guests(self._index, downtimes))))
 
     def find_left_off(self, outages: Sequence[GuestOutage]) -> Mapping[str, Sequence[str]]:
         """Return, by incident, the IDs of the findings about guests that were stopped during it and left off."""
