@@ -53,7 +53,7 @@ def bound_of_duration(row: ImpactRow) -> str:
 def _is_estimate(row: ImpactRow) -> bool:
     """Return whether the true duration can be longer or shorter than the measured one, which is then no bound."""
     if row.bound == "at_least":
-        return row.start_bound in ("about", "detected")
+        return row.start_bound in ("about", "detected", "earliest")
     if row.bound == "at_most":
         # The node's own last line gives a strict bound. Its peers notice the loss only seconds after it.
         return row.start_bound == "detected" and row.end_bound != "latest"

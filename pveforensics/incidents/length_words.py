@@ -52,12 +52,14 @@ def _describe_range(shortest_s: float, longest_s: float, *, is_exact: bool) -> s
         return duration_words(longest_s)
     fewest, most = round(shortest_s / 60), round(longest_s / 60)
     negligible_s = max(min(_ALIKE_S, shortest_s), _ALIKE_SHARE * longest_s)
-    if longest_s - shortest_s <= negligible_s or fewest == most > 1:
+    if longest_s - shortest_s <= negligible_s:
         return bounded_duration(longest_s, "about")
-    if fewest in (0, most) and is_exact:
+    if is_exact and (fewest == 0 or most == 1):
         return bounded_duration(longest_s, "at_most")
+    if fewest == most and longest_s >= 60:
+        return f"about {most} min"  # The seconds of one subject would be false of another.
     if fewest == most:
-        return bounded_duration(longest_s, "about")
+        return f"{duration_words(shortest_s)} to {duration_words(longest_s)}"
     if not fewest:
         return f"{duration_words(shortest_s)} to {most:,} min"
     if most < 60:

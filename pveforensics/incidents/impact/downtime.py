@@ -201,7 +201,7 @@ def _with_start(findings: Sequence[Finding], row: ImpactRow, outage: GuestOutage
         # An isolated node keeps running its guests until its watchdog fires.
         return replace(row, start=start.plus(lag_s).meant_as(Meaning.DETECTED), start_bound="latest")
     if row.ongoing:
-        return replace(row, start=start, start_bound="about")
+        return replace(row, start=start, start_bound="earliest" if start.meaning is Meaning.LAST_LINE else "about")
     is_fenced = any(finding.class_ == "fencing" for finding in findings)
     return _with_node_end(row, start, is_fenced=is_fenced, is_presumed=is_presumed)
 
