@@ -1,15 +1,18 @@
 """Tells what else was done to guests during a round of shutdowns."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import GuestOutage, NarrativeRole
+from pveforensics.model import Finding, GuestOutage, NarrativeRole
 from pveforensics.model.wording import list_guests
-from pveforensics.summary.stories.statements import Statement
+from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.times import sentence_time
+from pveforensics.summary.total_words import times_words
 
 _DEEDS = {
     "migration": "restarted for migration",
@@ -23,6 +26,7 @@ def tell_chores(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statem
     """Yield one sentence for each kind of work that stopped guests. The table has their times."""
     if not is_orderly_shutdown(incident.view.head):
         return
+    yield from _tell_repeated_shutdowns(incident.view.group)
     stops = find_guest_stops_of_round(index, incident.view.group)
     by_request = group_by_key((_purpose_of(stop), stop) for stop in stops if stop.down_to)
     for request, deed in _DEEDS.items():
@@ -30,6 +34,15 @@ def tell_chores(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statem
         if lines:
             verb = "was" if len(lines) == 1 else "were"
             yield Statement(NarrativeRole.MECHANISM, f"{list_guests(lines)} {verb} {deed}.", list(lines.values()))
+
+
+def _tell_repeated_shutdowns(shutdowns: Sequence[Finding]) -> Iterator[Statement]:
+    """Yield the nodes that went down several times. The headline has only the last time, but the table has all."""
+    for node, own in group_by_key((shutdown.nodes[0], shutdown) for shutdown in shutdowns).items():
+        first = min(own, key=time_order)
+        if len(own) > 1 and first.start:
+            text = f"{node} was shut down {times_words(len(own))}, first {sentence_time(first.start)}."
+            yield Statement(NarrativeRole.MECHANISM, text, lines_of(own))
 
 
 def _purpose_of(stop: GuestOutage) -> str:

@@ -43,6 +43,16 @@ def tell_first_stop(incident: AssessedIncident) -> Iterator[Statement]:
         yield Statement(NarrativeRole.MECHANISM, text, lines, "stopped", at, topic=NarrativeTopic.EXPLANATION)
 
 
+def tell_failed_moves(incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
+    """Yield the stops for migrations that failed. Without them, the main failure would seem to have stopped the guests."""
+    moves = {move.id: move for move in incident.view.findings if move.rule == "migration-failed"}
+    for stop in incident.guests:
+        move = moves.get(stop.caused_by or "")
+        if move and move.id not in covered and stop.down_from and stop.state == "stopped" and not stop.unplanned_from:
+            text = f"{opening_time(stop.down_from)}, {list_guests([stop.guest])} was stopped, and its migration then failed."
+            yield Statement(NarrativeRole.EFFECT, text, lines_of([move]), "migration", stop.down_from)
+
+
 def tell_opening_shutdowns(
     index: CaseIndex, incident: AssessedIncident, covered: Collection[str]
 ) -> Iterator[Statement]:

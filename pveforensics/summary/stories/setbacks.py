@@ -2,10 +2,14 @@
 
 from collections.abc import Collection, Iterator
 
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.failure_rows import SAME_SPAN_US
 from pveforensics.incidents.failures import is_reboot
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model.wording import list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
@@ -49,4 +53,26 @@ def tell_relapses(incident: AssessedIncident) -> Iterator[Statement]:
     if len(later) > _MOST_LISTED:
         when = f"{len(later):,} more times, last {sentence_time(later[-1])}"
     lines = [line for row in reversed(incident.main.rows[1:]) for line in row.evidence[:1]]
-    yield Statement(NarrativeRole.EFFECT, f"The same failure occurred again {when}.", lines, at=later[0]).as_detail()
+    if incident.view.head.is_node_end:
+        # The story of a node's end dates only the first one, and the table of the brief joins them all.
+        text = f"{list_nodes(_nodes_down_again(incident))} went down again {when}."
+        yield Statement(NarrativeRole.EFFECT, text, lines, at=later[0])
+    else:
+        yield Statement(
+            NarrativeRole.EFFECT, f"The same failure occurred again {when}.", lines, at=later[0]
+        ).as_detail()
+
+
+def _nodes_down_again(incident: AssessedIncident) -> set[str]:
+    """Return the node of the main failure, and the others that failed with it each time."""
+    head = incident.view.head
+    alike = (end for end in incident.view.own_problems if end.rule == head.rule)
+    by_node = group_by_key((node, end.start) for end in alike for node in end.nodes if end.start)
+    nodes = set(head.nodes)
+    for node, starts in by_node.items():
+        ends = SortedTimes.build(starts)
+        if all(
+            ends.any_between(row.start_us - SAME_SPAN_US, row.start_us + SAME_SPAN_US) for row in incident.main.rows
+        ):
+            nodes.add(node)
+    return nodes

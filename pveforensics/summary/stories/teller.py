@@ -27,7 +27,12 @@ from pveforensics.summary.stories.fill import FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return
 from pveforensics.summary.stories.guests import GuestPart, StartSettings
 from pveforensics.summary.stories.maintenance import tell_chores
-from pveforensics.summary.stories.preludes import tell_earlier_disk_errors, tell_first_stop, tell_opening_shutdowns
+from pveforensics.summary.stories.preludes import (
+    tell_earlier_disk_errors,
+    tell_failed_moves,
+    tell_first_stop,
+    tell_opening_shutdowns,
+)
 from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses, tell_shutdowns
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
 from pveforensics.summary.tickets.narrative import tell_report, tell_unconfirmed_parts
@@ -170,6 +175,7 @@ class _Narration:
         events = [*tell_failure_under_repair(index, incident), *background.tell_trigger(incident)]
         setbacks = [*tell_relapses(incident), *tell_shutdowns(incident, self._covered)]
         stops = list(tell_first_stop(incident)) or list(background.tell_opening_stop(incident))
+        stops = stops or list(tell_failed_moves(incident, self._covered))
         stops += tell_opening_shutdowns(index, incident, self._covered)
         setbacks += tell_blocked_starts(index, incident)
         if _precedes_trigger(stops, incident):
