@@ -809,6 +809,7 @@ class OutageRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     end_close: bool = False
     presumed_running: bool = False
     stopped_at: Time = None
+    step_of: list[str] = []
 
 
 class TicketOutcome(msgspec.Struct, frozen=True, kw_only=True, gc=False):

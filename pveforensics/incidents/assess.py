@@ -41,6 +41,7 @@ from pveforensics.incidents.impact.exposed_guests import find_nodes_without_gues
 from pveforensics.incidents.impact.impact_level import outage_rows, rate_impact, rules_out_downtime
 from pveforensics.incidents.impact.impact_rows import EffectOnGuest, find_effects
 from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
+from pveforensics.incidents.impact.reboot_rows import mark_rows_of_steps
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import (
@@ -108,7 +109,8 @@ def assess_case(case: Case) -> Assessment:
     ranked = rank_incidents(index, incidents)
     if any(incident.view not in impacts for incident in ranked):
         table = _with_rows_of_work(index, table, ranked)
-    return Assessment(index, ranked, _mark_planned(table, ranked))
+    table = _mark_planned(table, ranked)
+    return Assessment(index, ranked, mark_rows_of_steps(index, table, ranked))
 
 
 def _make_rows(

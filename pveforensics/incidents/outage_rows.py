@@ -25,12 +25,13 @@ from pveforensics.model import (
     NodeState,
     OutageRow,
 )
-from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.guest_logs import GUEST_SERVICE
+from pveforensics.model.incidents import STILL_STOPPED
 from pveforensics.model.outages import RELAPSE_US, Aspect, Capability, Effect, Outage
 from pveforensics.outages.depths import has_stopped_something
 from pveforensics.outages.groups import OutageGroup
-from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _SUBJECTS = {
     Aspect.PRESENT: "node:{node}",
@@ -109,10 +110,8 @@ def list_outages(
 ) -> tuple[OutageRow, ...]:
     """Return the rows in order of time. `owners` has the incident of each finding."""
     observed = (row for group in index.reported.groups for row in _rows_of_group(index, group, owners))
-    rows = [
-        *_join_overlaps(index, (*observed, *_rows_of_collected_state(index, owners))),
-        *_planned_rows(index, owners),
-    ]
+    rows = list(_join_overlaps(index, (*observed, *_rows_of_collected_state(index, owners))))
+    rows += _with_shared_losses(_planned_rows(index, owners), rows)
     by_subject = group_by_key((row.subject, row) for row in rows)
     rows = [part for own in by_subject.values() for part in _one_state_at_a_time(index, own)]
     rows += (row_of_guest(index, row, owners) for row in downtimes if row.effect != "unknown")
@@ -148,10 +147,26 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
             row = replace(row, incident=incident, planned=reported.is_expected(outage) and not of_group)
             reports = reporters or [finding for finding in of_group if end_us(finding) >= outage.start_us]
             is_of_repair = any(finding.id in index.during_repair for finding in _first_reports(outage, reports))
-            yield _as_reported(index, outage, replace(row, during_repair=is_of_repair))
+            row = _as_reported(index, outage, replace(row, during_repair=is_of_repair))
+            yield from _split_at_end_of_hang(index, outage, row)
             if down := outage.time_down:
                 row = _row_of_outage(index, down, subject, is_ongoing=down.is_open)
                 yield replace(row, incident=incident, during_repair=is_of_repair)
+
+
+def _split_at_end_of_hang(index: CaseIndex, outage: Outage, row: OutageRow) -> list[OutageRow]:
+    """Return the parts of a row. A backup hangs only as long as its task runs, and then has failed until the next one."""
+    hang = outage.failures[0]
+    if row.kind != "backup" or hang.effect is not Effect.HUNG or hang.is_open:
+        return [row]
+    until_us = hang.last_us + 1
+    has_result = any(failure.at.us == until_us for failure in outage.failures)
+    ended = Instant(until_us, meaning=Meaning.ITSELF if has_result else Meaning.LAST_LINE)
+    hung = _with_times(index, row, hang.at, ended)
+    if row.end_us <= until_us + SECOND:
+        return [hung]
+    failed = replace(row, effect=Effect.FAILING.value, condition="", basis="logged" if has_result else row.basis)
+    return [hung, _with_times(index, failed, ended, row.end)]
 
 
 def _as_reported(index: CaseIndex, outage: Outage, row: OutageRow) -> OutageRow:
@@ -225,11 +240,28 @@ def _row_of_outage(index: CaseIndex, outage: Outage, subject: str, *, is_ongoing
         evidence=outage.evidence,
         condition=_CONDITIONS.get((outage.capability.aspect, outage.effect), first.condition),
         start_close=_is_noticed_at_once(outage),
-        name=index.name_of_guest(resource.name) if resource.kind is ResourceKind.GUEST else "",
+        name=_name_of_guest(index, resource),
     )
-    end = None if is_ongoing else outage.end or Instant(outage.last_sign_us, meaning=Meaning.LAST_LINE)
+    end = None if is_ongoing else outage.end or _last_known(index, outage)
     is_lock = outage.capability.aspect is Aspect.UNLOCKED
     return _with_times(index, row, _start_of_lock(index, resource.name, first.at) if is_lock else first.at, end)
+
+
+def _name_of_guest(index: CaseIndex, resource: Resource) -> str:
+    """Return the name of a guest, or of the one that a job replicates. The ID of a job does not have its type."""
+    if resource.kind is ResourceKind.JOB:
+        vmid = resource.name.partition("-")[0]
+        return index.name_of_guest(f"vm:{vmid}") or index.name_of_guest(f"ct:{vmid}")
+    return index.name_of_guest(resource.name) if resource.kind is ResourceKind.GUEST else ""
+
+
+def _last_known(index: CaseIndex, outage: Outage) -> Instant:
+    """Return until when an open outage is known to have lasted. Corosync would have logged the return of quorum."""
+    last = Instant(outage.last_sign_us)
+    if outage.capability.aspect is Aspect.QUORUM:
+        logs = index.node_series(outage.node).coverage.around(last)
+        last = max((end for _, end in logs), default=last)
+    return last.meant_as(Meaning.LAST_LINE)
 
 
 def _start_of_lock(index: CaseIndex, guest: str, noticed: Instant) -> Instant:
@@ -322,6 +354,18 @@ def _planned_rows(index: CaseIndex, owners: Mapping[str, str]) -> Iterator[Outag
                 yield from (row for row in rows if row.ongoing or (row.duration_s or 0) >= _RESTART_S)
 
 
+def _with_shared_losses(planned: Iterable[OutageRow], failures: Sequence[OutageRow]) -> list[OutageRow]:
+    """Return the rows of requested stops. A stop of corosync that cost the peers their quorum is part of that outage."""
+    unplanned = (row for row in failures if row.kind == "quorum" and row.incident and not row.planned)
+    losses = SpanIndex(unplanned, lambda loss: (loss.start_us, loss.start_us))
+
+    def is_shared(stop: OutageRow) -> bool:
+        near = losses.around(stop.start, _RESTART_S * SECOND) if stop.start and stop.kind == "quorum" else ()
+        return any(loss.incident == stop.incident for loss in near)
+
+    return [replace(stop, planned=False) if is_shared(stop) else stop for stop in planned]
+
+
 def _planned_row(
     index: CaseIndex, node: str, periods: Sequence[NodePeriod], owners: Mapping[str, str]
 ) -> Iterator[OutageRow]:
@@ -360,9 +404,15 @@ def row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, s
         duration_s=downtime.duration_s,
         bound=bound_of_duration(downtime),
         during_repair=_is_of_repair(index, downtime),
+        condition=STILL_STOPPED if _is_still_stopped(downtime) else "",
         presumed_running=presumed_running,
         stopped_at=_stop_for_restart(index, downtime),
     )
+
+
+def _is_still_stopped(downtime: DowntimeRow) -> bool:
+    is_left_off = downtime.stays_down in ("no_onboot", "stopped_on_request") and downtime.restart == "not_logged"
+    return bool(downtime.planned) and is_left_off
 
 
 def _stop_for_restart(index: CaseIndex, downtime: DowntimeRow) -> Instant | None:

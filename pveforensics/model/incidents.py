@@ -314,6 +314,8 @@ class ImpactRow(Struct, frozen=True):
 
 REPORTED = "reported"
 """The basis of a row that only a ticket states."""
+STILL_STOPPED = "still_stopped"
+"""The condition of a planned row whose guest nothing has started since. Nobody is known to miss it."""
 
 
 class OutageRow(Struct, frozen=True):
@@ -348,6 +350,8 @@ class OutageRow(Struct, frozen=True):
     """Whether a guest was certainly down, and it is only an inference that it had been running."""
     stopped_at: Instant | None = None
     """When a guest was stopped for the restart from which it did not return. The time until `start` was planned."""
+    step_of: tuple[str, ...] = ()
+    """The other incidents whose steps have the planned reboot behind this row."""
 
     @property
     def start_us(self) -> int:

@@ -710,9 +710,14 @@ class ReportContent:
         """Return the text of the box on lost data, or nothing."""
         return describe_data_loss(self.lead_impact)
 
+    @functools.cached_property
+    def _shown_outages(self) -> Mapping[str | None, Sequence[schema.OutageRow]]:
+        rows = self.doc.outages or ()
+        return group_by_key((incident, row) for row in rows for incident in (row.incident, *row.step_of))
+
     def outages_of(self, incident: str) -> list[schema.OutageRow]:
-        """Return the outages of an incident. A report about one guest omits the other guests."""
-        rows = self.outages.get(incident, ()) if incident else ()
+        """Return the outages of an incident and of its reboots. A report about one guest omits the other guests."""
+        rows = self._shown_outages.get(incident, ()) if incident else ()
         focus = self.doc.guest_story
         return [row for row in rows if focus is None or is_relevant_to_guest(row, focus.guest)]
 

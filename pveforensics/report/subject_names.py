@@ -89,6 +89,8 @@ def _name_of(outage: _AnyRow) -> str:
     name = _split_at_node(outage)[0]
     if kind_of(outage) != "guest":
         name = name.partition(":")[2]
+    if kind_of(outage) == "replication" and outage.name:
+        return f"{name} ({outage.name})"
     kind, _, node = name.partition(":")
     if kind == "node":
         return f"the guests of {node}"

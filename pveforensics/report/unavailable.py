@@ -10,6 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.length_words import describe_length_so_far
 from pveforensics.incidents.totals import KINDS, SubjectTotal, join_restarts, sum_by_subject, sum_periods
 from pveforensics.model import OutageRow
+from pveforensics.model.incidents import STILL_STOPPED
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.impact_table import (
@@ -24,7 +25,7 @@ from pveforensics.report.impact_table import (
 from pveforensics.report.phrases import as_sentence, known_times
 from pveforensics.report.subject_names import name_effect, name_subjects, with_same_nodes
 from pveforensics.summary.rounding import with_minutes
-from pveforensics.timebase import FOREVER_US, MINUTE
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 COLUMNS = ("labels", "start", "until", "duration", "data_loss", "last_backup")
 """The cells after the effect. Each has its column only if some row has a value."""
@@ -180,7 +181,7 @@ def _group_alike(totals: Sequence[SubjectTotal]) -> Iterator[_Group]:
     """Yield the subjects of one kind that share a row. If there would be too many rows, their times may differ."""
     found: list[tuple[Hashable, dict[str, SubjectTotal]]] = []
     for total in totals:
-        manner = _describe_effect(total, ""), total.last.ongoing
+        manner = _describe_effect(total, ""), total.last.ongoing, total.last.condition == STILL_STOPPED
         alike = (members for other, members in found[-_MOST_PERIODS:] if other == manner and _fits(total, members))
         if members := next(alike, None):
             members[total.first.subject] = total
@@ -221,12 +222,22 @@ def _write_row(group: _Group, intent: str) -> UnavailableCells:
         what=name_subjects(first.kind, [total.first for total in group]),
         effect=_describe_effect(group[0], intent),
         start=time_cell(first.start.iso() if first.start else None, first.start_bound),
-        until=ONGOING if last.ongoing else time_cell(last.end.iso() if last.end else None, last.end_bound),
-        duration=describe_length_so_far(group) or UNKNOWN,
+        until=_describe_end(last),
+        duration=describe_length_so_far(group) or ("" if last.condition == STILL_STOPPED else UNKNOWN),
         subjects=tuple(total.first.subject for total in group),
         times=tuple(edge.us for edge in (first.start, last.end) if edge),
         totals=group,
     )
+
+
+def _describe_end(row: OutageRow) -> str:
+    if row.ongoing:
+        return ONGOING
+    if row.condition == STILL_STOPPED:
+        return "Still stopped"
+    # Of a single error, the bound would only repeat the start.
+    is_only_start = row.end_bound == "earliest" and row.end_us - row.start_us < SECOND
+    return UNKNOWN if row.end is None or is_only_start else time_cell(row.end.iso(), row.end_bound)
 
 
 def _without_futile_restarts(period: Sequence[OutageRow]) -> Sequence[OutageRow]:

@@ -140,7 +140,8 @@ def _routine_work(report: ReportContent, incidents: Collection[str]) -> _Rows:
 
 
 def _dated_rows(report: ReportContent) -> _Rows:
-    rows = (row for incident in report.happened for row in report.outages_of(incident.incident))
+    ids = (incident.incident for incident in report.happened)
+    rows = (row for incident in ids for row in report.outages_of(incident) if row.incident == incident)
     return [row for row in rows if kind_of(row) in KINDS and any(known_times(row.start, row.end))]
 
 
