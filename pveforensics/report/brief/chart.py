@@ -6,29 +6,44 @@ from typing import NamedTuple
 from pveforensics.model.response import ActionResult
 from pveforensics.report.brief.content import Brief, BriefStep
 from pveforensics.report.brief.graph import BriefGraph, draw_graph
+from pveforensics.report.brief.rows import BriefBar
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.drawing.action_marks import ActionMark, spread_marks
 from pveforensics.report.drawing.canvas import NARROW, Canvas, Span, plan_axis
+from pveforensics.report.drawing.certainty import CERTAINTY_LEGEND, BarCertainty
 from pveforensics.report.phrases import time_us
 from pveforensics.report.response import RESULTS
 from pveforensics.report.unavailable import UnavailableCells
 from pveforensics.timebase import FOREVER_US
 
 _THINNEST_BAR = 0.6
-_LEGEND = {"down": "Guest outage", "supporting": "Other outage", "planned": "Planned or requested"}
+_TAIL = 4
+_LEGEND = {
+    "down": "Guest outage",
+    "supporting": "Other outage",
+    "planned": "Planned or requested",
+    **CERTAINTY_LEGEND,
+    "tail": "Possibly longer",
+}
 _RESULTS = {f"act-{result}": RESULTS[result] for result in (ActionResult.PREPARED, ActionResult.ENDED)}
+
+
+class DrawnBar(NamedTuple):
+    """A bar with its CSS class. `tails` are the dotted lines at its open edges."""
+
+    x: float
+    width: float
+    style: str
+    tails: list[tuple[float, float]]
 
 
 class BriefChart(NamedTuple):
     """Positions in percent of the width, so that one chart fits a phone and paper. Keys count rows and steps from 1."""
 
-    bars: dict[int, list[tuple[float, float]]]
-    """The start and the width of each bar."""
+    bars: dict[int, list[DrawnBar]]
     marks: dict[int, tuple[float, float]]
     """The time of each step, and where its number is. Close numbers are moved apart."""
     ticks: list[tuple[float, str]]
-    styles: dict[int, str]
-    """The CSS class of the bars of each row."""
     legend: dict[str, str]
     """The meaning of each style of bar that the chart has."""
     graphs: dict[int, BriefGraph]
@@ -52,21 +67,37 @@ def draw_brief(brief: Brief, steps: Sequence[BriefStep], clock: ReportClock) -> 
     def percent(x: float) -> float:
         return round(100 * (x - canvas.margin) / (canvas.width - canvas.margin), 1)
 
-    def stretch(span: tuple[int, int]) -> tuple[float, float]:
-        start, end = (percent(canvas.x(edge)) for edge in span)
-        return start, round(max(end - start, _THINNEST_BAR), 1)
+    def position(us: int) -> float:
+        return percent(canvas.x(us))
 
     positions = spread_marks(canvas, marks) if marks else []
-    styles = {number: _style_of(brief.rows[number - 1]) for number in spans}
+    bars = {number: [_draw_bar(brief.rows[number - 1], bar, position) for bar in own] for number, own in spans.items()}
     return BriefChart(
-        bars={number: list(map(stretch, own)) for number, own in spans.items()},
-        marks={mark.number: (percent(canvas.x(mark.us)), percent(x)) for mark, x in zip(marks, positions, strict=True)},
+        bars=bars,
+        marks={mark.number: (position(mark.us), percent(x)) for mark, x in zip(marks, positions, strict=True)},
         ticks=[(percent(tick.x), tick.label) for tick in canvas.ticks() if tick.label],
-        styles=styles,
-        legend={style: _LEGEND[style] for style in styles.values()},
-        graphs=dict(_draw_graph_of_guest(brief, window, lambda us: percent(canvas.x(us)))),
+        legend=_name_styles([bar for own in bars.values() for bar in own]),
+        graphs=dict(_draw_graph_of_guest(brief, window, position)),
         results=_name_results(steps),
     )
+
+
+def _draw_bar(row: UnavailableCells, bar: BriefBar, position: Callable[[int], float]) -> DrawnBar:
+    start = position(bar.start_us)
+    width = round(max(position(bar.end_us) - start, _THINNEST_BAR), 1)
+    end = round(start + width, 1)
+    tails = []
+    if bar.has_open_start:
+        tails.append((start, round(max(0, start - _TAIL), 1)))
+    if bar.has_open_end:
+        tails.append((end, round(min(100, end + _TAIL), 1)))
+    style = _style_of(row) if bar.certainty is BarCertainty.MEASURED else bar.certainty.value
+    return DrawnBar(start, width, style, tails)
+
+
+def _name_styles(bars: Sequence[DrawnBar]) -> dict[str, str]:
+    used = {bar.style for bar in bars} | {"tail" for bar in bars if bar.tails}
+    return {style: name for style, name in _LEGEND.items() if style in used}
 
 
 def _draw_graph_of_guest(

@@ -9,9 +9,9 @@ from pveforensics.model import CauseBasis, IncidentCategory, Status, join_names
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
-from pveforensics.report.brief.log_lines import find_proofs, select_lines
+from pveforensics.report.brief.log_lines import find_proofs, label_line, select_lines
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
-from pveforensics.report.brief.rows import select_bars, select_rows
+from pveforensics.report.brief.rows import BriefBar, select_bars, select_rows
 from pveforensics.report.brief.story import (
     RepeatFilter,
     select_causes,
@@ -38,6 +38,7 @@ _MOST_NAMED_GUESTS = 6
 _MOST_NOTES = 20
 _MOST_STEPS = 12
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
+_KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
 _STATUS_NAMES = {**STATUSES, Status.UNKNOWN.value: "Recovery not confirmed"}
 
 
@@ -88,18 +89,21 @@ class Brief:
         """Return the rows, and how many did not fit."""
         outages = [] if self._is_old_news else self._report.rows_of(self._id)
         is_planned_work = not self._is_failure and not self._report.may_be_mistake(self._id)
-        rows, omitted = select_rows(outages, self._report.tickets_of(self._id), is_planned_work=is_planned_work)
+        head = self._report.findings.get(self._incident.head)
+        main_kind = _KINDS_OF_CLASSES.get(head.class_, "") if head else ""
+        tickets = self._report.tickets_of(self._id)
+        rows, omitted = select_rows(outages, tickets, is_planned_work=is_planned_work, main_kind=main_kind)
         return [row._replace(what=self._private.label(row.what)) for row in rows], omitted
 
     @cached_property
-    def bars(self) -> list[list[tuple[int, int]]]:
+    def bars(self) -> list[list[BriefBar]]:
         """The periods that the chart shows for each row."""
         return [select_bars(row, self._report.end_of_logs) for row in self.rows]
 
     @cached_property
     def edges(self) -> list[int]:
         """The starts and ends of all bars."""
-        return [edge for of_row in self.bars for bar in of_row for edge in bar]
+        return [edge for of_row in self.bars for bar in of_row for edge in (bar.start_us, bar.end_us)]
 
     @cached_property
     def guest_metrics(self) -> schema.LeadUp | None:
@@ -313,10 +317,10 @@ class Brief:
 
     @property
     def lines(self) -> list[LabeledText]:
-        """The log lines that prove the cause, the failure and the recovery. One that does not name its node is labeled."""
+        """The log lines that prove the cause, the failure and the recovery."""
         claims = find_proofs(self._report, self._incident, self._recovery) if self._has_proof else []
         quoted = select_lines(claims, self._private)
-        return [LabeledText("" if line.node in line.text else line.node, line.text) for line in quoted]
+        return [LabeledText(label_line(line), line.text) for line in quoted]
 
 
 def _name_unresolved(first: str, count: int) -> str:

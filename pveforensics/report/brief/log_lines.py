@@ -12,7 +12,7 @@ from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import time_us
 from pveforensics.report.safe_text import shorten
 from pveforensics.rulepack.reasons import shorten_command
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import DAY, SECOND, Instant
 
 _LONGEST_LINE = 320
 _END_OF_MESSAGE = 24
@@ -78,6 +78,15 @@ def select_lines(proofs: Iterable[_Lines], private: Anonymizer) -> list[schema.E
         if best := next((line for line in shown if line.text), None):
             by_message.setdefault(best.text[-_END_OF_MESSAGE:], best)
     return sorted(by_message.values(), key=lambda line: line.at or "")
+
+
+def label_line(line: schema.Evidence) -> str:
+    """Return what a line does not tell: its node, and that its date is wrong. It would seem to be of another incident."""
+    labels = [] if line.node in line.text else [line.node]
+    written_us, true_us = time_us(line.written), time_us(line.at)
+    if written_us and true_us and abs(written_us - true_us) > DAY:
+        labels.append("Clock was wrong:")
+    return ". ".join(labels)
 
 
 def _is_quotable(line: schema.Evidence) -> bool:

@@ -1,14 +1,17 @@
 """Selects the outages that the table and the chart of a brief show."""
 
 from collections.abc import Iterator, Sequence
+from itertools import groupby
 from operator import attrgetter
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.totals import sum_by_subject
+from pveforensics.incidents.totals import SubjectTotal, sum_by_subject
 from pveforensics.model import OutageRow
 from pveforensics.model.tickets import Ticket
+from pveforensics.report.drawing.certainty import BarCertainty, certainty_of
 from pveforensics.report.unavailable import (
     UnavailableCells,
     write_rows,
@@ -22,11 +25,21 @@ _REBOOT_S = 300
 _INTERNALS = ("service", "replication", "lock", "qdevice")
 
 
+class BriefBar(NamedTuple):
+    """One period in the chart. It may have begun before an open start, or lasted beyond an open end."""
+
+    start_us: int
+    end_us: int
+    certainty: BarCertainty
+    has_open_start: bool
+    has_open_end: bool
+
+
 def select_rows(
-    outages: Sequence[OutageRow], tickets: Sequence[Ticket] = (), *, is_planned_work: bool = False
+    outages: Sequence[OutageRow], tickets: Sequence[Ticket] = (), *, is_planned_work: bool = False, main_kind: str = ""
 ) -> tuple[list[UnavailableCells], int]:
     """Return the rows, and how many did not fit. The subjects of tickets are left out last, and then what still lasts."""
-    noticeable = _with_subjects_of_tickets(_select_noticeable(outages), outages, tickets)
+    noticeable = _with_subjects_of_tickets(_select_noticeable(outages, main_kind), outages, tickets)
     table = write_rows(sum_by_subject(_join_reported(noticeable)), may_be_mistake=not is_planned_work)
 
     def dispensability(row: UnavailableCells) -> tuple[bool, bool]:
@@ -57,19 +70,33 @@ def _join_reported(rows: Sequence[OutageRow]) -> Iterator[OutageRow]:
         yield replace(last, start=first.start, start_bound=first.start_bound, duration_s=seconds)
 
 
-def select_bars(row: UnavailableCells, end_of_logs: int | None) -> list[tuple[int, int]]:
+def select_bars(row: UnavailableCells, end_of_logs: int | None) -> list[BriefBar]:
     """Return the last periods of a row whose edges are known. Each covers the same period of all its subjects."""
     bars = []
-    for periods in zip(*(total.periods for total in row.totals), strict=False):
-        start_us = min(period[0].start_us for period in periods)
-        end_us = end_of_logs if periods[0][-1].ongoing else max(period[-1].end_us for period in periods)
-        if start_us and end_us is not None and end_us < FOREVER_US:
-            bars.append((start_us, max(start_us, end_us)))
+    for parts in zip(*map(_split_at_reports, row.totals), strict=False):
+        first = min((part[0] for part in parts), key=attrgetter("start_us"))
+        last = max((part[-1] for part in parts), key=attrgetter("end_us"))
+        end_us = end_of_logs if last.ongoing else last.end_us
+        if first.start is None or end_us is None or end_us == FOREVER_US:
+            continue
+        bar = BriefBar(
+            first.start_us,
+            max(first.start_us, end_us),
+            certainty_of([first, last]),
+            has_open_start=first.start_bound == "latest",
+            has_open_end=last.end_bound == "earliest",
+        )
+        bars.append(bar)
     return bars[-_MOST_BARS:]
 
 
-def _select_noticeable(outages: Sequence[OutageRow]) -> Sequence[OutageRow]:
-    """Leave out what is over and adds nothing to the downtime of the guests and nodes."""
+def _split_at_reports(total: SubjectTotal) -> list[list[OutageRow]]:
+    """Return the periods of a subject, in which what only a ticket states is apart from what was measured."""
+    return [list(part) for period in total.periods for _, part in groupby(period, attrgetter("is_reported"))]
+
+
+def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence[OutageRow]:
+    """Leave out what is over and adds nothing to the downtime of the guests and nodes, unless the headline is about it."""
     failed = {row.subject for row in outages if not row.planned}
     were_guests_out = any(row.kind == "guest" and not row.planned for row in outages)
     of_nodes = group_by_key(
@@ -87,7 +114,7 @@ def _select_noticeable(outages: Sequence[OutageRow]) -> Sequence[OutageRow]:
             return row.subject.replace("node:", "quorum:") in failed or _ends_with(row, of_nodes[row.subject])
         if row.kind == "quorum" and were_guests_out and not does_quorum_add:
             return not row.ongoing
-        if row.during_repair and row.subject in inquorate:
+        if row.kind == main_kind or (row.during_repair and row.subject in inquorate):
             return False
         return not row.ongoing and _is_detail(row, were_guests_out=were_guests_out)
 

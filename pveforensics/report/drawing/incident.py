@@ -9,6 +9,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing import action_marks
 from pveforensics.report.drawing.canvas import NARROW, WIDE, Canvas, plan_axis, text_width
+from pveforensics.report.drawing.certainty import CERTAINTY_LEGEND
 from pveforensics.report.drawing.event_labels import EventLabel, draw_labels
 from pveforensics.report.drawing.lanes import Bar, Lane, find_lanes, guest_spans
 from pveforensics.report.phrases import known_times, time_us
@@ -20,7 +21,7 @@ _MOST_LABELS = 5
 _LEGEND = {
     "degraded": "Degraded",
     "down": "Down",
-    "bounded": "Affected within this period",
+    **CERTAINTY_LEGEND,
     "planned": "Shut down",
     "unknown": "Unknown",
 }

@@ -14,6 +14,7 @@ from pveforensics.incidents.totals import join_restarts, sum_periods, total_of_i
 from pveforensics.model import NODE_ENDING_CLASSES, OutageRow
 from pveforensics.model.wording import count_words, guest_label, sort_names, without_parentheses
 from pveforensics.report.content import ReportContent
+from pveforensics.report.drawing.certainty import BarCertainty, certainty_of
 from pveforensics.report.impact_table import model_row
 from pveforensics.report.labels import CLASSES, label_of
 from pveforensics.report.phrases import known_times, time_us
@@ -34,7 +35,7 @@ _BARS_OF_RUNNING_NODE = {
 
 
 class Bar(NamedTuple):
-    """A span of one state: `up`, `degraded`, `down`, `bounded` (affected at some time within it), `planned` or `unknown`.
+    """A span of one state: `up`, `degraded`, `down`, `planned`, `unknown`, or a `BarCertainty` other than measured.
 
     The first of the `shorter_labels` that fits replaces a label that is too long for the bar.
     """
@@ -290,8 +291,10 @@ def _guest_bar(span: GuestSpan) -> Bar:
     """Return the bar of one row, such as `Down for about 75 s`."""
     row, start, end, effect = span
     label = f"{effect} for {describe_length_so_far([sum_periods([row])])}"
-    # The guest may have been out for only a part of an upper bound.
-    if row.bound == "at_most" and (row.start_bound, row.end_bound) != ("about", "exact"):
+    certainty = certainty_of([row])
+    if certainty is BarCertainty.REPORTED:
+        return Bar("reported", start, end, label, (effect,))
+    if certainty is BarCertainty.BOUNDED:
         return Bar("bounded", start, end, f"{label} within this period", (label,))
     state = "down" if row.effect in _WITHOUT_WORK else "degraded"
     return Bar(state, start, end, f"{label} (inferred)" if row.basis == "inferred" else label, (label, effect))

@@ -104,6 +104,39 @@ def test_a_guest_has_one_row_with_a_bar_for_each_period(first, again, cells, bar
     assert ((row.effect, row.duration), len(select_bars(row, None))) == (cells, bars)
 
 
+@pytest.mark.parametrize(
+    ("fields", "look"),
+    [
+        ({}, ("measured", False, False)),
+        ({"start_bound": "earliest", "start_close": True}, ("measured", False, False)),
+        ({"start_bound": "earliest"}, ("bounded", False, False)),
+        ({"start_bound": "latest", "end_bound": "latest"}, ("bounded", True, False)),
+        ({"end_bound": "earliest"}, ("measured", False, True)),
+        ({"basis": "reported"}, ("reported", False, False)),
+    ],
+)
+def test_a_bar_shows_how_well_its_edges_are_known(fields, look):
+    (row,), _ = select_rows([outage("vm:100", at("02:00"), at("02:30"), **fields)])
+    (bar,) = select_bars(row, None)
+    assert (bar.certainty, bar.has_open_start, bar.has_open_end) == look
+
+
+def test_the_reported_rest_of_an_outage_has_a_bar_of_its_own():
+    measured = outage("vm:100", at("02:00"), at("02:10"), effect="down")
+    (row,), _ = select_rows([measured, outage("vm:100", at("02:10"), at("02:50"), basis="reported")])
+    assert [bar.certainty for bar in select_bars(row, None)] == ["measured", "reported"]
+
+
+@pytest.mark.parametrize(
+    ("ends", "duration"),
+    [(("00:52", "01:19"), "about 1 min"), (("00:31", "00:55"), "31 s to 55 s"), (("01:15", "01:19"), "about 79 s")],
+)
+def test_a_shared_row_has_seconds_only_if_they_fit_each_guest(ends, duration):
+    guests = enumerate((f"2026-03-14T02:{end}.000Z" for end in ends), 100)
+    (row,), _ = select_rows([outage(f"vm:{vmid}", at("02:00"), end, bound="about") for vmid, end in guests])
+    assert row.duration == duration
+
+
 @pytest.mark.slow
 def test_a_known_problem_is_not_presented_as_the_outage_of_a_quiet_night(fenced):
     incidents = [replace(incident, long_standing=True, status="ongoing") for incident in fenced.summary.incidents]
