@@ -6,13 +6,27 @@ from itertools import pairwise
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.records import guest_records
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import bounded_duration
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.downtime import is_restart
-from pveforensics.incidents.totals import sum_rows
+from pveforensics.incidents.totals import as_estimate, sum_rows
+from pveforensics.model.actions import START_AT_BOOT, Verb
+from pveforensics.report.brief.rows import select_rows
 from pveforensics.summary.incident_summary import NO_DOWNTIME
 from pveforensics.timebase import MINUTE, SECOND
 from support.checks.case_facts import sentences_about
 from support.checks.laws_of_operations import a_downtime_and_its_step_have_the_same_requester
+
+_FENCING_US = 3 * MINUTE
+"""HA recovers guests two minutes after it lost their node, which may be back by then."""
+_POLL_US = 10 * SECOND
+_KINDS_OF_FAILURES = {
+    "quorum_loss": "quorum",
+    "replication_failure": "replication",
+    "service_failure": "service",
+    "storage_failure": "storage",
+    "stuck_lock": "lock",
+}
 
 
 def each_subject_has_one_state_at_a_time(case):
@@ -90,6 +104,115 @@ def a_guest_is_shown_from_the_stop_of_its_restart(case):
                 yield f"{down.guest} is shown as up after its stop at {down.down_from}"
 
 
+def a_guest_that_ha_recovered_has_a_row(case):
+    """The row may be planned only if the node was shut down on request."""
+    by_subject = group_by_key((row.subject, row) for row in case.outages)
+    for recovery in (event for event in case.events if event.kind == "ha_service_recovered" and event.at):
+        guest, node = recovery.fields["sid"], recovery.fields.get("from")
+        fences = [row for row in by_subject[f"node:{node}"] if _is_within(recovery.at, row, _FENCING_US)]
+        failures = {fence.incident for fence in fences if not fence.planned}
+        is_started = any(_is_within(recovery.at, row, MINUTE) and row.end for row in by_subject[guest])
+        if failures and is_started and failures.isdisjoint(row.incident for row in by_subject[guest]):
+            yield f"{guest} is missing from the outage of {node}, although HA recovered it at {recovery.at}"
+
+
+def a_failed_start_at_boot_has_a_row(case):
+    """This is about a guest whose previous start worked, according to the system log."""
+    by_subject = group_by_key((row.subject, row) for row in case.outages)
+    coverage = {node.name: node.coverage for node in case.nodes if case.guest_story is None}
+    of_guests = (action for action in case.history.actions if action.guest and action.verb is Verb.START)
+    for guest, starts in group_by_key((start.guest, start) for start in of_guests).items():
+        for earlier, start in pairwise(starts):
+            has_broken = earlier.has_succeeded and start.has_succeeded is False and start.actor == START_AT_BOOT
+            is_logged = any(first <= earlier.at <= last for first, last in coverage.get(earlier.node, ()))
+            if has_broken and is_logged and not any(_is_within(start.at, row, MINUTE) for row in by_subject[guest]):
+                yield f"{guest} has no row, although its start at boot failed at {start.at}"
+
+
+def a_reboot_among_the_steps_gives_its_guests_a_row(case):
+    reboots = {(action.node, action.at) for action in case.history.actions if _is_reboot_of_node(action)}
+    shown = {(incident, row.subject) for row in case.outages for incident in (row.incident, *row.step_of)}
+    steps = (
+        (incident, step)
+        for incident in case.summary.incidents
+        for step in incident.response
+        if case.guest_story is None
+    )
+    for incident, step in steps:
+        if (step.node, step.at) not in reboots or incident.long_standing:
+            continue
+        for down in case.guest_outages:
+            is_by_reboot = down.down_from and 0 <= down.down_from.us - step.at.us <= 3 * MINUTE
+            if (
+                is_by_reboot
+                and down.planned
+                and down.node_before == step.node
+                and (incident.incident, down.guest) not in shown
+            ):
+                yield f"{down.guest} has no row for the reboot of {step.node} at {step.at}"
+
+
+def a_successful_use_ends_the_row_of_its_storage(case):
+    by_subject = group_by_key((row.subject, row) for row in case.outages if row.start and (row.end or row.ongoing))
+    for subject, at in _starts_from_storages(case):
+        absences = (row for row in by_subject[subject] if row.effect in ("down", "unreachable"))
+        if any(_is_well_within(at, row) for row in absences):
+            yield f"{subject} is out at {at}, when a guest started from it"
+    failed = {row.subject.rpartition(":")[2] for row in case.outages if row.kind == "backup"}
+    for backup in (backup for backup in case.history.backups if backup.end and backup.vmid in failed):
+        subject = f"storage:{backup.storage}@{backup.evidence[0].node}"
+        if any(row.start < backup.at and _is_well_within(backup.end, row) for row in by_subject[subject]):
+            yield f"{subject} is out at {backup.end}, when a backup to it succeeded"
+
+
+def _starts_from_storages(case):
+    for down in case.guest_outages:
+        if down.interval.fields.get("end_basis") == "start_logged" and down.guest.startswith("vm:"):
+            storages = case.history.storages_at(down.guest, down.down_to) or ()
+            yield from ((f"storage:{storage}@{down.node_after}", down.down_to) for storage in storages)
+
+
+def an_ongoing_failure_has_an_open_row(case):
+    """A finding that is only a hazard, such as a diverged replica, can outlast all rows."""
+    by_incident = group_by_key((row.incident, row) for row in case.outages)
+    lasting = {finding.id: finding for finding in case.findings if finding.id in case.at_end.ongoing}
+    for incident in case.summary.incidents:
+        failure = lasting.get(incident.head)
+        kind = _KINDS_OF_FAILURES.get(failure.class_) if failure else None
+        rows = [row for row in by_incident[incident.incident] if row.kind == kind]
+        if rows and not any(row.ongoing for row in rows):
+            yield f"{failure.rule} is ongoing, but the row of {rows[-1].subject} has ended"
+
+
+def a_loss_of_quorum_is_not_planned_on_only_one_node(case):
+    losses = group_by_key((row.incident, row) for row in case.outages if row.kind == "quorum" and row.incident)
+    for rows in losses.values():
+        for planned in (row for row in rows if row.planned):
+            if any(not row.planned and abs(row.start_us - planned.start_us) <= _POLL_US for row in rows):
+                yield f"{planned.subject} is planned, although another node lost quorum with it"
+
+
+def a_shared_row_has_a_duration_that_fits_each_subject(case):
+    for rows in group_by_key((row.incident, row) for row in case.outages if row.incident).values():
+        for cells in select_rows(list(map(as_estimate, rows)))[0]:
+            lengths_s = [total.seconds for total in cells.totals if total.seconds]
+            is_one_figure = lengths_s and cells.duration == bounded_duration(max(lengths_s), "about")
+            if is_one_figure and max(lengths_s) - min(lengths_s) > max(15, 0.2 * max(lengths_s)):
+                yield f"{cells.what} were out for {cells.duration}, but one only for {min(lengths_s):.0f} s"
+
+
+def _is_reboot_of_node(action):
+    return action.verb is Verb.REBOOT and not action.guest
+
+
+def _is_within(at, row, margin_us):
+    return row.start_us - margin_us <= at.us <= row.end_us + margin_us
+
+
+def _is_well_within(at, row):
+    return _is_within(at, row, -_POLL_US)
+
+
 def _overlap(one, other):
     return one.start_us <= other.end_us and other.start_us <= one.end_us
 
@@ -102,6 +225,13 @@ LAWS_OF_ROWS = (
     no_guest_recovers_by_its_stop,
     a_logged_recovery_ends_the_row_of_its_storage,
     a_guest_is_shown_from_the_stop_of_its_restart,
+    a_guest_that_ha_recovered_has_a_row,
+    a_failed_start_at_boot_has_a_row,
+    a_reboot_among_the_steps_gives_its_guests_a_row,
+    a_successful_use_ends_the_row_of_its_storage,
+    an_ongoing_failure_has_an_open_row,
+    a_loss_of_quorum_is_not_planned_on_only_one_node,
+    a_shared_row_has_a_duration_that_fits_each_subject,
     an_incident_begins_with_its_first_row,
     a_downtime_and_its_step_have_the_same_requester,
 )
