@@ -4,7 +4,36 @@ unless: part.fields.problem=package_unfinished|package_removed|file_modified|fil
 answers: [base-service-failed, daemon-reports-error, daemon-crashed, daemon-start-limit, unit-in-bad-state, ordering-cycle, pmxcfs-not-running, proxy-without-certificate, proxy-without-access-log, guest-not-running]
 subject: "{part.fields.needs}"
 stage: quorum
-goal: Restore the Proxmox VE services[[ on {node}]].
+goal: Correct the error that {part.fields.unit} logs[[ on {node}]], and then restart it.
+goal_when:
+  - text: "Start {part.fields.unit}[[ on {node}]], unless it was stopped for work that is still in progress."
+    when: part.fields.problem=stopped
+  - text: "Unmask and start {part.fields.unit}[[ on {node}]], unless it was stopped for work that is still in progress."
+    when: part.fields.problem=masked
+  - text: "Enable and start {part.fields.unit}[[ on {node}]], unless it was stopped for work that is still in progress."
+    when: part.fields.problem=disabled
+  - text: "Remove {part.fields.other} from line {part.fields.number} of {part.fields.file}[[ on {node}]], and then start {part.fields.unit}."
+    when: part.fields.new_line
+  - text: "Remove any ordering cycle of the units[[ on {node}]], and then start {part.fields.unit}."
+    when: part.fields.problem=cycle|skipped
+  - text: "Fix the error of {part.fields.culprit}[[ on {node}]], and then start {part.fields.unit}."
+    when: part.fields.problem=required
+  - text: "Check why {part.fields.culprit} does not finish its start[[ on {node}]], because {part.fields.unit} waits for it."
+    when: part.fields.problem=waiting
+  - text: "Move {part.fields.actual} off port {part.fields.port}[[ on {node}]], and then start {part.fields.unit}."
+    when: part.fields.problem=port
+  - text: "Replace the certificate {part.fields.name} and its key[[ on {node}]], and then restart pveproxy."
+    when: part.fields.problem=certificate|key
+  - text: "Correct {part.fields.file}[[ on {node}]], and then restart {part.fields.unit}."
+    when: part.fields.problem=edit|workers
+  - text: "Correct LISTEN_IP in {part.fields.file}[[ on {node}]], and then restart pveproxy."
+    when: part.fields.problem=listen
+  - text: "Create {part.fields.file} for the user www-data[[ on {node}]], and then restart pveproxy."
+    when: part.fields.problem=no_directory
+  - text: "Give the user www-data write access to {part.fields.file}[[ on {node}]], and then restart pveproxy."
+    when: part.fields.problem=not_writable
+  - text: "Let all users enter {part.fields.file}[[ on {node}]], and then restart pveproxy."
+    when: part.fields.problem=not_searchable
 cautions:
   - text: Use the console if SSH refuses your key, because the authorized keys are in /etc/pve.
     when: part.fields.unit=pve-cluster

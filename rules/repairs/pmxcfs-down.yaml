@@ -2,6 +2,19 @@ id: pmxcfs-down
 stage: quorum
 restores: "pmxcfs@{node}"
 goal: Start pve-cluster (/etc/pve)[[ on {node}]]. Use the console if SSH refuses your key.
+goal_when:
+  - text: "Map {node} to {address} in /etc/hosts, and then start pve-cluster. Use the console if SSH refuses your key."
+    when: obstacle=hosts
+  - text: "Correct /etc/hosts or the host name[[ on {node}]], and then start pve-cluster. Use the console if SSH refuses your key."
+    when: obstacle=hosts
+  - text: "Free up space on the root file system[[ on {node}]], and then start pve-cluster. Use the console if SSH refuses your key."
+    when: obstacle=space
+  - text: "Back up /var/lib/pve-cluster[[ on {node}]], repair its database, and then start pve-cluster. Use the console if SSH refuses your key."
+    when: obstacle=database
+  - text: "Move the stray files out of the unmounted /etc/pve[[ on {node}]], and then start pve-cluster. Use the console if SSH refuses your key."
+    when: obstacle=files
+  - text: "Remove the stale mount of /etc/pve[[ on {node}]], and then start pve-cluster. Use the console if SSH refuses your key."
+    when: obstacle=mount
 cautions:
   - text: Do not delete or replace config.db unless it is proven to be damaged.
     unless: [obstacle, was_stopped]

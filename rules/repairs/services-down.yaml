@@ -1,6 +1,19 @@
 id: services-down
 stage: services
-goal: Restore the Proxmox VE services[[ on {node}]].
+goal: Start the Proxmox VE services that are not running[[ on {node}]].
+goal_when:
+  - text: "Find out why the HA agent (pve-ha-lrm)[[ on {node}]] does not update its status."
+    when: lrm
+  - text: "Enable the HA services[[ on {node}]], unless they were disabled for work that is still in progress."
+    when: ha_startup
+  - text: "Start {units}[[ on {node}]], unless {units:it was|they were} stopped for work that is still in progress."
+    when: were_stopped
+  - text: "Correct the error that keeps {units} from starting[[ on {node}]], and then start {units:it|them}."
+    when: has_failed_start
+  - text: "Start {units}[[ on {node}]]."
+    when: units
+  - text: "Clear the failed state of pve-guests[[ on {node}]]."
+    when: autostart_unit
 forbids:
   - {text: systemctl restart pve-ha-lrm, when: lrm}
   - {text: systemctl kill pve-ha-lrm, when: lrm}

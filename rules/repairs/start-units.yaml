@@ -22,19 +22,19 @@ steps:
     expect: no process is listed.
     otherwise: Leave it running, and restore the storage or the /etc/pve access that it is waiting for.
   - role: check
-    when: ha_startup
+    when: was_ha_turned_off
     text: Check the states that HA will enforce once its services run again.
     on: "{node}"
     command: ha-manager config
     expect: every guest has the state that it should be in. The default is `started`.
     otherwise: Correct the state with `ha-manager set` first.
   - role: change
-    when: ha_startup=masked
+    when: [was_ha_turned_off, ha_startup=masked]
     text: Unmask the HA services.
     on: "{node}"
     command: systemctl unmask pve-ha-lrm pve-ha-crm
   - role: change
-    when: ha_startup
+    when: [was_ha_turned_off, ha_startup]
     text: Enable the HA services, unless they were disabled for work that is still in progress.
     on: "{node}"
     command: systemctl enable --now pve-ha-lrm pve-ha-crm

@@ -24,7 +24,7 @@ from pveforensics.setup.service_table import (
 _LRM = "pve-ha-lrm"
 _HA_UNITS = frozenset(units_with(ServiceRole.HA))
 
-_RULES_OF_ANY_UNIT = ("daemon-crashed", "daemon-start-limit", "unit-in-bad-state")
+_RULES_OF_ANY_UNIT = ("daemon-crashed", "daemon-start-limit", "inactive-daemon", "unit-in-bad-state")
 _UNIT_OF_RULE = dict.fromkeys((*PMXCFS_DOWN, *PMXCFS_HUNG), PMXCFS) | {"lrm-dead": _LRM}
 _END_WITH_PMXCFS = ("proxy-without-certificate", "pvestatd-degraded", "scheduled-jobs-skipped")
 
@@ -122,10 +122,16 @@ def _unit_facts(context: StateContext, node: str, failures: _FindingsByUnit) -> 
     lrm = "" if startup else _lrm_doubt(failures.get(_LRM, ()), listed[_LRM])
     if lrm == "hung":
         units.remove(_LRM)
+    rules = {unit: {finding.rule for finding in findings} for unit, findings in failures.items()}
+    stopped = {unit for unit in rules if "inactive-daemon" in rules[unit]}
+    corrections = _corrections(failures)
     return {
         "node": node,
+        "were_stopped": bool(stopped),
+        "was_ha_turned_off": bool(startup or stopped & _HA_UNITS),
+        "has_failed_start": bool(corrections) or any("daemon-start-limit" in own for own in rules.values()),
         "units": in_start_order(units - {PMXCFS, AUTOSTART}),
-        "corrections": _corrections(failures),
+        "corrections": corrections,
         "lacks_watchdog_mux": "watchdog-mux" in units,
         "lrm": lrm,
         "ha_startup": startup,
