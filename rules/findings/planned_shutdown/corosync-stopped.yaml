@@ -26,12 +26,13 @@ find:
       - {absence: {state: node.inquorate, on: same, between: [stop.start - 10s, stop.start - 10s]}, coverage: best_effort}
       - {absence: {state: service.running, where: {unit: corosync}, on: same, between: [stop.start + 30s, stop.start + 1m]}, coverage: best_effort}
   - {as: outside, state: node.inquorate, on: same, between: [stop.start - 10s, stop.start - 10s], optional: true}
-  # Nobody plans a stop for which the watchdog resets the node.
+  # Nobody plans a stop for which the watchdog resets the node, or by which its peers lose quorum.
   - {as: reset, state: node.ended, where: {manner: unclean}, on: same, between: [stop.start, stop.start + 2m], optional: true}
   - as: planned
     all:
       - {state: service.down, where: {unit: corosync, ended: clean}, on: same, between: [stop.start, stop.start]}
       - {absence: {state: node.ended, where: {manner: unclean}, on: same, between: [stop.start, stop.start + 2m]}, coverage: best_effort}
+      - {absence: {state: node.inquorate, on: other, between: [stop.start + 30s, stop.start + 30s]}, coverage: best_effort}
     optional: true
 start: stop.start
 end: stop.end

@@ -8,18 +8,22 @@ component: cluster
 course: outage
 headline:
   subject: "Corosync[[ on {node}]]"
-  says: "failed"
-  since: "failed and has been down"
+  says: "{signal.fields.status}[[ with {named.fields.status}]]"
+  since: "{signal.fields.status} and has been down"
   now: "is not running"
   recovered: "was running again"
   node_state: cluster_stopped
   consequence: "A node has no quorum without corosync."
   detail: "[[{refused.quote}]]"
   because: "[[a user or script killed {killed.fields.unit}]]"
-  lead: "[[It was sent {killed.fields.signal} with `systemctl kill`. ]][[systemd reported that the process was killed with SIG{signal.fields.name}.]]"
-  reason: "corosync[[ on {elsewhere}]] failed"
-proof: [stop, killed, refused]
-error: {lines: [refused, stop]}
+  lead: "[[It was sent {killed.fields.signal} with `systemctl kill`.]][[Corosync hung, and did not respond to the request to {timeout.fields.state}.]]"
+  reason: "corosync[[ on {elsewhere}]] {signal.fields.status}"
+phrases:
+  named.fields.status: {9/KILL: SIGKILL, 6/ABRT: SIGABRT, 11/SEGV: SIGSEGV}
+  timeout.fields.state: {stop-sigterm: stop}
+  signal.fields.status: {9/KILL: was killed, 6/ABRT: crashed, 11/SEGV: crashed, "": failed, "*": failed}
+proof: [signal, stop, killed, refused]
+error: {lines: [refused, signal]}
 criticality: high
 severity_reason: "a node has no quorum without corosync"
 criticality_when:
@@ -31,7 +35,12 @@ find:
   - {as: current, absence: {event: corosync_config_version_mismatch, on: same, between: [stop.start - 5s, stop.start + 1s]}, coverage: best_effort}
   - {as: refused, event: corosync_config_error, on: same, between: [stop.start - 5s, stop.start + 1s], pick: first, optional: true}
   - {as: killed, event: service.kill_requested, where: {unit: corosync}, on: same, between: [stop.start - 5s, stop.start + 1s], pick: first, optional: true}
-  - {as: signal, event: service.exited, where: {unit: corosync.service, name: KILL}, on: same, between: [stop.start - 5s, stop.start + 5s], optional: true}
+  - as: signal
+    any:
+      - {event: service_failed, where: {code: [killed, dumped]}, on: same, between: [stop.start, stop.start + 1s], pick: first}
+      - {state: service.down, where: {unit: corosync, ended: crash}, on: same, between: [stop.start, stop.start]}
+  - {as: named, event: service_failed, where: {status: [9/KILL, 6/ABRT, 11/SEGV]}, on: same, between: [stop.start, stop.start + 1s], pick: first, optional: true}
+  - {as: timeout, event: service.timeout, where: {unit: corosync.service, state: stop-sigterm}, on: same, between: [stop.start - 5s, stop.start + 1s], optional: true}
 causes:
   - name: killed-on-request
     cause: operator
@@ -51,7 +60,7 @@ causes:
     prior: 0.5
     for:
       - {weight: 2.0, because: "systemd reported a failed service at that time", event: service_failed, on: same, between: [stop.start - 10s, stop.start + 30s]}
-    decided_by: "the output of `coredumpctl info corosync`"
+    decided_by: "the commands and core dumps on the node at the time when corosync exited"
   - name: configuration
     cause: configuration
     prior: -1.0
