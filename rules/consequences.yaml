@@ -958,7 +958,7 @@
 
 - causes: service_failure
   effects: ha_failure
-  cause_rules: [pmxcfs-stopped, daemon-crashed, daemon-start-limit, corosync-crashed]
+  cause_rules: [pmxcfs-stopped, daemon-crashed, daemon-start-limit, inactive-daemon, corosync-crashed]
   cause_units: [pve-ha-lrm, pve-cluster, corosync]
   effect_rules: lrm-dead
   shared: same
@@ -1587,7 +1587,7 @@
 
 - causes: service_failure
   effects: task_failure
-  cause_rules: [daemon-, pmxcfs-, scheduled-jobs, services-]
+  cause_rules: [daemon-, inactive-daemon, pmxcfs-, scheduled-jobs, services-]
   cause_units: [pvescheduler, pve-cluster]
   effect_rules: scheduled-backup
   shared: same

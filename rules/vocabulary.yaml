@@ -186,7 +186,9 @@ states:
     down: {fields: unit ended began version restarted restarts own idle reason further_reason status result count closed_by lapsed_at sdn_service sdn_zones sdn_zone_count sdn_users}
     flagged: {fields: unit status vmid}
     stopped: {fields: closed_by}
+    inactive: {fields: unit how idle maintenance closed_by}
     hung: {fields: sign stopped_by waiting, shown_by: collect_manifest process_waits}
+    force_restarted: {fields: unit}
     stalled: {fields: name unit closed_by}
     suspended: {fields: unit, shown_by: process_waits}
     blocked: {fields: unit how sign count closed_by}

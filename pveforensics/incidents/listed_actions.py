@@ -45,6 +45,8 @@ class ActionSelection:
         last_us = max(out_until_us, self._in_doubt_until_us(disruption))
         lag_us = _START_REPORT_US if disruption.resource.kind is ResourceKind.SERVICE else 0
         first_us = max(self._start_of_response_us(disruption), self._onset_us(disruption))
+        if disruption.resource.kind is ResourceKind.SERVICE and self._first_sign.meaning.is_latest:
+            first_us -= ROUNDING_US  # The command of a restart precedes the stop that shows a hang.
         for action in self._index.actions.around_resources([disruption.resource], first_us, last_us + lag_us):
             if not self._is_step(action) or self._is_of_other_node(action, disruption):
                 continue
@@ -153,6 +155,8 @@ class ActionSelection:
     def _is_onset(self, action: Action) -> bool:
         """Return whether a failure began with an action. A service that is stopped is missed since its last status."""
         is_of_service = action.resource is not None and action.resource.kind is ResourceKind.SERVICE
+        if is_of_service and action.verb is Verb.RESTART and self._first_sign.meaning.is_latest:
+            return False  # The restart only brought a hang to light.
         lag_us = _STATUS_INTERVAL_US if is_of_service and action.verb is Verb.STOP else 0
         return not action.is_automatic and 0 <= action.at.us - self._first_sign.us <= lag_us
 

@@ -20,6 +20,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.model import Course, Criticality, Finding, History
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Aspect, Capability, Depth, Effect, Outage, Outages
+from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
 from pveforensics.outages.depths import depth_of, has_stopped_something
 from pveforensics.outages.groups import OutageGroup, find_main_outage, group_outages
 from pveforensics.setup.service_table import PROXY
@@ -228,7 +229,7 @@ def _capabilities_on_node(failure: Finding, node: str) -> Iterator[Capability]:
 
 
 def _is_hung_web_daemon(failure: Finding) -> bool:
-    return failure.rule == "daemon-hung" and failure.subject_name != "pvestatd"
+    return failure.rule == "daemon-hung" and failure.subject_name in SERVICES_OF_WEB_INTERFACE
 
 
 def _cuts_off(failure: Finding) -> bool:

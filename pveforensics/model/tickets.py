@@ -9,7 +9,7 @@ LATE_US = 15 * MINUTE
 """People notice and report an outage up to this long after it began or ended."""
 
 _KINDS_OF_NODES = ("node", "quorum", "qdevice", "web")
-_SERVICES_OF_WEB_INTERFACE = ("pveproxy", "pvedaemon", "pve-cluster")
+SERVICES_OF_WEB_INTERFACE = ("pveproxy", "pvedaemon", "pve-cluster")
 
 
 class TrafficFall(Struct, frozen=True):
@@ -68,7 +68,7 @@ class Ticket(Struct, frozen=True):
         if subject == self.subject or (not self.node and subject.rpartition("@")[0] == self.subject):
             return True
         if self.kind == "web":
-            return subject in (f"service:{unit}@{self.node}" for unit in _SERVICES_OF_WEB_INTERFACE)
+            return subject in (f"service:{unit}@{self.node}" for unit in SERVICES_OF_WEB_INTERFACE)
         return self.kind == "node" and subject == f"quorum:{self.node}"
 
 

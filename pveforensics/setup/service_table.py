@@ -10,6 +10,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Event
 from pveforensics.resources import read_table
 
+COROSYNC = "corosync"
 PMXCFS = "pve-cluster"
 PROXY = "pveproxy"
 PROXY_DEFAULTS = "/etc/default/pveproxy"
@@ -111,6 +112,12 @@ def unit_of(unit: str, description: str = "") -> str:
 def unit_named_by(event: Event) -> str:
     """Return the tracked unit that a line of systemd names, by its name or by its description."""
     return unit_of(event.fields.get("unit", ""), event.fields.get("desc", ""))
+
+
+def any_unit_named_by(event: Event) -> str:
+    """Return the same as `unit_named_by`, or corosync."""
+    is_corosync = event.fields.get("unit", "").removesuffix(".service") == COROSYNC
+    return COROSYNC if is_corosync or event.fields.get("desc") == "Corosync Cluster Engine" else unit_named_by(event)
 
 
 def unit_or_corosync(unit: str) -> str:

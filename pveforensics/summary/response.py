@@ -183,7 +183,9 @@ def _what_followed(group: _Group) -> str:
     if _is_harmful(group):
         return "This made the outage worse."
     if first.result is ActionResult.NO_EFFECT:
-        return "The errors continued."
+        # A daemon that hangs logs no errors.
+        is_silent = first.disruption.aspect in (Aspect.WORK, Aspect.WEB) and first.disruption.is_lasting
+        return "The outage continued." if is_silent else "The errors continued."
     if first.is_likely_fix:
         return "This was likely the fix."
     end = max((judged.disruption.end for judged in group if judged.disruption.end), default=None)

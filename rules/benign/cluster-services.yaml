@@ -14,6 +14,31 @@
         alpha: |
           Mar 14 02:12:07 alpha pmxcfs[1411]: [status] notice: node lost quorum
       expect: {fires: false}
+- id: slow-stop-of-daemon
+  event: [service.daemon_error, service.timeout, service.exited, service.failed, service_failed]
+  unless:
+    any:
+      - {absence: {state: service.force_restarted, on: same, between: [line.start, line.start]}, coverage: best_effort}
+      - {state: [service.stalled, service.down, service.blocked], on: same, between: [line.start, line.start]}
+  text: "A daemon did not exit in time during a restart, and was killed"
+  why: "It started again right afterward. Such a kill alone does not show an outage."
+  examples:
+    - name: the daemon had begun to close
+      lines:
+        alpha: |
+          Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+          Mar 14 02:00:02 alpha pvestatd[1501]: status update time (6.1 seconds)
+          Mar 14 02:10:00 alpha systemd[1]: Stopping pveproxy.service - PVE API Proxy Server...
+          Mar 14 02:10:01 alpha pveproxy[1520]: server closing
+          Mar 14 02:10:16 alpha pveproxy[3100]: server still running - send KILL
+          Mar 14 02:10:17 alpha systemd[1]: Stopped pveproxy.service - PVE API Proxy Server.
+          Mar 14 02:10:20 alpha systemd[1]: Started pveproxy.service - PVE API Proxy Server.
+      expect: {fires: true}
+    - name: no restart is logged
+      lines:
+        alpha: |
+          Mar 14 02:10:16 alpha pveproxy[3100]: server still running - send KILL
+      expect: {fires: false}
 - id: auxiliary-function-of-corosync
   event: corosync_auxiliary_error
   text: "A status query, diagnostic file or optional function of corosync failed"

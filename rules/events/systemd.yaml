@@ -566,6 +566,23 @@
   not:
     - 'Mar  4 02:14:31 alpha systemd[1]: Stopping pve-ha-lrm.service - PVE Local HA Resource Manager Daemon...'
     - 'Mar  4 02:14:31 alpha systemd[1]: Started session-12.scope - Session 12 of User root.'
+- id: sd-starting
+  kind: service.starting
+  says: The start of a Proxmox VE daemon began. A later line shows the result.
+  program: [systemd]
+  pid: '1'
+  match: '^Starting (?:(?P<unit>[\w-]+)\.service - )?(?P<desc>The Proxmox VE cluster filesystem|PVE Status Daemon|PVE API Daemon|PVE API Proxy Server|Proxmox VE scheduler|PVE Qemu Event Daemon|PVE Local HA Resource Manager Daemon|PVE Cluster HA Resource Manager Daemon)\.\.\.'
+  versions: description only in Debian 9-11; unit name and description in Debian 12-13
+  source: 'systemd/systemd:src/core/job.c'
+  severity: info
+  routine: true
+  samples:
+    - line: 'Mar  4 02:14:31 alpha systemd[1]: Starting pveproxy.service - PVE API Proxy Server...'
+      fields:
+        unit: 'pveproxy'
+        desc: 'PVE API Proxy Server'
+  not:
+    - 'Mar  4 02:14:31 alpha systemd[1]: Starting Rotate log files...'
 - id: sd-finished
   kind: service.started
   says: A service that sets up the network or a storage, or that starts the guests, has completed its start.

@@ -19,6 +19,14 @@
   samples: ['systemd[1]: Finished e2scrub_reap.service - Remove Stale Online ext4 Metadata Check Snapshots.', 'systemd[1]: Reached target timers.target - Timer Units.']
   not: ['systemd[1]: Reached target rescue.target - Rescue Mode.', 'systemd[1]: Started emergency.service - Emergency Shell.']
 
+- id: routine.daemon-process-killed
+  program: systemd
+  match: '^(?:pve[\w-]+|corosync|qmeventd)\.service: Killing process \d+ \((?:pve[\w -]+|pmxcfs|cfs_loop|server|corosync|qmeventd|n/a)\) with signal SIGKILL\.$'
+  says: A remaining process of a Proxmox VE daemon was killed. An earlier line shows why its unit ended.
+  source: systemd, unit.c
+  samples: ['systemd[1]: pve-cluster.service: Killing process 167 (cfs_loop) with signal SIGKILL.']
+  not: ['systemd[1]: pvescheduler.service: Killing process 40211 (zstd) with signal SIGKILL.']
+
 - id: routine.session-units
   program: systemd
   match:

@@ -21,8 +21,11 @@ sentences:
     text: "The {part.words.units:service|services} {part.words.units} {part.words.units:is|are} not running."
     covers: [base-service-failed, daemon-crashed, daemon-start-limit, pmxcfs-not-running, guest-not-running]
   - role: effect
-    text: "The web interface therefore shows question marks, although the guests keep running."
+    text: "The web interface therefore shows question marks."
     when: part.fields.function=status_updates
+  - role: effect
+    text: "Scheduled backups and replication jobs therefore do not run on the node."
+    when: part.fields.function=scheduled_jobs
   - role: unknown
     text: "Why systemd skipped {part.fields.unit}. An ordering cycle is a common reason, and `systemd-analyze verify` would show it."
     when: part.fields.problem=skipped

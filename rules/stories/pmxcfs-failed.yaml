@@ -32,9 +32,9 @@ sentences:
         when: rule=pmxcfs-hangs
       - {text: "Without pve-cluster, /etc/pve was unavailable, so {dependents} failed too.", unless: are_all_left_failed}
       - {text: "Without pve-cluster, /etc/pve was unavailable, so the services that depend on it failed too.", when: dependents, unless: started}
-      - text: "The web interface, HA and backups all depend on the configuration in /etc/pve."
-        when: is_main
-        unless: dependents
+  - text: "Without /etc/pve, nobody can log in to the web interface of the node."
+    when: is_main
+    unless: [dependents, rule=pmxcfs-hangs]
   - role: recovery
     text:
       - {text: "The file now also has a correct entry, and pve-cluster was started {started.at}.", when: [wrong_name, correct_entry]}

@@ -1,8 +1,8 @@
 id: service-failed
 title: A Proxmox VE service failed
-rules: [daemon-crashed, daemon-start-limit]
+rules: [daemon-crashed, daemon-start-limit, inactive-daemon]
 facts: service
-when: [is_main, is_first, unit=pveproxy|pvedaemon|pvestatd|pvescheduler|pve-firewall|pve-ha-lrm|pve-ha-crm|pve-guests]
+when: [is_main, is_first, unit=pveproxy|pvedaemon|pvestatd|pvescheduler|pve-firewall|pve-ha-lrm|pve-ha-crm|pve-guests|qmeventd|corosync]
 sentences:
   - role: trigger
     text: "[[{failure.at}, ]]{failure}[[{reason}]]."
@@ -17,6 +17,8 @@ sentences:
       - {when: unit=pvedaemon, text: "Without pvedaemon, logins and actions in the web interface of the node fail."}
       - {when: unit=pvestatd, text: "Without pvestatd, the web interface shows no status for the node, its guests and its storages."}
       - {when: unit=pvescheduler, text: "Without pvescheduler, scheduled backups and replication jobs do not run on the node."}
+      - {when: unit=qmeventd, text: "Without qmeventd, the shutdown or reboot of a VM on the node does not complete."}
+      - {when: unit=corosync, text: "Without corosync, the node has no quorum, so its guests cannot be started or changed."}
       - {when: unit=pve-firewall, text: "Without pve-firewall, changes to the firewall rules are not applied on the node."}
       - {when: unit=pve-ha-lrm, text: "Without the LRM, HA cannot start, stop or migrate guests on the node."}
       - {when: unit=pve-ha-crm, text: "Without the CRM, the node cannot act as the HA manager."}

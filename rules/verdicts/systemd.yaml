@@ -91,6 +91,7 @@
     - clean_shutdown_announced
     - journald_stopping
     - journal_stopped
+    - service.starting
     - service.started
     - service.stopped
     - noise.unit_done

@@ -126,9 +126,8 @@ def find_stopped_corosync(context: StateContext) -> Iterator[Need]:
     findings = list(context.open_findings("corosync-crashed"))
     if context.nodes_in(NodeState.NO_QUORUM):
         findings += context.open_findings("corosync-stopped")
-    findings += [
-        each for each in context.open_findings("daemon-crashed") if each.subject.startswith("service:corosync@")
-    ]
+    of_any_unit = context.open_findings("daemon-crashed", "inactive-daemon")
+    findings += [failure for failure in of_any_unit if failure.subject.startswith("service:corosync@")]
     off = context.nodes_in(*_OFF)
     for node, of_node in group_by_key((node, each) for each in findings for node in each.nodes).items():
         if node not in off:

@@ -1,6 +1,6 @@
 """What was done to a running node: starts and stops of units, unmounts, reboots and boots."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from msgspec.structs import replace
@@ -8,13 +8,15 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.resources import resource_on
 from pveforensics.history.nodes.boot_ends import FINAL
+from pveforensics.history.nodes.daemon_stops import DaemonStop, daemon_stops
 from pveforensics.history.storage.named_storages import storages_mounted_by
+from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Boot, BootManner, Event
 from pveforensics.model.actions import SYSTEMD, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.setup.service_table import unit_of
+from pveforensics.setup.service_table import any_unit_named_by
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _Dated = tuple[Instant, Event]
@@ -33,13 +35,13 @@ def find_unit_actions(view: TimelineIndex) -> Iterator[Action]:
     """Yield the starts, stops and restarts of units that are not part of a boot or a shutdown."""
     for boot in view.boots:
         lines = _lines_before_shutdown(view, boot, *_UNIT_KINDS)
-        by_unit = group_by_key((_unit_named_by(event), (at, event)) for at, event in lines)
+        by_unit = group_by_key((any_unit_named_by(event), (at, event)) for at, event in lines)
         by_unit.pop("", None)
         booted_us = _end_of_startup_us(view, boot)
         for unit, own in by_unit.items():
             first_at, first = own[0]
             is_started_by_boot = first.kind != "service.stopped" and first_at.us <= booted_us
-            for action in _actions_on_unit(boot.node, unit, own[1:] if is_started_by_boot else own):
+            for action in _actions_on_unit(view, boot.node, unit, own[1:] if is_started_by_boot else own):
                 # A boot can report a start twice, and each unit that needs a failed one tries to start it again.
                 is_early = action.verb is Verb.START and is_started_by_boot and action.at.us - first_at.us < MINUTE
                 is_repair = action.has_succeeded and first.kind == "service.start_failed"
@@ -49,21 +51,24 @@ def find_unit_actions(view: TimelineIndex) -> Iterator[Action]:
                     yield replace(action, actor=SYSTEMD)
 
 
-def _unit_named_by(event: Event) -> str:
-    unit = event.fields.get("unit", "")
-    description = event.fields.get("desc", "")
-    if unit.removesuffix(".service") == "corosync" or description == "Corosync Cluster Engine":
-        return "corosync"
-    return unit_of(unit, description)
+@remembered
+def _ends_of_stops(view: TimelineIndex, node: str) -> Mapping[tuple[str, int], DaemonStop]:
+    return {(stop.unit, stop.stopped.us): stop for stop in daemon_stops(view, node)}
 
 
-def _actions_on_unit(node: str, unit: str, lines: Sequence[_Dated]) -> Iterator[Action]:
+def _can_be_restart(view: TimelineIndex, unit: str, begun: Action, at: Instant) -> bool:
+    """Return whether a line at this time can still belong to the same request as a stop."""
+    stop = _ends_of_stops(view, begun.node).get((unit, begun.last_us))
+    return stop.is_restart if stop else at.us - begun.last_us <= _LONGEST_RESTART_US
+
+
+def _actions_on_unit(view: TimelineIndex, node: str, unit: str, lines: Sequence[_Dated]) -> Iterator[Action]:
     """Yield the actions in the lines of one unit. A stop that a start follows directly is a restart."""
     resource = resource_on(node, ResourceKind.SERVICE, unit)
     begun: Action | None = None
     for at, event in lines:
         is_stopped = event.fields.get("what") == "Stopped"
-        if begun and not is_stopped and at.us - begun.last_us > _LONGEST_RESTART_US:
+        if begun and not is_stopped and not _can_be_restart(view, unit, begun, at):
             yield begun
             begun = None
         action = Action(at, node, Verb.STOP, resource, ActionTrace.EFFECT, event.evidence[:1])

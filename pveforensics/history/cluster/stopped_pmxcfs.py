@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from pveforensics.history.cluster.blocked_pmxcfs import HEALED, blocked_pmxcfs
 from pveforensics.history.episodes import is_due_to_shutdown
+from pveforensics.history.nodes.daemon_stops import LONGEST_RESTART_S
 from pveforensics.index.by_node import boot_end_after, for_every_node
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.row_times import row_time
@@ -11,8 +12,6 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.setup.service_table import unit_of
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
-
-_LONGEST_RESTART_S = 30
 
 
 @for_every_node
@@ -42,7 +41,7 @@ def _logged_stop(view: TimelineIndex, node: str, at: Instant, event: Event) -> I
         (starts[0][0], ClosedBy.STARTED) if starts else (boot_end, ClosedBy.BOOT_END if boot_end else ClosedBy.NOTHING)
     )
     last = end or view.last_sign(node)
-    if last is None or last.seconds_since(at) < _LONGEST_RESTART_S:
+    if last is None or last.seconds_since(at) < LONGEST_RESTART_S:
         return None
     if starts and starts[0][1].kind == "pmxcfs_start_failed":
         closed_by = ClosedBy.AGAIN  # From here on, the failed start is the problem.

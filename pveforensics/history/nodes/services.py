@@ -9,6 +9,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.history.cluster.blocked_pmxcfs import PMXCFS, REFUSED, RESTART_US, blocked_pmxcfs
 from pveforensics.history.episodes import (
     Episode,
@@ -18,6 +19,8 @@ from pveforensics.history.episodes import (
     is_starting,
     newest_of,
 )
+from pveforensics.history.nodes.daemon_stops import daemon_stops
+from pveforensics.history.nodes.inactive_daemons import find_startup_without
 from pveforensics.history.nodes.one_shot_units import find_done_work
 from pveforensics.index.by_node import boot_end_after, for_every_node, sort_times_by_name
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
@@ -26,7 +29,7 @@ from pveforensics.model import ClosedBy, Event, Interval, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.rulepack.reasons import find_last_error, find_reason_around
 from pveforensics.setup.basis import Basis
-from pveforensics.setup.dated import setup_of
+from pveforensics.setup.dated import Setup, setup_of
 from pveforensics.setup.service_table import (
     PROXMOX_UNITS,
     RESULTS,
@@ -90,24 +93,44 @@ class _UnitFailure(NamedTuple):
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return `service:<unit>@<n>` down, `service:pve-cluster@<n>` blocked and `modules:<program>@<n>` broken."""
+    """Return `service:<unit>@<n>` down, blocked and force_restarted, and `modules:<program>@<n>` broken."""
     explained = (_with_last_error(view, _with_pmxcfs_error(view, outage)) for outage in _outages(view, node))
     outages = map(_with_further_reason, explained)
-    return (*outages, *_boots_without_pmxcfs(view, node), *blocked_pmxcfs(view, node), *_broken_modules(view, node))
+    of_pmxcfs = (*_boots_without_pmxcfs(view, node), *blocked_pmxcfs(view, node))
+    return (*outages, *of_pmxcfs, *_forced_restarts(view, node), *_broken_modules(view, node))
 
 
 def find_idle_services(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield the field `idle` for the outages of HA services if neither the logs nor the setup show a guest under HA."""
+    """Yield the field `idle` for the outages of daemons for which neither the logs nor the setup show any work."""
     setup = setup_of(view)
-    was_ha_used = any(interval.state == "armed" for interval in intervals)
-    if was_ha_used or not setup.has_all_guests:
+    if not setup.has_all_guests:
         return
+    was_ha_used = any(interval.state == "armed" for interval in intervals)
     for position, outage in enumerate(intervals):
-        if outage.state != "down" or outage.fields.get("unit") not in _HA_UNITS:
+        if outage.qualified_state not in ("service.down", "service.inactive"):
             continue
-        resources = [setup.ha_resource(guest, outage.start) for guest in setup.guest_ids]
-        if resources and all(resource.basis is not Basis.UNKNOWN and resource.value is None for resource in resources):
+        if outage.fields.get("unit") in _HA_UNITS:
+            is_idle = not was_ha_used and _has_no_ha_guests(setup, outage.start)
+        else:
+            is_idle = outage.state == "inactive" and _has_no_work(setup, outage)
+        if is_idle:
             yield position, {"idle": "yes"}
+
+
+def _has_no_ha_guests(setup: Setup, at: Instant | None) -> bool:
+    resources = [setup.ha_resource(guest, at) for guest in setup.guest_ids]
+    return bool(resources) and all(known.basis is not Basis.UNKNOWN and known.value is None for known in resources)
+
+
+def _has_no_work(setup: Setup, outage: Interval) -> bool:
+    """Return whether there was no VM for qmeventd, or no job for the scheduler."""
+    match outage.fields["unit"]:
+        case "qmeventd":
+            return not any(guest.startswith("vm:") for guest in setup.guest_ids)
+        case "pvescheduler":
+            has_replication = any(setup.replication(guest, outage.start).value for guest in setup.guest_ids)
+            return not has_replication and not setup.backup_jobs(outage.start).value
+    return False
 
 
 def find_sdn_users(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
@@ -145,7 +168,9 @@ def _boots_without_pmxcfs(view: TimelineIndex, node: str) -> Iterator[Interval]:
         start = next(iter(signs.between(boot.start.us, boot.end.us if boot.end else FOREVER_US)), None)
         until = (start.at if start else boot.end) or view.last_sign(node) or boot.start
         refusals = view.events_between(node, boot.start.us, until.us - RESTART_US, REFUSED)
-        if len({event.program for _, event in refusals}) > 1 and is_starting(view, node, refusals[0][0]):
+        if not refusals or not is_starting(view, node, refusals[0][0]):
+            continue
+        if len({event.program for _, event in refusals}) > 1 or find_startup_without(view, boot, PMXCFS):
             yield _missing_pmxcfs(node, refusals, start, boot.end)
 
 
@@ -248,6 +273,7 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
     outages: dict[str, Episode] = {}
     restarts: dict[str, Instant] = {}
     stop_requests = _stop_requests(view, node)
+    forced_restarts = index_intervals(_forced_restarts(view, node))
     for at, event in events_of_kinds(view, node, *FAILURES, *RETURNS):
         if event.kind in RETURNS:
             _note_restart(view, node, event, outages, restarts)
@@ -258,6 +284,8 @@ def _outages(view: TimelineIndex, node: str) -> Iterator[Interval]:
         if is_due_to_shutdown(view, node, at) or _is_part_of_stop(failure, at, stop_requests):
             continue
         unit = failure.unit
+        if _is_kill_in_restart(unit, at, forced_restarts):
+            continue
         if unit in outages and (
             over := _close_if_over_before_failure(view, node, outages[unit], restarts.pop(unit, None), at, event)
         ):
@@ -288,6 +316,20 @@ def _is_part_of_stop(failure: _UnitFailure, at: Instant | None, stop_requests: M
     if not failure.soft or at is None or failure.unit not in stop_requests:
         return False
     return stop_requests[failure.unit].any_between(at.us - 100 * SECOND, at.us)
+
+
+def _is_kill_in_restart(unit: str, at: Instant | None, forced_restarts: SpanIndex[Interval]) -> bool:
+    """Return whether a daemon was only killed to restart it. Whether it had hung is a state of its own."""
+    return at is not None and any(restart.subject_name == unit for restart in forced_restarts.around(at))
+
+
+def _forced_restarts(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield the stop in each successful restart that needed a kill."""
+    for stop in daemon_stops(view, node):
+        if stop.kill and stop.is_successful_restart and view.covered(node, stop.requested, stop.stopped):
+            subject = f"service:{stop.unit}@{node}"
+            lines = stop.kill.evidence[:1]
+            yield Interval(subject, "force_restarted", stop.requested, stop.stopped, {"unit": stop.unit}, lines)
 
 
 def _note_restart(

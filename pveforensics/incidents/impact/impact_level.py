@@ -101,7 +101,10 @@ def _has_only_stopped_status(failure: Finding) -> bool:
 
 def _interrupts(finding: Finding, service: str) -> bool:
     signs = _SERVICES[service]
-    is_implied = finding.class_ in signs["classes"] or finding.subject.partition("@")[0] in signs["subjects"]
+    subject = finding.subject.partition("@")[0]
+    if subject in _SERVICES["scheduler"]["subjects"]:
+        return subject in signs["subjects"]  # A rule for any unit states only what most of them interrupt.
+    is_implied = finding.class_ in signs["classes"] or subject in signs["subjects"]
     return is_implied or finding.traits.interrupts == service
 
 
@@ -300,7 +303,15 @@ def rules_out_downtime(index: CaseIndex, findings: Sequence[Finding], status: St
     if status is not Status.RECOVERED or not edges or not all(edges) or _can_stop_guests_unseen(index, failures):
         return False
     first, *_, last = sorted(filter(None, edges))
-    return _has_complete_logs(index, first, last) and not table.may_have_downtime(first.us, last.us)
+    is_only_node = index.case.history.is_standalone and _are_of_daemons(failures)
+    node_count = 1 if is_only_node else index.count_nodes(first)
+    return _has_complete_logs(index, node_count, first, last) and not table.may_have_downtime(first.us, last.us)
+
+
+def _are_of_daemons(failures: Sequence[Finding]) -> bool:
+    """Return whether only daemons failed. A web interface that was merely unreachable may have lost its network."""
+    are_of_services = all(failure.class_ == "service_failure" and not failure.guests for failure in failures)
+    return are_of_services and any(failure.is_about("service") for failure in failures)
 
 
 def _can_stop_guests_unseen(index: CaseIndex, failures: Sequence[Finding]) -> bool:
@@ -310,10 +321,10 @@ def _can_stop_guests_unseen(index: CaseIndex, failures: Sequence[Finding]) -> bo
     return bool(harmful) and not _have_limited_effect(index, harmful, Status.RECOVERED)
 
 
-def _has_complete_logs(index: CaseIndex, first: Instant, last: Instant) -> bool:
+def _has_complete_logs(index: CaseIndex, node_count: int, first: Instant, last: Instant) -> bool:
     """Return whether each node of the cluster has an unfiltered log for a period."""
     logged = [node.name for node in index.nodes.values() if any(log.whole for log in node.logs)]
-    return len(logged) == index.count_nodes(first) > 0 and all(_is_covered(index, node, first, last) for node in logged)
+    return len(logged) == node_count > 0 and all(_is_covered(index, node, first, last) for node in logged)
 
 
 def _is_covered(index: CaseIndex, node: str, start: Instant, end: Instant) -> bool:

@@ -187,7 +187,9 @@ def _as_answer(
     index: CaseIndex, incident: AssessedIncident, matches: Sequence[TicketMatch], table: OutageTable
 ) -> AssessedIncident:
     """Return an incident that does not deny its tickets. A measured failure keeps everything else."""
-    incident = replace(incident, tickets=matches, long_standing=False, is_news=True, is_without_downtime=False)
+    incident = replace(incident, tickets=matches, long_standing=False, is_news=True)
+    if any(match.ticket.kind not in ("web", "service") for match in matches):
+        incident = replace(incident, is_without_downtime=False)
     first = matches[0]
     if is_only_ticket(incident.view.head) or not incident.has_failed:
         return _as_own_outage(index, replace(incident, rows=table.rows_of(incident.id)), first)

@@ -24,7 +24,7 @@ _NEEDS_OF_KINDS = {
         "filesystem:/@{node}",
         *(f"service:{unit}@{{node}}" for unit in ("corosync", "pve-cluster", "pvestatd", "pveproxy", "pvedaemon")),
     ),
-    "web": (*_WRITABLE_CONFIGURATION, "filesystem:/@{node}"),
+    "web": (*_WRITABLE_CONFIGURATION, "service:pvestatd@{node}", "filesystem:/@{node}"),
     "lock": _WRITABLE_CONFIGURATION,
     "backup": (*_NEEDS_OF_JOBS, "backup:node:{node}"),
     "replication": _NEEDS_OF_JOBS,

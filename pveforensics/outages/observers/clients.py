@@ -91,7 +91,7 @@ def observe_clients(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
 
 def _is_proxy_down(state: Interval, node: str, pause: ClientPause) -> bool:
     """Return whether a state has pveproxy down during all the requests that were missed."""
-    if state.qualified_state != "service.down" or (state.subject_name, state.node) != ("pveproxy", node):
+    if state.subject != f"service:pveproxy@{node}" or state.state not in ("down", "inactive"):
         return False
     end_us = state.end.us if state.end else FOREVER_US
     return state.start is not None and state.start <= pause.first_missed and end_us >= pause.last_missed.us

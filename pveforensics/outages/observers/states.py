@@ -9,6 +9,7 @@ from pveforensics.history.endings import ending_of_state
 from pveforensics.history.storage.file_systems import UNWRITABLE
 from pveforensics.model import LAPSED_AT, ClosedBy, Ending, Evidence, History, Interval
 from pveforensics.model.outages import EMERGENCY_MODE, SPORADIC, Aspect, Capability, Effect, Observation, SeenIn
+from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
 from pveforensics.timebase import Instant, Meaning
 
 
@@ -51,6 +52,7 @@ _LOSSES = {
     "qdevice.lost": _Loss(Aspect.QDEVICE, Effect.UNREACHABLE, where={"at_start": _NO}),
     "service.down": _Loss(Aspect.SERVICE, Effect.DOWN, "unit", {"ended": _UNCLEAN_ENDS}),
     "service.blocked": _Loss(Aspect.PMXCFS, Effect.FAILING),
+    "service.inactive": _Loss(Aspect.SERVICE, Effect.DOWN, "unit"),
     "service.stalled": _Loss(Aspect.WORK, Effect.HUNG, "unit"),
     "service.stopped": _Loss(Aspect.SERVICE, Effect.DOWN, name="pve-cluster"),
     "storage.offline": _Loss(Aspect.STORAGE, Effect.UNREACHABLE, "ids"),
@@ -81,7 +83,7 @@ def observe_states(history: History) -> Iterator[Observation]:
                 yield worked(Capability(Aspect.RUNNING, name), state.start)
             case "storage", "offline":
                 yield from of_lost_contact(Capability(Aspect.STORAGE, name), state)
-            case "service", "stalled" if name != "pvestatd":
+            case "service", "stalled" if name in SERVICES_OF_WEB_INTERFACE:
                 yield from of_state(Capability(Aspect.WEB, node=state.node), Effect.FAILING, state)
             case "bridge", "without_port" | "not_created" if state.fields.get("address"):
                 yield from of_state(Capability(Aspect.REACHABLE, node=state.node), Effect.UNREACHABLE, state)

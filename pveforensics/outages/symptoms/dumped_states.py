@@ -111,6 +111,8 @@ def expired_certificates(view: TimelineIndex, known: Configuration, _: Sequence[
 def failed_units(view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Return an open `down` state of `service:<unit>@<node>` for each failed unit that only status output shows."""
     logged = {each.subject for each in intervals if each.state == "down" and each.is_about("service")}
+    # systemd also lists a unit as failed if it exited with an error when it was stopped.
+    logged.update(stop.subject for stop in intervals if stop.qualified_state == "service.inactive" and not stop.end)
     dumps = [dump for node in view.nodes for dump in view.snapshots_of(node, "unit_status")]
     found: dict[str, Interval] = {}
     for dump in dumps:

@@ -4,7 +4,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
+from pveforensics.common.span_index import index_intervals
+from pveforensics.history.cluster.blocked_pmxcfs import blocked_pmxcfs
 from pveforensics.history.episodes import is_stopping
+from pveforensics.history.nodes.daemon_stops import DAEMONS, KILLS, daemon_stops, killed_daemon
+from pveforensics.history.storage.silenced_polls import POLL_S
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
@@ -17,8 +21,6 @@ from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.service_table import unit_named_by
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, Instant, Meaning
 
-_DAEMONS = ("pvedaemon", "pveproxy", "pvestatd")
-_KILLS = ("service.daemon_error", "service.timeout")
 _TIMED_OUT = "596"
 """pveproxy responds with this status if the daemon to which it passed a request does not."""
 _FEWEST_TIMEOUTS = 2
@@ -51,11 +53,11 @@ class _StatusCounts(NamedTuple):
 
 
 def track(view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield the state `stalled` of `service:<unit>@<node>`. A kill without missed work is only a slow stop."""
+    """Yield the state `stalled` of `service:<unit>@<node>`. A kill alone is only a slow stop."""
     reported = set()
-    for killed, kill in view.events_of_all(*_KILLS):
-        unit = _killed_daemon(kill)
-        if unit not in _DAEMONS:
+    for killed, kill in view.events_of_all(*KILLS):
+        unit = killed_daemon(kill)
+        if unit not in DAEMONS:
             continue
         node = kill.node
         starts = _starts_of(view, node, unit)
@@ -75,15 +77,6 @@ def track(view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]) 
         yield Interval(f"service:{unit}@{node}", "stalled", missed.at, end, fields, lines)
 
 
-def _killed_daemon(event: Event) -> str:
-    """Return the unit that its own stop command or systemd killed, or an empty string."""
-    fields = event.fields
-    if event.kind == "service.timeout":
-        is_kill = fields.get("state", "").endswith("sigterm")
-        return fields.get("unit", "").removesuffix(".service") if is_kill else ""
-    return event.program if fields.get("signal") or fields.get("reason2") else ""
-
-
 def _starts_of(view: TimelineIndex, node: str, unit: str) -> list[tuple[Instant, Event]]:
     starts = view.events_between(node, 0, FOREVER_US, "service.started")
     return [(at, start) for at, start in starts if unit_named_by(start) == unit]
@@ -92,21 +85,45 @@ def _starts_of(view: TimelineIndex, node: str, unit: str) -> list[tuple[Instant,
 def _find_missed_work(
     view: TimelineIndex, kill: Event, since_us: int, killed: Instant, intervals: Sequence[Interval]
 ) -> _MissedWork | None:
-    """Return the first sign of a hang, unless the observers of the clients or of the samples report it already."""
+    """Return the first sign of a hang, unless the observer of the clients or the errors of pmxcfs report it already."""
     node = kill.node
-    is_shutdown = is_stopping(view, node, killed)
-    match _killed_daemon(kill):
+    missed = None
+    match killed_daemon(kill):
         case "pvedaemon":
             missed = _first_timeout(view, node, since_us, killed)
-        case "pvestatd" if is_shutdown:
+        case "pvestatd":
             missed = _last_sample(view, node, since_us, killed)
-        case "pveproxy" if not is_shutdown:
-            pauses = find_client_pauses(view, node, intervals)
-            is_reported = any(pause.first_missed <= killed <= pause.resumed for pause in pauses)
-            missed = None if is_reported else _last_poll(view, node, since_us, killed)
-        case _:
+        case "pveproxy" if not is_stopping(view, node, killed):
+            if any(
+                pause.first_missed <= killed <= pause.resumed for pause in find_client_pauses(view, node, intervals)
+            ):
+                return None
+            missed = _last_poll(view, node, since_us, killed)
+        case "pve-cluster" if _was_blocked(view, node, killed):
             return None
+    missed = missed or _ignored_request(view, kill)
     return None if missed is None or is_stopping(view, node, missed.at) else missed
+
+
+def _was_blocked(view: TimelineIndex, node: str, killed: Instant) -> bool:
+    stuck = (state for state in blocked_pmxcfs(view, node) if state.fields["how"] != "refused")
+    return bool(index_intervals(stuck).around(killed, MINUTE))
+
+
+def _ignored_request(view: TimelineIndex, kill: Event) -> _MissedWork | None:
+    """Return the request to stop to which a daemon did not react at all, unless it had been working until then."""
+    stop = next((stop for stop in daemon_stops(view, kill.node) if stop.kill is kill), None)
+    if stop is None or not stop.was_ignored or _was_working(view, kill.node, stop.unit, stop.requested):
+        return None
+    return _MissedWork(stop.requested.meant_as(Meaning.DETECTED), ())
+
+
+def _was_working(view: TimelineIndex, node: str, unit: str, at: Instant) -> bool:
+    """Return whether pvestatd was only in the middle of a round, or pveproxy had just served a request."""
+    if unit == "pvestatd":
+        return bool(view.timeline.metric_store.samples(MetricSubject("node", node), at.plus(-POLL_S), at))
+    served = _statuses_between(view, node, at.us - MINUTE, at.us) if unit == "pveproxy" else ()
+    return any("200" in responses.counts for responses in served)
 
 
 def _first_timeout(view: TimelineIndex, node: str, since_us: int, killed: Instant) -> _MissedWork | None:
@@ -159,8 +176,8 @@ def _have_timeouts_continued(view: TimelineIndex, node: str, before: Sequence[_S
 
 def _last_kill_before_work(view: TimelineIndex, node: str, killed: Instant) -> Instant:
     """Return the last of the kills with no work between them. A new daemon hangs too for as long as the cause lasts."""
-    for at, event in view.events_between(node, killed.us + 1, FOREVER_US, *_KILLS):
-        if _killed_daemon(event) != "pvedaemon":
+    for at, event in view.events_between(node, killed.us + 1, FOREVER_US, *KILLS):
+        if killed_daemon(event) != "pvedaemon":
             continue
         if _last_work_us(view, node, killed.us, at) > killed.us:
             break
@@ -184,7 +201,7 @@ def _last_poll(view: TimelineIndex, node: str, since_us: int, killed: Instant) -
 
 
 def _last_sample(view: TimelineIndex, node: str, since_us: int, killed: Instant) -> _MissedWork | None:
-    """Return the last sample of pvestatd, if it had stopped taking them well before the shutdown began."""
+    """Return the last sample of pvestatd, if it had stopped taking them well before its kill and any shutdown."""
     runs = view.timeline.metric_store.runs(MetricSubject("node", node), _SHORTEST_SILENCE_S)
     for run in [run for run in runs if run.first.at < killed][-1:]:
         overdue = run.last.at.plus(_SHORTEST_SILENCE_S)

@@ -47,7 +47,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
 
 
 def _stops_scheduler(state: Interval) -> bool:
-    is_out = state.state in ("blocked", "down") and state.is_about("service")
+    is_out = state.state in ("blocked", "down", "inactive") and state.is_about("service")
     return is_out and state.subject_name in ("pve-cluster", "pvescheduler")
 
 

@@ -1,5 +1,5 @@
 id: daemon-hung
-split_from: [daemon-reports-error]
+split_from: [daemon-crashed, daemon-reports-error, outage-of-service]
 class: service_failure
 title: "{hang.fields.name}[[ on {node}]] hung"
 summary: "{hang.fields.name}[[ on {node}]] hung[[ from {hang.start}]][[ until {hang.end}]]. It did not respond to the request to stop, and had to be killed."
@@ -12,13 +12,16 @@ headline:
   now: "hangs"
   recovered: "was working again"
   consequence: "{hang.fields.unit}"
-  lead: "The daemon did not respond to the request to stop, and had to be killed."
 phrases:
   hang.fields.unit:
     pvedaemon: "Logins and tasks in the web interface timed out."
     pveproxy: "The web interface and the API were unavailable."
     pvestatd: "The web interface showed no status for the node."
-impact: {interrupts: cluster}
+    pve-cluster: "The node could not be managed, including in the web interface."
+    pvescheduler: "Scheduled backups and replication could not start."
+    qmeventd: "Shutdowns and reboots of VMs could not complete."
+    pve-ha-crm: "The node could not act as the HA manager."
+    pve-ha-lrm: "HA could not start, stop or migrate guests on the node."
 criticality: medium
 severity_reason: "a part of the management of the node was unavailable"
 confidence: 0.9
@@ -27,9 +30,10 @@ breaks: "work:{unit}@{node}"
 find:
   - {as: hang, state: service.stalled, on: same}
 diagnose:
-  - text: "Read the last messages of {hang.fields.name} before it hung"
+  - text: "If {hang.fields.name} hangs again, check what its processes are waiting for before you restart it"
     on: "{node}"
-    command: "journalctl -u {hang.fields.name} --until {hang.start} --no-pager | tail -n 100"
+    command: "ps -eo pid,stat,wchan:32,args"
+    expect: "state `D` points to a storage or to /etc/pve, and state `T` to a signal that stopped the process."
 avoid: []
 fix: []
 why: |

@@ -36,7 +36,7 @@ find:
       - {event: service.proxy_error, where: {file: ""}, on: same}
       - {event: pmxcfs_stopped, where: {rc: "-1"}, on: same}
   - as: known
-    absence: {any: [{state: [service.down, service.blocked, service.stalled, task.failed], on: same, between: [error.start - 2m, error.end + 2m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [error.start - 1m, error.end + 2m]}, {event: pmxcfs_start_failed, where: {lock: pmxcfs}, on: same, between: [error.start - 15s, error.end]}, {event: [boot_started, service.daemon_already_running, service.proxy_certificate, backup.failed, backup.guest_failed], on: same, between: [error.start - 2m, error.end + 1m]}]}
+    absence: {any: [{state: service.force_restarted, on: same, between: [error.start, error.end]}, {state: [service.down, service.blocked, service.stalled, task.failed], on: same, between: [error.start - 2m, error.end + 2m]}, {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [error.start - 1m, error.end + 2m]}, {event: pmxcfs_start_failed, where: {lock: pmxcfs}, on: same, between: [error.start - 15s, error.end]}, {event: [boot_started, service.daemon_already_running, service.proxy_certificate, backup.failed, backup.guest_failed], on: same, between: [error.start - 2m, error.end + 1m]}]}
     coverage: best_effort
 diagnose:
   - text: "Check that the Proxmox VE services are running"

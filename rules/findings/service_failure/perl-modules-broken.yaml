@@ -11,10 +11,11 @@ headline:
   since: "has been unable to load its Perl modules"
   now: "cannot load its Perl modules"
   recovered: "started again"
-  consequence: "Broken modules prevent a start or reload."
+  consequence: "[[{down.fields.unit} at {down.start}.]]"
   reason: "Perl modules[[ on {elsewhere}]] failed to compile"
   weight: 6
 phrases:
+  down.fields.unit: {pveproxy: "The web interface went down", pvedaemon: "Logins and tasks in the web interface stopped working"}
   broken.fields.program: {"": "A Proxmox VE program"}
 criticality: high
 severity_reason: "a program that cannot load its modules cannot start or reload"
@@ -23,6 +24,8 @@ per: node
 merge: 1h
 find:
   - {as: broken, state: modules.broken, on: same}
+  # After a failed reload, a daemon keeps running with its old modules until it is restarted.
+  - {as: down, state: service.down, where: {unit: [pveproxy, pvedaemon]}, on: same, between: [broken.start, broken.end], pick: first, optional: true}
 diagnose:
   - text: "Check for packages that are partly installed or come from different releases"
     on: "{node}"

@@ -24,7 +24,7 @@ find:
   - as: meant
     any: [{event: [pmxcfs_corosync_disconnected, qdevice_corosync_lost], on: same, between: [lost.start - 1m, lost.end + 1m]}, {event: [pmxcfs_corosync_unreachable, pmxcfs_service_init_failed], on: same, between: [lost.start + 20s, lost.end + 5m]}]
   - as: known
-    absence: {any: [{state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [lost.start - 10s, lost.end + 2m]}, {event: [boot_started, corosync_started, corosync_stopped, corosync_stopping, corosync_shutdown], on: same, between: [lost.start - 2m, lost.end + 2m]}, {state: [node.inquorate, node.stopping], on: same, between: [lost.start - 10s, lost.end + 10s]}, {state: service.down, where: {unit: [corosync, corosync.service, pve-cluster, pve-cluster.service]}, on: same, between: [lost.start - 1m, lost.end + 1m]}]}
+    absence: {any: [{state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [lost.start - 10s, lost.end + 2m]}, {event: [boot_started, corosync_started, corosync_stopped, corosync_stopping, corosync_shutdown], on: same, between: [lost.start - 2m, lost.end + 2m]}, {state: [node.inquorate, node.stopping], on: same, between: [lost.start - 10s, lost.end + 10s]}, {state: [service.down, service.inactive], where: {unit: [corosync, corosync.service, pve-cluster, pve-cluster.service]}, on: same, between: [lost.start - 1m, lost.end + 1m]}]}
     coverage: best_effort
 causes:
   - {name: crash, cause: daemon_crash, prior: 1.0, decided_by: "the output of `coredumpctl list corosync`"}

@@ -41,7 +41,7 @@ EFFECTS = (
     Wording("regained its link once", "ipv6-only-with-few-services"),
     Wording("unknown whether pve1 can be reached", "lan-renumbered"),
     Wording("the management of the node", "nftables-without-web-port"),
-    Wording("cluster management", "scheduler-stopped", ("nftables-without-web-port",)),
+    Wording("scheduled backups and replication", "scheduler-stopped", ("nftables-without-web-port",)),
     Wording("logged repeatedly before", "open-vswitch-in-userspace", ("link-flaps-then-stays-down",)),
     Wording("twice between", "corosync-switch-rebooted"),
 )

@@ -40,7 +40,9 @@ _LAST_TEARDOWNS = 20
 _PORT_LINES = 500
 _LAST_UNFINISHED_BACKUPS = 100
 _LOGIN_KINDS = frozenset({"session.opened", "ssh_password_login"})
-_INFREQUENT_KINDS = frozenset({"service.started", "service.stopped", "storage.zed_event", "timer.run"})
+_INFREQUENT_KINDS = frozenset(
+    {"service.starting", "service.started", "service.stopped", "storage.zed_event", "timer.run"}
+)
 _UNIT = re.compile(rb"(?:: (?:Starting|Started|Finished|Stopping|Stopped) | class=)([^@.]+)")
 """The unit or its description without an instance name, or the class of a ZFS event with its pool."""
 

@@ -18,7 +18,7 @@ FACTS = {
 }
 
 _PMXCFS = "pve-cluster"
-_RULES_OF_ANY_UNIT = ("daemon-crashed", "daemon-start-limit")
+_RULES_OF_ANY_UNIT = ("daemon-crashed", "daemon-start-limit", "inactive-daemon")
 _SIGNS_OF_MISSING_PMXCFS = ("pmxcfs-not-running", "proxy-without-certificate", "pvestatd-degraded", "lrm-dead")
 
 
