@@ -246,7 +246,7 @@ states:
     already_running: {fields: node, seen_by: any}
     exited: {fields: guest type managed closed_by}
     stayed_off: {fields: why}
-    unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s undated}
+    unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s has_run undated}
     paused: {fields: status unwanted pid why actor blocked_by, shown_by: metrics}
     left_paused: {fields: guest status closed_by}
     frozen_by_backup: {fields: guest why closed_by}

@@ -45,7 +45,7 @@ def find_guests_down(context: StateContext) -> Iterator[Need]:
 def _is_unstarted(context: StateContext, guest: str) -> bool:
     """Return whether a guest did not start, and has not been seen running since its failed start."""
     unstarted = context.index.record_of(guest).unstarted
-    if unstarted is None or unstarted.start is None or unstarted.fields["down"] != "no":
+    if unstarted is None or unstarted.start is None or unstarted.fields["down"] == "yes":
         return unstarted is not None
     return context.index.outages.health(Capability(Aspect.RUNNING, guest), unstarted.start.us) is not Health.WORKING
 

@@ -1,6 +1,6 @@
 """Reports the guests that should run and do not, and the unmet requirements of all guests."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -22,10 +22,10 @@ from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Interval
+from pveforensics.model import LAPSED_AT, Interval
 from pveforensics.model.changes import SECTION_KEY
 from pveforensics.model.dependencies import RequirementPurpose, Resource, ResourceKind
-from pveforensics.outages.symptoms.stopped_guests import GuestSymptom, SymptomFinder, SymptomKind
+from pveforensics.outages.symptoms.stopped_guests import GuestSymptom, StillDown, SymptomFinder, SymptomKind
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dated import setup_of
@@ -40,13 +40,15 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     dependencies = dependencies_of_view(view)
     finder = SymptomFinder(view, configuration, intervals)
     symptoms = {symptom.guest: symptom for symptom in finder.find_all()}
+    last_errors_us = _find_last_storage_errors(intervals)
     for sid, symptom in symptoms.items():
         obstacles = list(explain_symptom(dependencies, symptom, _own_fault(view, configuration, symptom)))
         cause = next((str(found.unmet.resource) for found in obstacles if found.role is ObstacleRole.CAUSE), "")
         if symptom.kind is SymptomKind.PAUSED:
             yield _pause(view, symptom, cause)
         elif symptom.kind is not SymptomKind.WENT_DOWN and (cause or symptom.kind is not SymptomKind.STOPPED):
-            yield from _missing_start(view, configuration, symptom, cause, is_managed=finder.is_managed(sid))
+            cleared = "" if cause else _why_cleared(view, configuration, symptom, last_errors_us)
+            yield from _missing_start(view, symptom, cause, cleared, is_managed=finder.is_managed(sid))
         yield from (_requirement(view, finder, configuration.guests[sid], obstacle) for obstacle in obstacles)
     for sid, guest in configuration.guests.items():
         if sid not in symptoms:
@@ -123,11 +125,39 @@ def _is_unapplied_bridge(view: TimelineIndex, resource: Resource) -> bool:
     return any(edit.name == resource.name and edit.evidence[0].path.endswith(".new") for edit in added if edit.evidence)
 
 
-def _why_cleared(view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom) -> str:
+def _find_last_storage_errors(intervals: Sequence[Interval]) -> dict[tuple[str, str], int]:
+    """Return when the errors of each storage stopped, by its node and ID. It is FOREVER_US while they continue."""
+    last_errors_us: dict[tuple[str, str], int] = {}
+    for outage in intervals:
+        if outage.qualified_state != "storage.offline":
+            continue
+        last_us = outage.end.us if outage.end else int(outage.fields.get(LAPSED_AT) or FOREVER_US)
+        for storage in outage.fields.get("ids", "").split():
+            last_errors_us[outage.node, storage] = max(last_us, last_errors_us.get((outage.node, storage), 0))
+    return last_errors_us
+
+
+def _has_storage_returned(guest: Guest, symptom: GuestSymptom, last_errors_us: Mapping[tuple[str, str], int]) -> bool:
+    """Return whether the storage that a start lacked has stopped failing since. The repair still checks it first."""
+    task = symptom.failed_starts[-1]
+    if task.start is None or not TaskError.of_task(task).is_one_of("errors_about_late_storage"):
+        return False
+    last_us = max((last_errors_us.get((symptom.node, disk.storage), 0) for disk in guest.disks), default=0)
+    return task.start.us <= last_us < FOREVER_US
+
+
+def _why_cleared(
+    view: TimelineIndex,
+    configuration: Configuration,
+    symptom: GuestSymptom,
+    last_errors_us: Mapping[tuple[str, str], int],
+) -> str:
     """Return `storage_returned` or `corrected` if what the last start lacked is there now, or an empty string."""
     guest = configuration.guests.get(symptom.guest)
-    if guest is None or not symptom.failed_starts or not symptom.evidence:
+    if guest is None or not symptom.failed_starts or symptom.still_down is not StillDown.SHOWN:
         return ""
+    if not symptom.evidence:
+        return "storage_returned" if _has_storage_returned(guest, symptom, last_errors_us) else ""
     error = TaskError.of_task(symptom.failed_starts[-1])
     if error.is_one_of("errors_about_locks"):
         return "" if guest.lock else "corrected"
@@ -138,10 +168,9 @@ def _why_cleared(view: TimelineIndex, configuration: Configuration, symptom: Gue
 
 
 def _missing_start(
-    view: TimelineIndex, configuration: Configuration, symptom: GuestSymptom, cause: str, *, is_managed: bool
+    view: TimelineIndex, symptom: GuestSymptom, cause: str, cleared: str, *, is_managed: bool
 ) -> Iterator[Interval]:
     """Yield the state `unstarted`. A mere trial is an outage only while its user can still be waiting for the guest."""
-    cleared = "" if cause else _why_cleared(view, configuration, symptom)
     if cleared and symptom.is_trial:
         return
     attempts = filter(None, (task.end for task in symptom.failed_starts))
@@ -150,11 +179,12 @@ def _missing_start(
         "guest": symptom.guest,
         "symptom": str(symptom.kind),
         "managed": "yes" if is_managed else "no",
-        "down": "yes" if symptom.evidence and not is_abandoned else "no",
+        "down": str(StillDown.NOT_SHOWN if is_abandoned else symptom.still_down),
         "blocked_by": cause,
         "cleared": cleared,
         "waits_for": symptom.delay[0],
         "delay_s": symptom.delay[1],
+        "has_run": "yes" if symptom.has_run else "",
         "undated": "yes" if symptom.is_undated else "",
     }
     errors = (line for task in symptom.failed_starts[-1:] for line in task.evidence[:1])

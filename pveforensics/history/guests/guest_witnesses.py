@@ -12,7 +12,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_changes import STOPS, GuestChange
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_listings import listed_as_stopped
-from pveforensics.history.guests.guest_requests import guest_requests, requests_between
+from pveforensics.history.guests.guest_requests import guest_requests, is_in_failed_start, requests_between
 from pveforensics.history.nodes.states import NodeDeath
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
@@ -189,6 +189,11 @@ def _reports_of_runs(view: TimelineIndex) -> Iterator[GuestReport]:
     for dump in view.dumps("guest_runs"):
         for row in dump.rows:
             guest = f"{row['type']}:{row['vmid']}"
+            # While a start hangs, its process is sampled like that of a running guest.
+            first = min(row["first"], row["last"], key=whole_number)
+            inner = (row_time(view, dump.node, edge) for edge in (first, row["last"]))
+            if row["status"] == "running" and all(at and is_in_failed_start(view, guest, at) for at in inner):
+                continue
             for edge in (row["first"], max(row["first"], row["last"], key=whole_number)):
                 if at := row_time(view, dump.node, edge):
                     yield GuestReport(at, guest, row["status"] == "running", lines_of_rows(dump, row), is_measured=True)

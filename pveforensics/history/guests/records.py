@@ -152,6 +152,22 @@ class GuestRecord(Struct, frozen=True):
             return None if down.fields.get("presumed") == "yes" else True
         return True if self._was_started_by(before) else None
 
+    def was_seen_running_before(self, at_us: int) -> bool:
+        """Return whether a start, a stop or the metrics show that the guest had run before a time."""
+        if self.unstarted is not None and self.unstarted.fields.get("has_run"):
+            return True
+        shown = (down for down in self.downtimes if down.fields.get("presumed") != "yes")
+        firsts = (next(shown, None), *self.runs[:1], *self.first_run[:1])
+        return any(state and state.start and state.start.us < at_us for state in firsts)
+
+    def was_in_use_at(self, at: Instant) -> bool:
+        """Return whether the logs show the guest running before a time, and no user had left it stopped for a day."""
+        before = Instant(at.us - 1)
+        down = self.downtime_at(before)
+        if down is None or down.start is None:
+            return self._was_started_by(before)
+        return down.fields.get("request") != "stop" or at.us - down.start.us <= DAY
+
     def _was_started_by(self, at: Instant) -> bool:
         """Return whether a start precedes a time, in the logs or before they begin."""
         if _count_begun(self.downtimes, at) or _count_begun(self.runs, at) or _overlapping(self.first_run, at, at):
@@ -175,6 +191,8 @@ class GuestRecord(Struct, frozen=True):
             state = GuestState.HUNG if pause.fields["unwanted"] == "yes" else GuestState.STOPPED
             return GuestAtEnd(self.guest, state, pause.node, None, pause.evidence)
         idle = self.unstarted
+        if idle is not None and idle.fields["down"] == "likely":
+            return GuestAtEnd(self.guest)
         if idle is None or idle.fields["down"] != "yes":
             return None
         since = None if idle.fields["symptom"] == "stopped" else idle.start

@@ -15,17 +15,22 @@ from pveforensics.history.guests.paused_guests import ERROR_STATUSES, RunStatus,
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.history.guests.starts import STALLED_AUTOSTART_US, last_autostart
 from pveforensics.history.guests.startup_delays import find_startup_delay
+from pveforensics.history.nodes.last_period import CURRENT_US
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, History, Interval
+from pveforensics.rulepack.errors import look_up_error
 from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dated import setup_of
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, WEEK, Instant, Meaning
 
 _SETTLING_TASKS = frozenset({*STARTING_TASKS, "qmdestroy", "vzdestroy"})
 _LISTING_HOLDS_US = 5 * MINUTE
+_EARLY_REFUSALS = ("guest-locked", "lock-file", "no-quorum")
+"""A start fails with these errors before it checks whether the guest is already running."""
 
 
 class SymptomKind(StrEnum):
@@ -41,6 +46,14 @@ class SymptomKind(StrEnum):
     PAUSED = "paused"
 
 
+class StillDown(StrEnum):
+    """Whether the bundle shows that a guest is down at its end."""
+
+    SHOWN = "yes"
+    LIKELY = "likely"
+    NOT_SHOWN = "no"
+
+
 class GuestSymptom(Struct, frozen=True):
     """A guest that should run and does not."""
 
@@ -49,13 +62,16 @@ class GuestSymptom(Struct, frozen=True):
     kind: SymptomKind
     since: Instant | None = None
     evidence: tuple[Evidence, ...] = ()
-    """The lines that show its present state. Without them, only the logs suggest that it is still down."""
+    """The command output that shows its present state."""
     failed_starts: Sequence[Interval] = ()
     """The start tasks that have failed since it last ran, in order of time."""
     status: str = ""
     """The status of a paused VM."""
+    still_down: StillDown = StillDown.SHOWN
     is_trial: bool = False
     """Whether a user tried to start a guest that is neither set up to run nor known to have run."""
+    has_run: bool = False
+    """Whether its metrics or a task show it running on the last day, which can be before the logs begin."""
     is_undated: bool = False
     """Whether nothing shows since when it has been stopped, and nobody has tried to start it."""
     delay: tuple[str, str] = ("", "")
@@ -78,7 +94,7 @@ class SymptomFinder:
         for sid in dict.fromkeys((*self._guests, *self._failed_starts, *paused_guests(self._view))):
             is_template = sid in self._guests and self._guests[sid].template
             if not is_template and (symptom := self._find_symptom(self._record_of(sid))):
-                yield symptom
+                yield replace(symptom, has_run=self._has_run_within(sid, DAY))
 
     def should_run(self, sid: str) -> bool:
         """Return whether HA or "Start at boot" keeps a guest running. HA overrides that option."""
@@ -163,17 +179,48 @@ class SymptomFinder:
         since = tasks[0].end or tasks[0].start
         is_trial = not self.should_run(record.guest) and not record.downtimes
         symptom = GuestSymptom(record.guest, tasks[-1].node, SymptomKind.START_FAILED, since, lines, tasks)
-        return replace(symptom, is_trial=is_trial, is_undated=self._has_only_failed_at_boot(record, tasks[0]))
+        still_down = StillDown.SHOWN if lines else self._judge_by_logs(record, tasks)
+        return replace(symptom, still_down=still_down, is_trial=is_trial, is_undated=self._is_undated(record))
 
-    def _has_only_failed_at_boot(self, record: GuestRecord, first_failure: Interval) -> bool:
-        """Return whether nothing but boots tried to start a guest, of which the log before them has no sign."""
+    def _judge_by_logs(self, record: GuestRecord, failed_starts: Sequence[Interval]) -> StillDown:
+        """Return whether a guest that is meant to run has stayed down. Every start has a task, which is logged."""
+        first, last = failed_starts[0], failed_starts[-1]
+        if first.start is None or last.start is None:
+            return StillDown.NOT_SHOWN
+        failed = last.end or last.start
+        is_meant_to_run = self.should_run(record.guest) or record.was_in_use_at(first.start)
+        if not is_meant_to_run or self._may_have_started_since(record.guest, last.node, failed):
+            return StillDown.NOT_SHOWN
+        error = look_up_error(last.fields["reason"])
+        error_id = error.meaning.id if error else ""
+        if error_id in _EARLY_REFUSALS and record.open_downtime is None:
+            return StillDown.NOT_SHOWN
+        # QEMU can still come up after its task has given up on it.
+        may_be_slow = error_id == "timed-out" and not _has_exited_since(self._view, record.guest, last.node, last.start)
+        return StillDown.LIKELY if may_be_slow else StillDown.SHOWN
+
+    def _may_have_started_since(self, sid: str, node: str, failed: Instant) -> bool:
+        """Return whether a guest has a later sign of running, or a node that can have started it lacks a log."""
+        report = last_running_report(self._view, sid)
+        if report is not None and report.at > failed:
+            return True
+        later_tasks = requests_between(self._view, sid, failed.us + 1, FOREVER_US)
+        if any(task.type in STARTING_TASKS for task in later_tasks):
+            return True
+        hosts = {node}
+        if self.is_managed(sid) or sid not in self._guests:
+            hosts |= self._view.without_doubles(member.name for member in setup_of(self._view).members(failed))
+        return not all(_is_logged_since(self._view, host, failed) for host in hosts)
+
+    def _is_undated(self, record: GuestRecord) -> bool:
+        """Return whether nothing shows when a guest last ran, and nothing but boots has tried to start it."""
+        if record.downtimes or self._has_run_within(record.guest, DAY):
+            return False
         tasks = requests_between(self._view, record.guest, 0, FOREVER_US)
         attempts = [task for task in tasks if task.type in STARTING_TASKS or task.type in STOPS]
-        if record.downtimes or not attempts or any(not task.is_start_at_boot for task in attempts):
-            return False
-        boot = self._view.boot_at(first_failure.node, attempts[0].at)
-        has_earlier_log = boot is not None and boot is not self._view.boots_of(boot.node)[0]
-        return has_earlier_log and not self._has_run_within(record.guest, DAY)
+        if not attempts:
+            return record.guest not in self._failed_starts
+        return all(task.is_start_at_boot for task in attempts)
 
     def _has_run_within(self, sid: str, period_us: int) -> bool:
         """Return whether metrics or a task show a guest running in a period before the end of the logs."""
@@ -218,8 +265,7 @@ class SymptomFinder:
         down = record.open_downtime
         if down is None and not record.before_first_start and not record.downtimes:
             since = self._stopped_since(guest.sid, listing)
-            is_undated = not self._has_run_within(guest.sid, DAY)
-            return GuestSymptom(guest.sid, node, SymptomKind.STOPPED, since, lines, is_undated=is_undated)
+            return GuestSymptom(guest.sid, node, SymptomKind.STOPPED, since, lines, is_undated=self._is_undated(record))
         booted = None if self.is_managed(guest.sid) else self._boot_without_attempt(record, listing)
         return GuestSymptom(guest.sid, node, SymptomKind.NOT_STARTED, booted, lines) if booted else None
 
@@ -245,6 +291,22 @@ def _boot_that_is_over(view: TimelineIndex, node: str, at: Instant) -> Instant |
     last = last_autostart(view, node, FOREVER_US)
     progress = last.at if last else booted
     return booted if at.us - progress.us > STALLED_AUTOSTART_US else None
+
+
+def _is_logged_since(view: TimelineIndex, node: str, since: Instant) -> bool:
+    """Return whether a complete log of a node continues from a time to the end of all logs."""
+    spans = view.whole_coverage(node)
+    if not spans:
+        return False
+    first, last = spans[-1]
+    return first.us <= since.us < last.us and end_of_logs_us(view) - last.us < CURRENT_US
+
+
+def _has_exited_since(view: TimelineIndex, sid: str, node: str, since: Instant) -> bool:
+    """Return whether systemd has logged the end of the scope in which the QEMU process of a VM runs."""
+    vmid = sid.partition(":")[2]
+    exits = view.events_with(node, "unit", f"{vmid}.scope", "noise.unit_done")
+    return any(at > since for at, _ in exits)
 
 
 def _is_replicating(view: TimelineIndex, pause: RunStatus) -> bool:
