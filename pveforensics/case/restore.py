@@ -12,6 +12,7 @@ import msgspec
 from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.model.case import Annotation
+from pveforensics.model.incidents import FailureAge
 from pveforensics.model.tickets import TicketOutcome
 from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.timebase import SECOND, Instant, Meaning, TimeBasis, parse_moment
@@ -165,8 +166,16 @@ class _Restorer:
         backups = self.twins(model.LastBackup, stored.impact.backups)
         # Reports of 0.7.0 mark every familiar incident as a known problem instead.
         is_familiar = stored.is_familiar or stored.long_standing
+        former_age = FailureAge.OLD if stored.long_standing else FailureAge.SEEN_WORKING
+        age = FailureAge(stored.age) if stored.age in tuple(FailureAge) else former_age
         return self.twin(
-            StoredIncident, stored, guests=guests, backups=backups, is_familiar=is_familiar, stored_id=stored.id
+            StoredIncident,
+            stored,
+            guests=guests,
+            backups=backups,
+            is_familiar=is_familiar,
+            age=age,
+            stored_id=stored.id,
         )
 
     def event(self, stored: schema.Event) -> model.Event:

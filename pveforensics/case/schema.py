@@ -430,6 +430,7 @@ class Incident(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     long_standing: bool = False
     during_repair: list[str] = []
     is_familiar: bool = False
+    age: str = ""  # It is empty in the report of an earlier release.
 
 
 class Check(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -728,6 +729,7 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     earlier: str = ""
     opening: str = ""
     fix: str = ""
+    is_of_unknown_age: bool = False
 
 
 class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):

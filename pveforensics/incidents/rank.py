@@ -1,11 +1,12 @@
 """Orders the incidents by their tier, and then the newest first. People collect a bundle soon after a failure."""
 
 from collections.abc import Mapping, Sequence
-from operator import attrgetter
+from operator import attrgetter, itemgetter
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.notable import is_outdated, is_part_of_other_work
@@ -14,18 +15,21 @@ from pveforensics.incidents.standing import (
     IncidentStanding,
     counted_at_us,
     find_standing,
+    has_vital_outage,
+    is_dispensable,
+    is_ended_lesser_failure,
     is_mere_message,
 )
 from pveforensics.model import Criticality, FailureHarm
 from pveforensics.outages.known_problems import is_never_known
-from pveforensics.timebase import DAY, HOUR, WEEK
+from pveforensics.timebase import DAY, HOUR, WEEK, Meaning
 
 
 class _PlaceInOrder(NamedTuple):
     """The sort key of an incident. The lowest comes first."""
 
     tier: Tier
-    may_be_long_over: bool
+    lacks_date: bool
     gives_way: bool
     mildness_in_excerpt: tuple[int, ...]
     age_us: int
@@ -37,15 +41,24 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
     if not incidents:
         return []
     now_us = max(index.end.us if index.end else 0, *(counted_at_us(incident, 0) for incident in incidents))
+    is_excerpt = _is_excerpt(index)
     standings = {incident: find_standing(index, incident, now_us) for incident in incidents}
-    leader, *others = sorted(incidents, key=_Order(index, standings).place_of)
+    inherited = set() if is_excerpt else {each for each in incidents if _is_inherited(each, standings[each])}
+    for incident in inherited:
+        standings[incident] = standings[incident]._replace(tier=Tier.OLDER_FAILURE, is_news=False)
+    leader, *others = sorted(incidents, key=_Order(standings, is_excerpt=is_excerpt).place_of)
     listed = (other for other in others if not is_part_of_other_work(index, other))
     ranked = {}
     for rank, incident in enumerate((leader, *listed), 1):
         standing = standings[incident]
-        is_known = _is_known_problem(incident, standing, leads=incident is leader)
+        is_known = incident in inherited or _is_known_problem(incident, standing, leads=incident is leader)
         ranked[incident] = replace(
-            incident, tier=standing.tier, rank=rank, long_standing=is_known, is_news=standing.is_news
+            incident,
+            tier=standing.tier,
+            rank=rank,
+            long_standing=is_known,
+            is_news=standing.is_news,
+            is_of_unknown_age=standing.is_of_unknown_age and not is_excerpt and not incident.long_standing,
         )
     return [ranked[incident] for incident in incidents if incident in ranked]
 
@@ -68,25 +81,42 @@ def sort_known_problems(incidents: Sequence[AssessedIncident]) -> list[AssessedI
 class _Order:
     """Places an incident among all others, to some of which it may give way."""
 
-    def __init__(self, index: CaseIndex, standings: Mapping[AssessedIncident, IncidentStanding]) -> None:
+    def __init__(self, standings: Mapping[AssessedIncident, IncidentStanding], *, is_excerpt: bool) -> None:
         self._standings = standings
-        self._is_excerpt = _is_excerpt(index)
-        outages = (each for each in standings.values() if each.tier is Tier.RECENT_OUTAGE and each.age_us <= DAY)
+        self._is_excerpt = is_excerpt
+        dated = {incident: standing for incident, standing in standings.items() if _is_dated_outage(standing)}
+        self._has_dated_outage = bool(dated) and not is_excerpt
+        outages = (each for each in dated.values() if each.tier is Tier.RECENT_OUTAGE)
         self._has_outage_of_an_hour = any(outage.length_us >= HOUR for outage in outages)
         older = (incident for incident, standing in standings.items() if standing.tier is Tier.OLDER_FAILURE)
         losses = [each for each in older if standings[each].had_worked and standings[each].age_us <= WEEK]
         self._has_loss_of_last_week = bool(losses)
         self._has_outage_of_last_week = any(loss.is_outage for loss in losses)
         self._is_uneventful = all(_yields_to_risk(incident, standing) for incident, standing in standings.items())
+        vital = [(_span_of(outage), self._own_place(outage)) for outage in filter(has_vital_outage, dated)]
+        self._vital_outages = SpanIndex(vital, itemgetter(0))
 
     def place_of(self, incident: AssessedIncident) -> _PlaceInOrder:
-        """Return the sort key of an incident."""
+        """Return the sort key of an incident. An ended failure of a job or daemon follows the outages around it."""
+        own = self._own_place(incident)
+        if own.tier is not Tier.RECENT_OUTAGE or not is_ended_lesser_failure(incident):
+            return own
+        first_us, last_us = _span_of(incident)
+        nearby = self._vital_outages.touching(first_us - HOUR, last_us + HOUR)
+        outage = min((place for _, place in nearby), default=None)
+        if outage is None or outage < own:
+            return own
+        return outage._replace(mildness=(*outage.mildness, own.age_us))
+
+    def _own_place(self, incident: AssessedIncident) -> _PlaceInOrder:
         standing, head = self._standings[incident], incident.view.head
         mildness = (incident.view.depth is None, -head.criticality.rank)
         key = _PlaceInOrder(standing.tier, False, False, (), standing.age_us, mildness)
         if self._gives_way_to_last_week(incident, standing):
             return key._replace(tier=Tier.OLDER_FAILURE, age_us=WEEK + 1, mildness=(standing.tier, standing.age_us))
         match standing.tier:
+            case Tier.URGENT | Tier.RECENT_OUTAGE if standing.is_of_unknown_age and self._has_dated_outage:
+                return key._replace(tier=Tier.RECENT_OUTAGE, lacks_date=True)
             case Tier.URGENT:
                 return key._replace(gives_way=not standing.endangers_data)
             case Tier.RECENT_OUTAGE:
@@ -94,9 +124,7 @@ class _Order:
             case Tier.RECENT_FAILURE | Tier.TRIFLE if self._is_excerpt:
                 return key._replace(mildness_in_excerpt=mildness)
             case Tier.RECENT_FAILURE:
-                return key._replace(
-                    may_be_long_over=_is_undated_message(incident), gives_way=standing.is_of_unknown_age
-                )
+                return key._replace(lacks_date=_is_undated_message(incident), gives_way=standing.is_of_unknown_age)
             case Tier.REQUESTED:
                 return key._replace(gives_way=not incident.is_requested_stop)
             case Tier.RISK:
@@ -108,6 +136,20 @@ class _Order:
         if standing.tier is Tier.REQUESTED:
             return self._has_loss_of_last_week and not standing.is_long
         return standing.tier is Tier.RECENT_FAILURE and self._has_outage_of_last_week and is_mere_message(incident)
+
+
+def _is_inherited(incident: AssessedIncident, standing: IncidentStanding) -> bool:
+    """Return whether something that no guest needs has failed throughout logs that are too short to show it as old."""
+    is_logged = incident.at is not None and incident.at.meaning is not Meaning.OUTPUT
+    return standing.is_of_unknown_age and is_logged and not incident.long_standing and is_dispensable(incident)
+
+
+def _is_dated_outage(standing: IncidentStanding) -> bool:
+    return standing.tier <= Tier.RECENT_OUTAGE and standing.age_us <= DAY and not standing.is_of_unknown_age
+
+
+def _span_of(incident: AssessedIncident) -> Span:
+    return incident.start_us, max(incident.start_us, counted_at_us(incident, 0))
 
 
 def _is_undated_message(incident: AssessedIncident) -> bool:

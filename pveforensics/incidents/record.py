@@ -116,6 +116,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """Whether it is a known problem."""
     is_news: bool = False
     """Whether it is a failure that began or ended in the last week, or that endangers data."""
+    is_of_unknown_age: bool = False
+    """Whether what failed was never seen working, and people can have lived with that for weeks."""
     tickets: Sequence[TicketMatch] = ()
     """The tickets that it answers, in the order in which they were given."""
     tier: Tier = Tier.RISK

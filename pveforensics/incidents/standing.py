@@ -19,13 +19,15 @@ from pveforensics.model import (
     OutageRow,
     Status,
 )
+from pveforensics.model.incidents import FailureAge
 from pveforensics.model.response import ActionResult
-from pveforensics.timebase import DAY, LONGEST_DAILY_PAUSE, MINUTE, SECOND, WEEK, Meaning
+from pveforensics.outages.ages import is_spare_service
+from pveforensics.outages.known_problems import is_spare_storage
+from pveforensics.timebase import DAY, MINUTE, SECOND, WEEK, Meaning
 
 _WEEKEND_US = 3 * DAY
-_FIRST_POLL_US = 3 * MINUTE
-"""Within this time after a boot, the daemons have tried everything once."""
 _VITAL = ("guest", "node", "quorum")
+_OF_CUT_OFF_NODES = ("network_failure", "quorum_loss", "node_lost")
 _OF_REPLICATION = ("replication_failure", "replication_divergence")
 
 
@@ -54,14 +56,19 @@ def find_standing(index: CaseIndex, incident: AssessedIncident, now_us: int) -> 
     if not incident.has_failed:
         return standing
     if incident.at and _has_left_guest_down(index, incident):
-        # Without a list of the guests, its row has no end and thus no duration.
+        # Without a list of the guests or a complete log, its row has no end and thus no duration.
         standing = standing._replace(length_us=max(standing.length_us, now_us - incident.at.us))
     endangers_data = any(map(_endangers_data, incident.ongoing))
-    standing = standing._replace(had_worked=_had_worked(index, incident), endangers_data=endangers_data)
-    if _is_of_idle_guests(index, incident):
+    age = incident.view.incident.age
+    is_mere_attempt = is_failed_start(incident.view.head) and not outage_rows(incident.impact)
+    standing = standing._replace(
+        had_worked=age is FailureAge.SEEN_WORKING and not is_mere_attempt,
+        endangers_data=endangers_data,
+        is_of_unknown_age=age is not FailureAge.SEEN_WORKING and _can_go_unnoticed(index, incident),
+    )
+    if standing.is_of_unknown_age and age is FailureAge.OLD and is_failed_start(incident.view.head):
         tier = Tier.OLDER_FAILURE if incident.long_standing else Tier.RECENT_FAILURE
-        return standing._replace(tier=tier, is_news=not incident.long_standing, is_of_unknown_age=True)
-    standing = standing._replace(is_of_unknown_age=_is_undated_state(incident))
+        return standing._replace(tier=tier, is_news=not incident.long_standing)
     tier = _tier_of_failure(index, incident, standing, now_us)
     if tier is Tier.HABIT or _was_only_retried(incident):
         return standing._replace(tier=tier)
@@ -81,18 +88,50 @@ def counted_at_us(incident: AssessedIncident, now_us: int) -> int:
 def _is_of_idle_guests(index: CaseIndex, incident: AssessedIncident) -> bool:
     """Return whether nothing is out but guests that do not start, and that nothing shows to have been running."""
     problems = incident.view.problems
-    if not is_failed_start(incident.view.head) or any(is_loss(each) or _endangers_data(each) for each in problems):
+    if any(is_loss(each) or _endangers_data(each) for each in problems):
         return False
     guests = {guest for problem in problems for guest in problem.guests}.union(row.guest for row in incident.impact)
     states = [index.record_of(guest).unstarted for guest in guests]
     return bool(states) and all(state is not None and state.fields.get("undated") for state in states)
 
 
-def _is_undated_state(incident: AssessedIncident) -> bool:
-    """Return whether only command output shows a fault that need not be noticed at once."""
-    head = incident.view.head
-    is_dated = incident.at is not None and incident.at.meaning is not Meaning.OUTPUT
-    return not is_dated and head.course is Course.FAULT and head.class_ != "service_failure"
+def _can_go_unnoticed(index: CaseIndex, incident: AssessedIncident) -> bool:
+    """Return whether people can have lived with a failure for weeks, if nothing shows when it began."""
+    if incident.status is Status.RECOVERED or incident.has_relapsed:
+        return False
+    if is_failed_start(incident.view.head):
+        return _is_of_idle_guests(index, incident)
+    has_stalled_guest = any(row.has_known_effect and row.effect != "unreachable" for row in incident.impact)
+    return not has_stalled_guest and not any(map(_matters_at_any_age, incident.view.problems))
+
+
+def _matters_at_any_age(failure: Finding) -> bool:
+    """Return whether a node, its quorum or a daemon is out, a guest's port is detached, or data is in danger."""
+    if is_loss(failure) or _endangers_data(failure) or failure.traits.harm is FailureHarm.DAMAGES_DATA:
+        return True
+    if failure.class_ in ("service_failure", "ha_failure"):
+        return not is_spare_service(failure)
+    # A guest's own settings can isolate it on purpose.
+    is_cut_off = failure.class_ in _OF_CUT_OFF_NODES and failure.rule != "guest-disconnected"
+    return is_cut_off and failure.traits.harm is not FailureHarm.NONE
+
+
+def is_dispensable(incident: AssessedIncident) -> bool:
+    """Return whether nothing is out but storages and services on which no guest depends."""
+    problems = incident.view.problems
+    are_spare = all(is_spare_storage(problem) or is_spare_service(problem) for problem in problems)
+    return are_spare and bool(incident.ongoing) and not incident.impact
+
+
+def is_ended_lesser_failure(incident: AssessedIncident) -> bool:
+    """Return whether a failure is over, and had cost nobody a guest, a node, quorum or the web interface."""
+    was_noticeable = incident.is_outage or any(row.kind in (*_VITAL, "web") for row in _rows_of_losses(incident))
+    return incident.status is Status.RECOVERED and not was_noticeable
+
+
+def has_vital_outage(incident: AssessedIncident) -> bool:
+    """Return whether a guest, a node or quorum was out."""
+    return incident.is_outage and any(row.kind in _VITAL for row in _rows_of_losses(incident))
 
 
 def is_mere_message(incident: AssessedIncident) -> bool:
@@ -223,21 +262,6 @@ def _is_trifle(incident: AssessedIncident, standing: IncidentStanding) -> bool:
 def _has_cost_a_copy(failure: Finding) -> bool:
     """Return whether a backup or a replication was missed. An offline backup server shows neither."""
     return failure.class_ in _OF_REPLICATION or (interrupts_backups(failure) and not failure.is_about("storage"))
-
-
-def _had_worked(index: CaseIndex, incident: AssessedIncident) -> bool:
-    """Return whether the logs show the beginning of a failure. An old one may have been there at the first attempt."""
-    head = incident.view.head
-    if is_failed_start(head):
-        return not incident.long_standing and bool(outage_rows(incident.impact))
-    if not incident.long_standing or any(outage.last_worked for outage in incident.outages[:1]):
-        return True
-    first_us = incident.start_us
-    is_daily = head.course is Course.EVENT or head.class_ == "task_failure"
-    first_attempt_us = LONGEST_DAILY_PAUSE if is_daily else _FIRST_POLL_US
-    if index.start is None or first_us - index.start.us <= first_attempt_us:
-        return False
-    return not any(index.returns_of(node).any_between(first_us - _FIRST_POLL_US, first_us) for node in head.nodes)
 
 
 def _has_left_guest_down(index: CaseIndex, incident: AssessedIncident) -> bool:

@@ -105,6 +105,16 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
         return self.interval.fields.get("moved") == "by_hand"
 
 
+class FailureAge(enum.StrEnum):
+    """What the bundle shows about the time before a failure, from the newest kind of failure to the oldest."""
+
+    SEEN_WORKING = "seen_working"
+    UNKNOWN = "unknown"
+    """It was never seen working, so it may have broken at its first error or long before."""
+    OLD = "old"
+    """It was never seen working, although the logs have watched it for a whole boot or for days."""
+
+
 class Incident(Struct, frozen=True, dict=True):
     """Findings that belong together, with the root cause first. `findings` and `links` hold finding ids.
 
@@ -130,6 +140,7 @@ class Incident(Struct, frozen=True, dict=True):
     """Whether it is a known problem."""
     during_repair: tuple[str, ...] = ()
     """The findings about what people stopped, rebooted or broke while they were repairing it."""
+    age: FailureAge = FailureAge.SEEN_WORKING
 
     @functools.cached_property
     def id(self) -> str:

@@ -278,6 +278,7 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     earlier: str = ""
     opening: str = ""
     fix: str = ""
+    is_of_unknown_age: bool = False
 
 
 class OtherProblem(Struct, frozen=True):

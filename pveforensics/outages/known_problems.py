@@ -12,12 +12,13 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import Span, SpanIndex, span_of_times
-from pveforensics.model import Course, Criticality, Ending, FailureHarm, Finding, History, NodeState
+from pveforensics.model import Course, Criticality, Ending, FailureHarm, Finding, History
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.outages import Aspect, Capability, Depth
+from pveforensics.outages.ages import FailureAges, is_undated_state, start_us
 from pveforensics.outages.fold import RELAPSE_WINDOW_US
 from pveforensics.outages.habits import SeenPeriod, find_habitual
-from pveforensics.timebase import DAY, HOUR, LONGEST_DAILY_PAUSE, MINUTE, WEEK, Meaning
+from pveforensics.timebase import DAY, HOUR, LONGEST_DAILY_PAUSE, MINUTE, WEEK
 
 FAR_LONGER = 10
 """A failure that lasts this many times as long as the earlier ones is a different matter."""
@@ -59,14 +60,18 @@ class _FailedSubject(NamedTuple):
 
 
 def find_known_problems(
-    failures: Sequence[Finding], depth_of: Callable[[Finding], Depth | None], history: History, logs: Span | None
+    failures: Sequence[Finding],
+    depth_of: Callable[[Finding], Depth | None],
+    history: History,
+    ages: FailureAges,
+    logs: Span | None,
 ) -> OldFailures:
     """Return the known problems among failures that are in order of time. `logs` is the period of the logs."""
     # A short excerpt cannot show that nothing else has happened since.
     if logs is None or logs[1] - logs[0] < _ANOTHER_DAY_US:
         return OldFailures()
-    dated = [failure for failure in failures if failure.start and failure.start.meaning is not Meaning.OUTPUT]
-    judge = _AgeJudge(dated, depth_of, history, end_us=logs[1])
+    dated = [failure for failure in failures if not is_undated_state(failure)]
+    judge = _AgeJudge(dated, depth_of, history, ages, end_us=logs[1])
     candidates = [failure for failure in dated if not is_never_known(failure)]
     return OldFailures(
         _judge_by_subject(judge.find_known, candidates), _judge_by_subject(judge.find_familiar, candidates)
@@ -91,7 +96,7 @@ def _judge_by_subject(
     ]
 
 
-def find_inherited_problems(failures: Sequence[Finding]) -> list[KnownFailures]:
+def find_inherited_problems(failures: Sequence[Finding], ages: FailureAges) -> list[KnownFailures]:
     """Return the storages without guests that are offline from the first poll in the logs to the last.
 
     A short log cannot show that they are old, but nothing in it has caused them.
@@ -101,14 +106,10 @@ def find_inherited_problems(failures: Sequence[Finding]) -> list[KnownFailures]:
     for of_storage in group_by_key(spare).values():
         by_node = group_by_key((failure.nodes, failure) for failure in of_storage)
         unbroken = (_since_last_recovery(own) for own in by_node.values() if _is_open(own[-1]))
-        inherited = [failure for series in unbroken if _is_older_than_log(series[0]) for failure in series]
+        inherited = [failure for series in unbroken if ages.has_always_failed(series) for failure in series]
         if inherited:
-            problems.append(KnownFailures(sorted(inherited, key=_start_us), is_unbroken=True))
+            problems.append(KnownFailures(sorted(inherited, key=start_us), is_unbroken=True))
     return problems
-
-
-def _is_older_than_log(failure: Finding) -> bool:
-    return failure.start is not None and failure.start.meaning is Meaning.LOG_START
 
 
 def is_spare_storage(failure: Finding) -> bool:
@@ -148,11 +149,17 @@ class _AgeJudge:
     """Judges the failures of one subject at a time."""
 
     def __init__(
-        self, failures: Sequence[Finding], depth_of: Callable[[Finding], Depth | None], history: History, end_us: int
+        self,
+        failures: Sequence[Finding],
+        depth_of: Callable[[Finding], Depth | None],
+        history: History,
+        ages: FailureAges,
+        end_us: int,
     ) -> None:
         self._failures = failures
         self._depth_of = depth_of
         self._history = history
+        self._ages = ages
         self._end_us = end_us
 
     def find_known(self, subject: _FailedSubject, failures: Sequence[Finding]) -> list[KnownFailures]:
@@ -182,10 +189,8 @@ class _AgeJudge:
         return KnownFailures(habitual, is_unbroken=False, other_errors=untimely)
 
     def _period_of(self, failure: Finding) -> SeenPeriod:
-        is_start_hidden = self._is_as_old_as_its_log(failure)
-        return SeenPeriod(
-            failure, _start_us(failure), self._length_us(failure), is_start_hidden, not _has_gone(failure)
-        )
+        is_start_hidden = not self._ages.was_seen_working(failure)
+        return SeenPeriod(failure, start_us(failure), self._length_us(failure), is_start_hidden, not _has_gone(failure))
 
     def _find_unbroken(self, subject: _FailedSubject, failures: Sequence[Finding]) -> KnownFailures | None:
         """Return the failures that have had the same error for long, on the nodes on which that is so."""
@@ -201,28 +206,21 @@ class _AgeJudge:
                 known += series[:count]
                 others += series[count:]
                 persists |= self._persists(series[-1])
-            elif self._is_as_old_as_its_log(series[0]):
+            elif not self._ages.was_seen_working(series[0]):
+                # Nothing shows that the problem has only now spread to this node.
                 known += series
-        return KnownFailures(sorted(known, key=_start_us), True, others) if persists else None
-
-    def _is_as_old_as_its_log(self, failure: Finding) -> bool:
-        """Return whether a failure is there from the first lines of its node, so that nothing shows it spreading."""
-        periods = (period for node in failure.nodes for period in self._history.node_periods.get(node, ()))
-        first = next(
-            (period.start for period in periods if period.start and period.state is not NodeState.UNKNOWN), None
-        )
-        return first is not None and _start_us(failure) - first.us <= _SETTLING_US
+        return KnownFailures(sorted(known, key=start_us), True, others) if persists else None
 
     def _count_old_failures(self, series: Sequence[Finding]) -> int:
         """Return how many failures of a series there are up to the last one with an error that is old."""
         first = series[0]
-        is_missed = self._stops_guests(first) and self._has_worked_before(first)
+        is_missed = self._stops_guests(first) and self._ages.was_seen_working(first)
         old_before_us = self._end_us - (WEEK if is_missed else DAY)
         old_errors = {error_of(failure) for failure in series if _first_error_us(failure) < old_before_us}
         count = max((number for number, failure in enumerate(series, 1) if error_of(failure) in old_errors), default=0)
         if count == 0 or first.course is not Course.EVENT or _lasts_until_repaired(first):
             return count
-        is_repeated = _last_sign_us(series[count - 1]) - _start_us(first) >= _ANOTHER_DAY_US
+        is_repeated = _last_sign_us(series[count - 1]) - start_us(first) >= _ANOTHER_DAY_US
         return count if is_repeated and first.class_ in _OPERATIONS else 0
 
     def _persists(self, last: Finding) -> bool:
@@ -238,22 +236,22 @@ class _AgeJudge:
         harmless = list(filter(self._is_harmless, failures))
         if not any(map(self._is_recent, harmless)):
             return None
-        earlier_day_us = _start_us(harmless[-1]) - _ANOTHER_DAY_US
-        earlier = (failure for failure in harmless if _start_us(failure) <= earlier_day_us)
+        earlier_day_us = start_us(harmless[-1]) - _ANOTHER_DAY_US
+        earlier = (failure for failure in harmless if start_us(failure) <= earlier_day_us)
         precedents = [failure for failure in earlier if _has_gone(failure) and not self._is_side_effect(failure)]
         if not precedents:
             return None
-        nodes = {node for failure in harmless if _start_us(failure) <= earlier_day_us for node in failure.nodes}
+        nodes = {node for failure in harmless if start_us(failure) <= earlier_day_us for node in failure.nodes}
         longest_us = FAR_LONGER * max(MINUTE, *map(self._length_us, precedents))
 
         def is_usual(failure: Finding) -> bool:
             has_spread = not nodes.issuperset(failure.nodes) or self._length_us(failure) > longest_us
-            return not has_spread or _start_us(failure) < self._end_us - DAY
+            return not has_spread or start_us(failure) < self._end_us - DAY
 
         return KnownFailures(list(filter(is_usual, harmless)), is_unbroken=False)
 
     def _length_us(self, failure: Finding) -> int:
-        return (self._end_us if _is_open(failure) else _last_sign_us(failure)) - _start_us(failure)
+        return (self._end_us if _is_open(failure) else _last_sign_us(failure)) - start_us(failure)
 
     def _is_harmless(self, failure: Finding) -> bool:
         """Return whether a failure stopped nothing but a storage without guests."""
@@ -268,21 +266,6 @@ class _AgeJudge:
         depth = self._depth_of(failure)
         is_deep = depth is not None and depth <= Depth.GUEST and depth is not Depth.LOCK
         return is_deep or failure.is_node_end or _is_failed_start(failure)
-
-    def _has_worked_before(self, failure: Finding) -> bool:
-        if not _is_failed_start(failure):
-            return failure.start is not None and failure.start.meaning is not Meaning.LOG_START
-        return any(self._first_runs_us.get(guest, self._end_us) < _start_us(failure) for guest in failure.guests)
-
-    @cached_property
-    def _first_runs_us(self) -> dict[str, int]:
-        """When each guest first started or stopped, either of which shows that it has run."""
-        states = (
-            state for state in self._history.intervals if state.qualified_state in ("guest.running", "guest.down")
-        )
-        shown = (state for state in states if state.fields.get("presumed") != "yes")
-        times_us = group_by_key((state.subject_name, state.start.us) for state in shown if state.start)
-        return {guest: min(own_us) for guest, own_us in times_us.items()}
 
     def _is_side_effect(self, failure: Finding) -> bool:
         """Return whether a failure began with a boot or a real outage, so that it is no habit of its own."""
@@ -332,11 +315,11 @@ def _since_last_recovery(failures: Sequence[Finding]) -> Sequence[Finding]:
     first = 0
     for position, (earlier, later) in enumerate(pairwise(failures), 1):
         recovery_us = _recovery_us(earlier)
-        has_recovered = recovery_us is not None and recovery_us < _start_us(later)
+        has_recovered = recovery_us is not None and recovery_us < start_us(later)
         is_polled = earlier.course is Course.OUTAGE
         longest_pause_us = HOUR if is_polled else WEEK + DAY  # A job may be a weekly one.
         was_watched = earlier.ending is Ending.SILENCE if is_polled else not _lasts_until_repaired(earlier)
-        pause_us = _start_us(later) - _last_sign_us(earlier)
+        pause_us = start_us(later) - _last_sign_us(earlier)
         # An incomplete log shows no recovery, but neither that the error went on.
         has_lapsed = is_polled and earlier.ending is Ending.LAPSED and pause_us > RELAPSE_WINDOW_US
         if has_recovered or has_lapsed or (was_watched and pause_us > longest_pause_us):
@@ -375,14 +358,10 @@ def _is_failed_start(failure: Finding) -> bool:
     return failure.breaks(Aspect.RUNNING)
 
 
-def _start_us(failure: Finding) -> int:
-    return failure.start.us if failure.start else 0
-
-
 def _last_sign_us(failure: Finding) -> int:
-    return failure.end.us if failure.end else _start_us(failure)
+    return failure.end.us if failure.end else start_us(failure)
 
 
 def _first_error_us(failure: Finding) -> int:
     """Return by when an error had occurred. A job whose status has only its last success may run just once a day."""
-    return _start_us(failure) + (DAY if failure.rule in _DATED_BY_SUCCESS else 0)
+    return start_us(failure) + (DAY if failure.rule in _DATED_BY_SUCCESS else 0)

@@ -20,6 +20,7 @@ from pveforensics.incidents.linking.requirements import RequirementLinks
 from pveforensics.incidents.linking.separation import join_findings
 from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.model import Criticality, Finding, History, Incident, Link
+from pveforensics.outages.ages import FailureAges
 from pveforensics.outages.fold import outages_of
 from pveforensics.outages.known_problems import find_inherited_problems, find_known_problems
 from pveforensics.rulepack.clauses import CausalPath
@@ -72,10 +73,13 @@ class _Linker:
         self._requirements = RequirementLinks(findings, history.intervals)
         self._resumed = ResumedProblems(findings, history.node_periods)
         failures = list(filter(is_failure, findings))
-        problems = find_known_problems(failures, self._reported.depth_of, history, logs)
+        self._ages = FailureAges(history)
+        problems = find_known_problems(failures, self._reported.depth_of, history, self._ages, logs)
         possible = self._find_possible_links()
         self._known = Background(problems.known, by_id, possible)
-        inherited = find_inherited_problems([failure for failure in failures if not self._known.has(failure)])
+        inherited = find_inherited_problems(
+            [failure for failure in failures if not self._known.has(failure)], self._ages
+        )
         self._background = Background((*problems.known, *inherited), by_id, possible) if inherited else self._known
         self._familiar = Background(problems.familiar, by_id, possible)
         self._links = [link for link in possible if self._background.allows_link(link.cause, link.effect)]
@@ -88,7 +92,9 @@ class _Linker:
         for group in merge_groups(old, self._background.pair_periods(old)):
             is_known = any(map(self._known.has, group))
             is_habit = self._background.is_habit(group)
-            yield replace(self._make_incident(group, ()), long_standing=is_known, is_habit=is_habit)
+            incident = self._make_incident(group, ())
+            age = self._ages.of_known_problem(list(filter(self._known.has, group))) if is_known else incident.age
+            yield replace(incident, long_standing=is_known, is_habit=is_habit, age=age)
         yield from self._make_new_incidents(new)
 
     def _make_new_incidents(self, groups: Sequence[Sequence[Finding]]) -> Iterator[Incident]:
@@ -133,4 +139,5 @@ class _Linker:
         members = {finding.id for finding in group}
         links = [link for finding in group for link in self._links_to[finding.id] if link.cause in members]
         incident = make_incident(group, context, drop_implied_links(links), during_repair)
-        return replace(incident, is_familiar=self._familiar.is_known(group))
+        age = self._ages.of_incident(list(filter(is_failure, group)))
+        return replace(incident, is_familiar=self._familiar.is_known(group), age=age)

@@ -5,8 +5,8 @@ from itertools import pairwise
 
 from pveforensics.incidents.failures import is_failure, is_risk
 from pveforensics.model import Criticality, FailureHarm, Finding, Link
+from pveforensics.outages.ages import is_undated_state
 from pveforensics.outages.known_problems import KnownFailures, is_never_known
-from pveforensics.timebase import Meaning
 
 
 class Background:
@@ -15,7 +15,7 @@ class Background:
     def __init__(self, problems: Sequence[KnownFailures], by_id: Mapping[str, Finding], links: Sequence[Link]) -> None:
         self._by_id = by_id
         # A job that has long been failing has another error while its target is down, but it has not stopped working.
-        explained = {link.effect for link in links if not _is_state(by_id[link.cause])}
+        explained = {link.effect for link in links if not is_undated_state(by_id[link.cause])}
         self._problems = [_with_explained_errors(problem, explained) for problem in problems]
         self._ids = {failure.id for problem in self._problems for failure in problem.failures}
         self._unbroken = {failure.id for problem in problems if problem.is_unbroken for failure in problem.failures}
@@ -39,7 +39,7 @@ class Background:
         if self._ids.isdisjoint(ids):
             return True
         one, other = (self._by_id[key] for key in ids)
-        return (_is_state(one) or _is_state(other)) and _share_a_thing(one, other)
+        return (is_undated_state(one) or is_undated_state(other)) and _share_a_thing(one, other)
 
     def pair_unbroken(self) -> Iterator[tuple[str, str]]:
         """Yield pairs of IDs that chain the findings of each problem that never recovered."""
@@ -62,16 +62,12 @@ class Background:
         others = [finding for finding in group if finding.id not in self._ids]
         if len(others) == len(group):
             return False
-        return all(_is_state(other) and not is_never_known(other) for other in filter(is_failure, others))
+        return all(is_undated_state(other) and not is_never_known(other) for other in filter(is_failure, others))
 
 
 def _with_explained_errors(problem: KnownFailures, explained: set[str]) -> KnownFailures:
     side_effects = (failure for failure in problem.other_errors if failure.id in explained)
     return problem._replace(failures=[*problem.failures, *side_effects])
-
-
-def _is_state(finding: Finding) -> bool:
-    return finding.start is None or finding.start.meaning is Meaning.OUTPUT
 
 
 def _things_of(finding: Finding) -> set[str]:

@@ -6,10 +6,11 @@ from functools import cached_property
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex, span_of_times
 from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_orderly_shutdown, runs_twice
 from pveforensics.incidents.linking.links import reach
 from pveforensics.incidents.reported_outages import ReportedOutages
-from pveforensics.model import Course, Ending, Finding, History, Interval, Link
+from pveforensics.model import Course, Ending, Finding, History, Link
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import RELAPSE_US, Aspect, Depth, Outage
@@ -111,24 +112,14 @@ class OpenFailures:
 
     def _is_of_unused_guests(self, failure: Finding) -> bool:
         """Return whether a start failed for guests that had not been running, so that nothing was lost."""
-        if not is_failed_start(failure) or failure.class_ != "task_failure":
+        if not is_failed_start(failure) or failure.class_ != "task_failure" or failure.start is None:
             return False
-        return not any(self._was_in_use(guest, start_us(failure)) for guest in failure.guests)
-
-    def _was_in_use(self, guest: str, at_us: int) -> bool:
-        """Return whether a guest had run before a time, and had not been left stopped for more than a day."""
-        earlier = {
-            each.start.us: each for each in self._states_of_guests[guest] if each.start and each.start.us < at_us
-        }
-        if not earlier:
-            return False
-        since_us = max(earlier)
-        return earlier[since_us].fields.get("request") != "stop" or at_us - since_us <= DAY
+        records = filter(None, map(self._guests.get, failure.guests))
+        return not any(record.was_in_use_at(failure.start) for record in records)
 
     @cached_property
-    def _states_of_guests(self) -> Mapping[str, Sequence[Interval]]:
-        states = (each for each in self._history.intervals if each.qualified_state in ("guest.running", "guest.down"))
-        return group_by_key((state.subject_name, state) for state in states)
+    def _guests(self) -> Mapping[str, GuestRecord]:
+        return guest_records(self._history)
 
     def _is_maintenance(self, failure: Finding) -> bool:
         """Return whether a failure began during a planned shutdown that caused it."""

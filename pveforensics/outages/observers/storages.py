@@ -20,7 +20,7 @@ from pveforensics.model.outages import Aspect, Capability, Effect, Observation, 
 from pveforensics.outages.observers.polls import first_silent_poll, last_report
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.service_table import unit_named_by
-from pveforensics.timebase import FOREVER_US, Instant, Meaning
+from pveforensics.timebase import DAY, FOREVER_US, Instant, Meaning
 
 _STARTUP_S = 600
 _FIRST_START_S = 30
@@ -32,6 +32,7 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
     """Yield the first signs of life of each storage after its errors stopped, or after the boot that ended them."""
     for storage, outages in _offline_periods(intervals).items():
         yield from _without_graphs(view, storage, outages)
+        yield from _last_sample_before_log(view, storage)
         for outage in outages:
             yield from _starts_from(view, storage, outage)
             if outage.end and _has_lasted_until_boot_end(view, outage, outage.end):
@@ -219,6 +220,16 @@ def _samples(view: TimelineIndex, storage: Capability, since: Instant) -> Iterat
     samples = view.timeline.metric_store.samples(subject, since, since.plus(_STARTUP_S))
     for sample in (sample for sample in samples if sample.start >= since and sample.values):
         yield Observation(storage, sample.at, None, (cite_sample(sample, Quantity.DISK_USED),))
+
+
+def _last_sample_before_log(view: TimelineIndex, storage: Capability) -> Iterator[Observation]:
+    """Yield the last usage of the day before the log begins. It shows that an error in the first poll is new."""
+    subject = MetricSubject("storage", storage.name, storage.node)
+    for first, _ in view.whole_coverage(storage.node)[:1]:
+        samples = view.timeline.metric_store.samples(subject, Instant(first.us - DAY), first)
+        measured = [sample for sample in samples if sample.at < first and sample.values]
+        for sample in measured[-1:]:
+            yield Observation(storage, sample.at, None, (cite_sample(sample, Quantity.DISK_USED),))
 
 
 def _first_backup(view: TimelineIndex, storage: Capability, boot: Instant) -> Iterator[Observation]:
