@@ -21,7 +21,7 @@ from pveforensics.incidents.assess import Assessment, assess_case
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import settle_causes
 from pveforensics.incidents.causes.fences import add_mechanisms
-from pveforensics.incidents.failures import failure_time, is_failure, is_orderly_shutdown, is_risk
+from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, is_orderly_shutdown, is_risk
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import view_alone
 from pveforensics.incidents.milestones import find_milestones
@@ -78,6 +78,7 @@ from pveforensics.summary.without_failure import (
     Opening,
     admit_accepted_failures,
     is_nothing_new,
+    is_without_outage,
     open_with_known_problem,
     open_with_past_failure,
     open_with_undone_stop,
@@ -165,7 +166,8 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     of_lead = Status.RECOVERED if news_status is Status.RECOVERED else status
     statement, *details = write_status(index, of_lead, leading, case.impact)
     detail = " ".join((*details, accepted)).strip()
-    brief = " ".join((*write_status(news, news_status or status, leading, case.impact, stated), accepted)).strip()
+    dated_news = news.without_ongoing(_findings_of_idle_guests(incidents, lead))
+    brief = " ".join((*write_status(dated_news, news_status or status, leading, case.impact, stated), accepted)).strip()
     lead_status = lead.status if lead else opening.status
     steps = arrange_steps(case, leading, status if is_stop_over else lead_status, lead)
     steps = (*opening.steps, *choose_prevention(steps, lead, case.prevention_done))
@@ -175,6 +177,13 @@ def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
         at_end=replace(index.case.at_end, statement=statement, detail=detail, brief=brief),
         steps=defer_steps(steps, old) if old else steps,
     )
+
+
+def _findings_of_idle_guests(incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> set[str]:
+    """Return the findings about other guests that were never seen running. The list of other problems has them."""
+    undated = (incident for incident in incidents if incident.is_of_unknown_age and incident is not lead)
+    idle = (incident for incident in undated if is_failed_start(incident.view.head))
+    return {finding.id for incident in idle for finding in incident.view.findings}
 
 
 def _status_of_lead(index: CaseIndex, lead: AssessedIncident | None, overall: Status) -> Status | None:
@@ -193,7 +202,8 @@ def _status_of_news(news: CaseIndex, opening: Opening, incidents: Sequence[Asses
     if len(others) == len(incidents):
         return None
     if opening.incident and opening.incident.long_standing and opening.incident.rank == 1:
-        return Status.NO_FAILURE if is_nothing_new(news, incidents) else None
+        is_quiet = is_nothing_new(news, incidents) or is_without_outage(news, incidents)
+        return Status.NO_FAILURE if is_quiet else None
     status = overall_status(news, opening.status, others)
     is_uneventful = opening.incident is None and opening.status is Status.NO_FAILURE and is_nothing_new(news, incidents)
     return Status.NO_FAILURE if is_uneventful and status is Status.RECOVERED else status
@@ -204,6 +214,9 @@ def _stated_above_status(opening: Opening, summary: Summary, incidents: Sequence
     listed = {problem.incident for problem in summary.other_problems}
     groups = [incident.view.group for incident in incidents if incident.id in listed or incident.long_standing]
     groups += [find_listed_aftermath(incident) for incident in incidents if incident.id in listed]
+    # The list also accounts for the details of a lesser problem, which have no place in the status of another incident.
+    lesser = (incident for incident in incidents if incident is not opening.incident and not incident.is_outage)
+    groups += [list(incident.ongoing) for incident in lesser]
     return opening.stated | StatedFacts(frozenset(failure.id for group in groups for failure in group))
 
 

@@ -37,6 +37,7 @@ from pveforensics.summary.headline_parts import (
     first_that_fits,
     fit_headline,
     plain_text,
+    remark,
 )
 from pveforensics.summary.impact import is_grave, qualify_downtime
 from pveforensics.summary.recent_changes import headline_sentences
@@ -55,6 +56,7 @@ from pveforensics.summary.triggers import deed_as_reason, suspected_deed
 from pveforensics.timebase import MINUTE
 
 _SAME_LENGTH = 0.1
+_UNKNOWN_AGE = remark("It is unknown when this fault began.", strong=False)
 # Code, quotations and parentheses come first, so that a guest inside them stays as it is.
 _GUEST = re.compile(r"`[^`]*`|“[^”]*”|\([^()]*\)|\b(?P<type>VM|CT) (?P<vmid>\d+)(?![\w'-])(?P<remark> \()?")
 
@@ -78,6 +80,7 @@ def write_headline(
     before_guests = [without_duration] if _do_guests_give_duration(incident) else [full, without_duration]
     choices: list[Pairing] = [
         _with_graver_effect(logs, incident, forms),
+        ([*explained, *shorter] or forms, [_UNKNOWN_AGE] if _lacks_beginning(incident) else []),
         (forms, urgent_remarks(logs, incident)),
         ([full], [HeadlinePart(change) for change in headline_sentences(incident, times)]),
         (before_guests, remarks_on_guests(logs, incident)),
@@ -89,6 +92,11 @@ def write_headline(
     choices.insert(0 if incident.view.head.headline.known else len(choices), further)
     choices.append(([without_duration], list(downtime_in_brief(incident))))
     return fit_headline(forms, choices, most_words)
+
+
+def _lacks_beginning(incident: AssessedIncident) -> bool:
+    """Return whether the time of a failure would be mistaken for its beginning, which no change dates either."""
+    return incident.is_of_unknown_age and is_failed_start(incident.view.head) and incident.trigger is None
 
 
 def _do_guests_give_duration(incident: AssessedIncident) -> bool:
@@ -110,7 +118,7 @@ def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: T
     second = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
     both = HeadlinePart((first, *times.when(since), Phrase(f". During the outage, {second}.", strong=True)))
     remarks = [*urgent_remarks(logs, incident), *remarks_on_guests(logs, incident), *downtime_in_brief(incident)]
-    options = [both + remark for remark in remarks]
+    options = [both + ending for ending in remarks]
     if view.depth is Depth.DATA or not any(map(is_grave, incident.impact)):
         options.append(both)
     return next((option for option in options if count_headline_words(option.sentence) <= MOST_WORDS), None)
@@ -129,7 +137,7 @@ def _after_interrupted_fault(logs: LogContext, incident: AssessedIncident, times
         (Phrase(f" Then {node_end}", strong=True), *date_past_failure(incident.main, times), Phrase("."))
     )
     on_guests = [*remarks_on_guests(logs, incident), *downtime_in_brief(incident)]
-    endings = [second + remark for remark in on_guests] or [second]
+    endings = [second + ending for ending in on_guests] or [second]
     options = (beginning + ending for beginning in beginnings for ending in endings)
     return next((option for option in options if count_headline_words(option.sentence) <= MOST_WORDS), None)
 

@@ -19,9 +19,16 @@ class StatedFacts(Struct, frozen=True):
     findings: frozenset[str] = frozenset()
     guests: frozenset[str] = frozenset()
     nodes: frozenset[str] = frozenset()
+    unconfirmed_nodes: frozenset[str] = frozenset()
+    """The nodes of which it is said to be unknown whether they can be reached."""
 
     def __or__(self, other: "StatedFacts") -> "StatedFacts":
-        return StatedFacts(self.findings | other.findings, self.guests | other.guests, self.nodes | other.nodes)
+        return StatedFacts(
+            self.findings | other.findings,
+            self.guests | other.guests,
+            self.nodes | other.nodes,
+            self.unconfirmed_nodes | other.unconfirmed_nodes,
+        )
 
 
 class HeadlinePart(Struct, frozen=True):

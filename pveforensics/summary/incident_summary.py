@@ -87,6 +87,7 @@ def summarize_incident(
         category=incident.category,
         rank=incident.rank,
         long_standing=incident.long_standing,
+        is_of_unknown_age=incident.is_of_unknown_age,
     )
     if incident.response is None:
         return summary

@@ -19,6 +19,7 @@ from pveforensics.timebase import Instant
 
 _WORDS_BEFORE_DOWNTIME = 20
 NOTHING_NEW = HeadlinePart((Phrase("Nothing new was found.", strong=True), Phrase(" ")))
+NO_OUTAGE = HeadlinePart((Phrase("No outage was found.", strong=True), Phrase(" ")))
 
 
 def write_own_headline(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart:
@@ -56,6 +57,8 @@ def _date_problem(logs: LogContext, incident: AssessedIncident, start: Instant) 
     group = incident.view.group
     date = date_words(start, logs.clock)
     since = f"since at least {date}" if start.meaning.is_latest else f"since {date}"
+    if incident.is_of_unknown_age:
+        since = "since the logs began or earlier"
     starts = (
         [row.start for row in incident.main.rows if row.start] if incident.has_relapsed else _starts_of_events(group)
     )

@@ -105,6 +105,8 @@ def describe_time_since(logs: LogContext, incidents: Sequence[AssessedIncident],
     verb = "ended" if lead.status is Status.RECOVERED else "was last logged"
     age = count_words(round((now_us - ended_us) / DAY), "day")
     found = (
-        f"The logs show {count_words(count, 'other failure')} since." if count else "No new failure was found since."
+        f"The logs show {count_words(count, 'other failure')} since."
+        if count
+        else "No unplanned outage was found since."
     )
     return f"This incident {verb} about {age} before the end of the logs. {found}"

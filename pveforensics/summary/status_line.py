@@ -67,7 +67,10 @@ _BAD_GUESTS = {
     "hung": ("{} is not responding.", "{} are not responding."),
 }
 _STOPPED_GUESTS = {"stopped": ("{} is stopped.", "{} are stopped.")}
-_UNKNOWN_GUESTS = {"unknown": ("It is unknown whether {} is running.", "It is unknown whether {} are running.")}
+_UNKNOWN_GUESTS = {
+    "likely_down": ("{} is likely down.", "{} are likely down."),
+    "unknown": ("It is unknown whether {} is running.", "It is unknown whether {} are running."),
+}
 
 _CUT_OFF = ("network_failure", "quorum_loss", "node_lost")
 """While such a failure lasts, its sentence is the state of its nodes. They may be running, but hardly online."""
@@ -102,6 +105,9 @@ def write_status(
     """
     known = stated or StatedFacts()
     bad, at_end = _describe_problems(index, leading, known)
+    at_end = _without_nodes(at_end, known.unconfirmed_nodes)
+    if stated is not None:
+        at_end = _without_bystanders(index, at_end, impact)
     undecided = [row for row in impact if row.undecided and row.observed == "stopped"]
     good = _describe_good_news(index, at_end, status, leading, stated, has_undecided=bool(undecided))
     unknown = _describe_unknown(index, _with_guests_in_doubt(at_end, impact))
@@ -139,6 +145,15 @@ def _describe_good_news(
         return _describe_working(index, at_end)
     totals = _describe_totals(index, at_end, leading, stated, has_undecided=has_undecided)
     return totals or _describe_working_briefly(index, _without_stated(at_end, stated), status)
+
+
+def _without_bystanders(index: CaseIndex, at_end: AtEnd, impact: Sequence[ImpactRow]) -> AtEnd:
+    """Leave out the running guests that only have a disk on a failed storage. Their name alone would explain nothing."""
+    were_out = {row.guest for row in impact if row.has_known_effect}
+    storage_failures = (failure for failure in index.look_up(at_end.ongoing) if failure.class_ == "storage_failure")
+    exposed = {guest for failure in storage_failures for guest in failure.guests} - were_out
+    guests = (guest for guest in at_end.guests if guest.state is not GuestState.RUNNING or guest.guest not in exposed)
+    return replace(at_end, guests=tuple(guests))
 
 
 def _has_only_fallen_silent(index: CaseIndex, failure: Finding) -> bool:
@@ -223,15 +238,27 @@ def _may_impair_running_guests(failure: Finding) -> bool:
 
 
 def _describe_unknown(index: CaseIndex, at_end: AtEnd) -> list[str]:
-    nodes = _node_sentences(_without_hosts(at_end), _UNKNOWN_NODES, index.count_nodes())
+    in_emergency = {node.name for node in at_end.nodes if _is_in_emergency_mode(index, node.name)}
+    nodes = _node_sentences(_without_nodes(_without_hosts(at_end), in_emergency), _UNKNOWN_NODES, index.count_nodes())
     hosts = _guests_out_of_reach(index.case.at_end)
     others = replace(at_end, guests=tuple(guest for guest in at_end.guests if guest.guest not in hosts))
-    sentences = [*nodes, *_guest_sentences(others, _UNKNOWN_GUESTS)]
+    likely_down = {state.guest: "likely_down" for state in others.guests if _is_likely_down(index, state.guest)}
+    sentences = [*nodes, *_guest_sentences(others, _UNKNOWN_GUESTS, likely_down)]
     if hosts:
         # No other part of the first screen names these guests.
         guests = list_guests(list(hosts), _MOST_UNSEEN_GUESTS)
         sentences.append(f"The state of {guests} on {list_nodes(set(hosts.values()))} is unknown.")
     return sentences
+
+
+def _is_in_emergency_mode(index: CaseIndex, node: str) -> bool:
+    return any(period.end is None for period in index.intervals(f"node:{node}", "emergency"))
+
+
+def _is_likely_down(index: CaseIndex, guest: str) -> bool:
+    unstarted = index.record_of(guest).unstarted
+    is_undecided = find_state_of_guest(index, guest).state is GuestState.UNKNOWN
+    return is_undecided and unstarted is not None and unstarted.fields["down"] == "likely"
 
 
 def _describe_doubt(
@@ -382,18 +409,23 @@ def _guests_out_of_reach(at_end: AtEnd) -> dict[str, str]:
 def _without_hosts(at_end: AtEnd) -> AtEnd:
     """Leave out the nodes on which a guest is said to run, because doubt about them would contradict that."""
     hosts = {guest.node for guest in at_end.guests if guest.state is GuestState.RUNNING}
-    return replace(at_end, nodes=tuple(node for node in at_end.nodes if node.name not in hosts))
+    return _without_nodes(at_end, hosts)
+
+
+def _without_nodes(at_end: AtEnd, names: Collection[str]) -> AtEnd:
+    return replace(at_end, nodes=tuple(node for node in at_end.nodes if node.name not in names))
 
 
 def _cuts_off(failure: Finding) -> bool:
     """Return whether a failure separates its nodes from the cluster, which then lists them as offline."""
-    return failure.class_ in _CUT_OFF or failure.rule == "pmxcfs-offline-by-status"
+    is_only_of_guests = failure.headline.about == "guests"
+    return (failure.class_ in _CUT_OFF and not is_only_of_guests) or failure.rule == "pmxcfs-offline-by-status"
 
 
 def _without_cut_off_nodes(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:
     """Leave out the nodes that one of these failures cuts off, because calling them online would mislead."""
     cut_off = {node for group in groups for each in group if _cuts_off(each) for node in each.nodes}
-    return replace(at_end, nodes=tuple(node for node in at_end.nodes if node.name not in cut_off))
+    return _without_nodes(at_end, cut_off)
 
 
 def _without_described_guests(at_end: AtEnd, groups: Sequence[Sequence[Finding]]) -> AtEnd:

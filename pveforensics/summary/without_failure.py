@@ -18,6 +18,7 @@ from pveforensics.incidents.notable import find_stop_before_removal, last_round
 from pveforensics.incidents.rank import first_ranked, sort_known_problems
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.selection import is_new_at_requested_time
+from pveforensics.incidents.standing import is_dispensable, is_mere_message
 from pveforensics.incidents.status import find_missing_nodes, is_anything_checked
 from pveforensics.model import (
     Case,
@@ -56,7 +57,7 @@ from pveforensics.summary.headline_parts import (
     count_headline_words,
     first_that_fits,
 )
-from pveforensics.summary.known_problems import NOTHING_NEW, state_known_problem
+from pveforensics.summary.known_problems import NO_OUTAGE, NOTHING_NEW, state_known_problem
 from pveforensics.summary.planned_stops import (
     describe_planned_stops,
     find_planned_stops,
@@ -64,7 +65,7 @@ from pveforensics.summary.planned_stops import (
 )
 from pveforensics.summary.quotes import quote_within
 from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.timebase import DAY, FOREVER_US, HOUR, Instant, duration_words, parse_moment
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, Instant, duration_words, parse_moment
 
 _SHORTEST_QUOTE = 5
 """A quotation of fewer words is left out."""
@@ -142,15 +143,39 @@ def open_with_known_problem(
     if doubt := doubt or (None if problem.absent_nodes else _unreachable_nodes(index)):
         return doubt
     statements = list(state_known_problem(index, problem))
-    if is_nothing_new(index, incidents):
-        statements = [NOTHING_NEW + statement for statement in statements]
-    headline = first_that_fits(statements, MOST_WORDS)
+    preface = _choose_preface(index, incidents)
+    options = [preface + statement for statement in statements]
+    headline = first_that_fits(options, MOST_WORDS)
     if problem.tier is not Tier.HABIT:
         return Opening.about(problem, headline)
     # A habit needs no repair, so it is named without becoming the subject of the report.
     if _has_new_error(index):
         return open_without_failure(index, times, incidents)
     return Opening(headline.sentence, Status.NO_FAILURE)
+
+
+def _choose_preface(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> HeadlinePart:
+    """Return what can be ruled out beside the known problems."""
+    if _is_surely_nothing_new(index, incidents):
+        return NOTHING_NEW
+    return NO_OUTAGE if is_without_outage(index, incidents) else HeadlinePart()
+
+
+def _is_surely_nothing_new(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> bool:
+    """Return False also beside a failure of unknown age, which may be new."""
+    return is_nothing_new(index, incidents) and not any(incident.is_of_unknown_age for incident in incidents)
+
+
+def is_without_outage(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> bool:
+    """Return whether nothing has failed but for known problems that no guest depends on, and minor messages."""
+
+    def is_negligible(failure: AssessedIncident) -> bool:
+        if failure.long_standing:
+            return is_dispensable(failure)
+        return failure.tier is Tier.TRIFLE and is_mere_message(failure)
+
+    failures = (incident for incident in incidents if incident.has_failed)
+    return all(map(is_negligible, failures)) and not _has_new_error(index)
 
 
 def open_with_past_failure(index: CaseIndex, times: TimePhrases, failure: AssessedIncident) -> Opening:
@@ -168,7 +193,7 @@ def open_with_undone_stop(
     worst = _find_worst_known(incidents)
     if worst is None:
         return Opening.about(stop, statement)
-    begin = NOTHING_NEW + statement if is_nothing_new(index, incidents) else statement
+    begin = NOTHING_NEW + statement if _is_surely_nothing_new(index, incidents) else statement
     options = [begin.followed_by(" ") + problem for problem in state_known_problem(index, worst)]
     return Opening.about(stop, first_that_fits([*options, begin, statement], MOST_WORDS))
 
@@ -185,9 +210,16 @@ def is_nothing_new(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> b
 def _has_new_error(index: CaseIndex) -> bool:
     """Return whether an unrecognized error or an unexplained restart of the last day may be a new failure."""
     day_ago_us = index.end.us - DAY if index.end else 0
-    times = [error.at for error in index.case.unresolved_errors]
+    times = [error.at for error in index.case.unresolved_errors if not _is_as_old_as_logs(index, error)]
     times += (restart.end for restart in filter(_is_unexplained_restart, index.case.findings))
     return any(at is None or at.us > day_ago_us for at in times)
+
+
+def _is_as_old_as_logs(index: CaseIndex, error: Event) -> bool:
+    """Return whether a program repeats an error from the first minute of the logs. Those of the kernel always count."""
+    if index.start is None or error.at is None or error.program == "kernel":
+        return False
+    return error.count > 1 and error.at.us - index.start.us <= MINUTE
 
 
 def admit_accepted_failures(opening: Opening) -> Opening:
@@ -266,7 +298,12 @@ def _unconfirmed_uplink(index: CaseIndex) -> Opening | None:
     command = f"ping -c 3 {uplink.gateway}"
     check = Remedy("Check that the gateway responds", "look", command, node=uplink.node, expect=expect)
     step = AdvisedStep(check, "doubtful", (), immediate=True, purpose=Purpose.NOW)
-    return Opening((clause, Phrase(reason)), Status.UNKNOWN, steps=(step,))
+    return Opening(
+        (clause, Phrase(reason)),
+        Status.UNKNOWN,
+        steps=(step,),
+        stated=StatedFacts(unconfirmed_nodes=frozenset({uplink.node})),
+    )
 
 
 def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
@@ -426,7 +463,7 @@ def _work_beside_known_problem(
     if doubt := _network_restart(index, times) or _unconfirmed_uplink(index):
         return doubt
     stops = work.view.group
-    preface = NOTHING_NEW if is_nothing_new(index, incidents) else HeadlinePart(())
+    preface = NOTHING_NEW if _is_surely_nothing_new(index, incidents) else HeadlinePart()
     dated = preface + HeadlinePart(_state_planned_work(index, times, stops))
     undated = preface.followed_by(_name_planned_work(index, stops))
     problems = list(state_known_problem(index, worst))
