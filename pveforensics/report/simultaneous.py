@@ -24,9 +24,10 @@ class SimultaneousOutages:
         periods = [(span, outage) for outage in filter(self._is_outage, incidents) for span in self._spans_of(outage)]
         self._periods = SpanIndex(periods, itemgetter(0))
 
-    def during(self, incident: schema.IncidentSummary) -> list[schema.IncidentSummary]:
-        """Return the other outages that overlap a period of this incident, by rank."""
-        touched = (outage for span in self._spans_of(incident) for _, outage in self._periods.touching(*span))
+    def during(self, incident: schema.IncidentSummary, margin_us: int = 0) -> list[schema.IncidentSummary]:
+        """Return the other outages that overlap a period of this incident or come within a margin of it, by rank."""
+        spans = join_spans((first - margin_us, last + margin_us) for first, last in self._spans_of(incident))
+        touched = (outage for span in spans for _, outage in self._periods.touching(*span))
         others = {outage.incident: outage for outage in touched if outage.incident != incident.incident}
         return sorted(others.values(), key=attrgetter("rank"))
 

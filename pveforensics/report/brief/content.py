@@ -7,9 +7,10 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.model import CauseBasis, IncidentCategory, Status, join_names
 from pveforensics.model.case import CAUSE, FIX
-from pveforensics.model.wording import count_words, guest_label, sort_names
+from pveforensics.model.wording import guest_label, sort_names
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
 from pveforensics.report.brief.log_lines import find_proofs, label_line, select_lines
+from pveforensics.report.brief.other_matters import describe_other_matter
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
 from pveforensics.report.brief.rows import BriefBar, select_bars, select_rows
 from pveforensics.report.brief.story import (
@@ -27,8 +28,7 @@ from pveforensics.report.data_loss import describe_data_loss, has_lost_data
 from pveforensics.report.drawing.action_marks import style_of
 from pveforensics.report.impact_table import worst_first
 from pveforensics.report.labels import STATUSES, label_of
-from pveforensics.report.next_incidents import describe_duration, describe_incident
-from pveforensics.report.phrases import as_sentence, time_us
+from pveforensics.report.phrases import time_us
 from pveforensics.report.response import is_credited, quote_note, response_section, select_steps
 from pveforensics.report.unavailable import UnavailableCells
 from pveforensics.timebase import SECOND
@@ -39,6 +39,7 @@ _MOST_NOTES = 20
 _MOST_STEPS = 12
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 _KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
+_NOT_CHECKED = "Applications inside the guests and the external network were not checked."
 _STATUS_NAMES = {**STATUSES, Status.UNKNOWN.value: "Recovery not confirmed"}
 
 
@@ -70,12 +71,10 @@ class Brief:
         self._is_old_news = self._is_lead and incident.long_standing and report.summary.status == Status.NO_FAILURE
         self._is_failure = incident.category in _FAILURES and not self._is_old_news
         self._is_only_reported = report.is_only_reported(self._id)
-        self._findings = {key for role in incident.roles for key in role.findings}
         self._guest = report.doc.guest_story
         self._impact = self._select_impact()
         self.near = time_us(incident.start or incident.end)
         self._has_own_opening = (self._is_failure or not self._is_lead) and not self._guest
-        self._simultaneous = [] if self._guest else report.simultaneous.during(incident)
         self.status = incident.status if self._has_own_opening else report.summary.status
         self.rows, self.omitted_rows = self._write_table()
         clock = report.clock if self._is_lead or self.near is None else report.clock.for_day(self.near)
@@ -212,37 +211,19 @@ class Brief:
 
     @property
     def status_text(self) -> str:
-        """What is true at the end of the logs. Another failure that lasts is only named."""
-        report = self._report
-        unresolved = report.ongoing - report.known_findings - self._findings
-        if unresolved and self._has_own_opening:
-            since_then = report.summary.since_then if self._is_lead else ""
-            return " ".join(self._texts([since_then, self._name_problems(unresolved)]))
+        """What is true at the end of the logs. An all-clear also says what it cannot cover."""
         if not self._is_lead:
             return ""
-        return " ".join(self._texts(split_sentences(report.status_text)))
+        is_all_clear = self.status == Status.NO_FAILURE and not self.rows and not self._guest
+        limit = _NOT_CHECKED if is_all_clear else ""
+        return " ".join(self._texts([*split_sentences(self._report.status_text), limit]))
 
-    def _name_problems(self, unresolved: frozenset[str]) -> str:
-        """Return a sentence on the incidents of these findings, except the one that `other_outage` names."""
-        others = dict(self._report.unresolved_incidents)
-        others.pop(self._id, None)
-        if not others:
-            loose = self._report.look_up(sorted(unresolved))
-            return _name_unresolved(as_sentence(loose[0].title), len(loose)) if loose else ""
-        if self._simultaneous:
-            others.pop(self._simultaneous[0].incident, None)
-        first = next(iter(others.values()), None)
-        return _name_unresolved(describe_incident(self.clock, first), len(others)) if first else ""
-
-    @property
+    @cached_property
     def other_outage(self) -> str:
-        """The one line about what else was out at the same time, which the reader may have noticed too."""
-        if not self._simultaneous:
+        """The one line about another outage that the reader may have noticed, or about a hazard to data."""
+        if self._guest:
             return ""
-        first, *rest = self._simultaneous
-        line = describe_incident(self.clock, first, describe_duration(self._report, first))
-        more = f" The full report lists {count_words(len(rest), 'more outage')} at that time." if rest else ""
-        return self._private.prose(f"Another outage at the same time: {line}{more}")
+        return self._private.prose(describe_other_matter(self._report, self._incident, self.clock))
 
     @property
     def may_lack_events(self) -> bool:
@@ -307,7 +288,9 @@ class Brief:
             return []
         cause = self._incident.cause
         is_open = bool(self.questions) or (cause.basis == CauseBasis.UNKNOWN and not cause.brief)
-        goals = choose_follow_ups(self._report, self._incident, self._concerns_reader, is_open=is_open)
+        goals = choose_follow_ups(
+            self._report, self._incident, self._concerns_reader, is_open=is_open and self._is_failure
+        )
         return [goal._replace(text=self._private.prose(goal.text)) for goal in goals]
 
     @property
@@ -321,12 +304,6 @@ class Brief:
         claims = find_proofs(self._report, self._incident, self._recovery) if self._has_proof else []
         quoted = select_lines(claims, self._private)
         return [LabeledText(label_line(line), line.text) for line in quoted]
-
-
-def _name_unresolved(first: str, count: int) -> str:
-    if count > 1:
-        return f"{count:,} other problems have not been resolved, including this one: {first}"
-    return f"Another problem has not been resolved: {first}"
 
 
 def _name_guests(rows: Sequence[schema.ImpactRow]) -> str:

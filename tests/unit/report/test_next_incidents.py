@@ -67,7 +67,9 @@ def test_an_outage_at_the_same_time_is_listed_whatever_its_rank(report, start, i
     own = [row(report.lead, "vm:100", 600, 700), row(report.lead, "vm:100", 1000, 1100)]
     report = with_rows(report, *own, row(last, "web:gamma", start, 900))
     assert (last in NextIncidents(report).listed) == is_simultaneous
-    assert (last.title in brief_of(report, report.lead).other_outage) == is_simultaneous
+    line = brief_of(report, report.lead).other_outage
+    assert last.title in line
+    assert ("at the same time" in line) == is_simultaneous
     known = with_changed(report, last, long_standing=True)
     assert not brief_of(known, known.lead).other_outage
     of_guest = ReportContent(replace(report.doc, guest_story=schema.GuestStory(guest="vm:100")))

@@ -1,0 +1,58 @@
+"""The brief's one line about another incident. Whatever its reader cannot have noticed stays in the full report."""
+
+from pveforensics.case import schema
+from pveforensics.model import Criticality, ImpactLevel
+from pveforensics.model.wording import count_words
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.content import ReportContent
+from pveforensics.report.next_incidents import describe_duration, describe_incident
+from pveforensics.report.subject_names import kind_of
+from pveforensics.timebase import HOUR
+
+_NOTICEABLE = ("guest", "node", "quorum", "web")
+_WEB_DAEMONS = ("service:pveproxy@", "service:pvedaemon@", "service:pve-cluster@")
+_HOLD_DATA = ("storage_failure", "hardware_error", "replication_divergence")
+
+
+def describe_other_matter(report: ReportContent, incident: schema.IncidentSummary, clock: ReportClock) -> str:
+    """Return what else is still out or endangers data, or else another outage within an hour. It may be empty."""
+    unresolved = (other for other in report.unresolved_incidents.values() if other.incident != incident.incident)
+    lasting = [other for other in unresolved if _is_still_out(report, other) or _endangers_data(report, other)]
+    if lasting:
+        line = describe_incident(clock, lasting[0])
+        if len(lasting) > 1:
+            return f"{len(lasting):,} other problems have not been resolved, including this one: {line}"
+        return f"Another problem has not been resolved: {line}"
+    for margin_us, when in ((0, "at the same time"), (HOUR, "within an hour of this one")):
+        nearby = report.simultaneous.during(incident, margin_us)
+        outages = [other for other in nearby if _noticeable_rows(report, other)]
+        if outages:
+            first, *rest = outages
+            line = describe_incident(clock, first, describe_duration(report, first))
+            more = f" The full report lists {count_words(len(rest), 'more outage')} around that time." if rest else ""
+            return f"Another outage {when}: {line}{more}"
+    return ""
+
+
+def _noticeable_rows(report: ReportContent, incident: schema.IncidentSummary) -> list[schema.OutageRow]:
+    """Return the unplanned rows of guests, nodes, quorum and web interfaces. Nobody misses a guest that never ran."""
+    rows = (row for row in report.rows_of(incident.incident) if _is_noticeable(row) and not row.planned)
+    return [row for row in rows if not (incident.is_of_unknown_age and row.effect == "down")]
+
+
+def _is_noticeable(row: schema.OutageRow) -> bool:
+    return kind_of(row) in _NOTICEABLE or row.subject.startswith(_WEB_DAEMONS)
+
+
+def _is_still_out(report: ReportContent, incident: schema.IncidentSummary) -> bool:
+    return any(row.ongoing for row in _noticeable_rows(report, incident))
+
+
+def _endangers_data(report: ReportContent, incident: schema.IncidentSummary) -> bool:
+    """Return whether data is damaged or about to be overwritten, or something that holds it is seriously failing."""
+    # Apart from a guest or quorum that is still out, only a danger to data is rated as critical.
+    if incident.impact_level == ImpactLevel.CRITICAL and not incident.is_of_unknown_age:
+        return True
+    lasting = report.look_up([key for role in incident.roles for key in role.findings if key in report.ongoing])
+    serious = (failure for failure in lasting if failure.criticality in (Criticality.HIGH, Criticality.CATASTROPHIC))
+    return any(failure.class_ in _HOLD_DATA for failure in serious)
