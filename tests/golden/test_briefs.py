@@ -5,6 +5,7 @@ from support.checks.brief_numbers import find_foreign_numbers
 from support.checks.brief_text import brief_text
 from support.checks.laws_of_networks import LAWS_OF_NETWORKS
 from support.checks.laws_of_rows import LAWS_OF_ROWS
+from support.checks.laws_of_status import LAWS_OF_STATUS
 from support.recordings.index import all_archives, names_with_check
 from support.shared_cases import shared_case, ticket_case
 from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
@@ -26,7 +27,7 @@ def test_brief(name, snapshot):
     text = brief_text(brief_html(make_document(case)))
     assert text == snapshot(extension_class=TextFile)
     assert list(find_foreign_numbers(text, case)) == []
-    assert [fault for law in (*LAWS_OF_ROWS, *LAWS_OF_NETWORKS) for fault in law(case)] == []
+    assert [fault for law in (*LAWS_OF_ROWS, *LAWS_OF_NETWORKS, *LAWS_OF_STATUS) for fault in law(case)] == []
 
 
 @pytest.mark.parametrize("name", names_with_check("ticket"))

@@ -1,0 +1,198 @@
+"""What was never seen working gives way to a dated outage, and a complete log decides whether a guest is down."""
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+from pve import case_on_disk
+from support.checks.case_facts import guests_out, leading_incident, main_failure
+from support.checks.invariants import find_false_statements
+from support.checks.laws_of_status import LAWS_OF_STATUS
+from support.recordings.text_episodes import KERNEL_START
+
+from pveforensics.case.document import make_document
+from pveforensics.case.restore import restore_case
+from pveforensics.report.brief.content import Brief
+from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.content import ReportContent
+
+BEGIN = datetime(2026, 3, 2, tzinfo=UTC)
+HOUR = 3600
+END = 5 * HOUR
+NO_IMAGE = "volume 'local:iso/tools.iso' does not exist"
+TIMEOUT = "start failed: command '/usr/bin/kvm -id 100' failed: got timeout"
+CONFIGURATION = {
+    "nodes/alpha/qemu-server/100.conf": "onboot: 1\nscsi0: nas:100/vm-100-disk-0.qcow2\n",
+    "nodes/alpha/qemu-server/101.conf": "onboot: 1\n",
+    "nodes/alpha/qemu-server/102.conf": "memory: 512\n",
+    "storage.cfg": "".join(
+        f"nfs: {name}\n\texport /{name}\n\tpath /mnt/pve/{name}\n\tserver 192.0.2.{host}\n\tcontent {content}\n\n"
+        for name, host, content in (("nas", 20, "images"), ("vault", 21, "backup"))
+    ),
+}
+
+
+@pytest.fixture
+def analyze(tmp_path):
+    """Return a function that analyzes rows of seconds and text in the log of a single boot."""
+
+    def analyze(*rows, more_files=None):
+        routine = [(second, "CRON[21]: (root) CMD (true)") for second in range(300, END + 1, 300)]
+        boot = [(0, KERNEL_START), (5, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")]
+        in_order = sorted((*boot, *routine, *rows), key=lambda row: row[0])
+        log = "".join(f"{(BEGIN + timedelta(seconds=second)).isoformat()} alpha {text}\n" for second, text in in_order)
+        files = {f"alpha/etc/pve/{path}": text for path, text in CONFIGURATION.items()}
+        case = case_on_disk(tmp_path, {"alpha/var/log/syslog": log, **files, **(more_files or {})})
+        assert find_false_statements(case) == []
+        assert [fault for law in LAWS_OF_STATUS for fault in law(case)] == []
+        return case
+
+    return analyze
+
+
+def task(second, kind, vmid, result="OK", program="pvedaemon"):
+    started_s = int(BEGIN.timestamp()) + second
+    upid = f"UPID:alpha:{second + vmid:08X}:{second * 100:08X}:{started_s:08X}:{kind}:{vmid}:root@pam:"
+    return [
+        (second, f"{program}[900]: <root@pam> starting task {upid}"),
+        (second + 2, f"{program}[900]: <root@pam> end task {upid} {result}"),
+    ]
+
+
+def start_at_boot(vmid, result="OK"):
+    return task(vmid - 60, "qmstart", vmid, result, "pve-guests")
+
+
+def failed_restart(vmid, second, error=NO_IMAGE):
+    return [*start_at_boot(vmid), *task(second, "qmstop", vmid), *task(second + 20, "qmstart", vmid, error)]
+
+
+def outage(vmid, second):
+    return [*failed_restart(vmid, second), *task(second + 600, "qmstart", vmid)]
+
+
+def offline(storage, first, last=END):
+    return [(second, f"pvestatd[1100]: storage '{storage}' is not online") for second in range(first, last + 1, 10)]
+
+
+def brief_of(case):
+    report = ReportContent(make_document(case))
+    return Brief(report, report.lead, Anonymizer(report.doc))
+
+
+@pytest.mark.parametrize("lesser", [[], offline("vault", END - 600), offline("vault", 20)], ids=["none", "new", "old"])
+def test_a_guest_that_broke_at_the_only_boot_leads_over_lesser_failures(analyze, lesser):
+    case = analyze(*start_at_boot(100, NO_IMAGE), *lesser)
+    lead = leading_incident(case)
+    assert main_failure(case).guests == ("vm:100",)
+    assert (lead.status, lead.is_of_unknown_age, lead.long_standing) == ("ongoing", True, False)
+    assert not brief_of(case).other_outage
+
+
+def test_a_guest_that_never_ran_gives_way_to_an_outage_and_leaves_its_brief(analyze):
+    case = analyze(*start_at_boot(100, NO_IMAGE), *outage(101, HOUR))
+    brief = brief_of(case)
+    assert (main_failure(case).guests, brief.status, case.summary.status) == (("vm:101",), "recovered", "ongoing")
+    assert "alpha" in brief.status_text
+    assert "VM 100" not in brief.status_text + brief.other_outage
+    assert "VM 100" in case.summary.other_problems[0].text
+    assert [each.age for each in restore_case(make_document(case)).incidents] == ["unknown", "seen_working"]
+
+
+def test_a_guest_that_somebody_tries_to_start_does_not_give_way(analyze):
+    case = analyze(*start_at_boot(100, NO_IMAGE), *task(600, "qmstart", 100, NO_IMAGE), *outage(101, HOUR))
+    assert main_failure(case).guests == ("vm:100",)
+
+
+@pytest.mark.parametrize(
+    ("first", "last", "leader"),
+    [(-HOUR, -300, "vm:100"), (101, 41, "vm:101")],
+    ids=["before the boot", "only during its failed start"],
+)
+def test_the_metrics_show_whether_a_guest_had_run(analyze, first, last, leader):
+    begin_s = int(BEGIN.timestamp())
+    runs = (
+        "### [alpha] query guest_runs ###\n# began 2026-03-02T05:00:00+0000, limit 10 s\n"
+        f"vmid=100\ttype=vm\tstatus=running\tfirst={begin_s + first}\tlast={begin_s + last}\n"
+        "# ended 2026-03-02T05:00:00+0000, ok, exit 0\n"
+    )
+    rows = (*start_at_boot(100, NO_IMAGE), *outage(101, HOUR))
+    case = analyze(*rows, more_files={"alpha/commands/guest-runs.txt": runs})
+    assert main_failure(case).guests == (leader,)
+
+
+@pytest.mark.parametrize(
+    ("storage", "first", "status"), [("vault", 20, "no_failure"), ("vault", 600, "ongoing"), ("nas", 20, "ongoing")]
+)
+def test_only_a_spare_storage_that_never_worked_is_no_outage(analyze, storage, first, status):
+    case = analyze(*offline(storage, first))
+    assert (brief_of(case).status, case.summary.status) == (status, "ongoing")
+    assert storage in case.summary.headline
+
+
+@pytest.mark.parametrize(("second", "leader"), [(HOUR + 1800, "guest:vm:101"), (3 * HOUR, "service:pvestatd@alpha")])
+def test_an_outage_leads_over_a_repaired_daemon_within_an_hour(analyze, second, leader):
+    crash = [
+        (second, "systemd[1]: pvestatd.service: Main process exited, code=killed, status=11/SEGV"),
+        (second, "systemd[1]: pvestatd.service: Failed with result 'signal'."),
+        (second + 300, "sudo[7]: ops : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl start pvestatd"),
+        (second + 301, "systemd[1]: Started pvestatd.service - PVE Status Daemon."),
+    ]
+    assert main_failure(analyze(*outage(101, HOUR), *crash)).subject == leader
+
+
+@pytest.mark.parametrize(
+    ("rows", "is_named"),
+    [
+        ([*outage(100, HOUR), *outage(101, HOUR + 2400)], True),
+        ([*outage(100, HOUR), *outage(101, 4 * HOUR)], False),
+        ([*failed_restart(100, HOUR), *failed_restart(101, 4 * HOUR, "KVM is not available")], True),
+    ],
+    ids=["within an hour", "hours earlier", "still down"],
+)
+def test_the_brief_names_another_outage_only_if_it_is_close_or_lasts(analyze, rows, is_named):
+    brief = brief_of(analyze(*rows))
+    assert ("VM 100" in brief.other_outage) == is_named
+    assert "alpha" in brief.status_text
+
+
+@pytest.mark.parametrize(
+    ("rows", "down"),
+    [
+        pytest.param(failed_restart(102, HOUR), {"vm:102"}, id="ran just before"),
+        pytest.param(task(END - 600, "qmstart", 102, NO_IMAGE), set(), id="not meant to run"),
+        pytest.param(task(HOUR, "qmstart", 100, "VM 100 already running"), set(), id="already running"),
+        pytest.param(task(HOUR, "qmstart", 100, "VM is locked (backup)"), set(), id="perhaps running"),
+        pytest.param([*failed_restart(100, HOUR), *task(2 * HOUR, "qmdestroy", 100)], set(), id="removed"),
+        pytest.param([*start_at_boot(100, NO_IMAGE), *task(HOUR, "qmreset", 100)], set(), id="later sign"),
+        pytest.param(
+            [*start_at_boot(100, TIMEOUT), (43, "systemd[1]: 100.scope: Deactivated successfully.")],
+            {"vm:100"},
+            id="timeout with an exit",
+        ),
+    ],
+)
+def test_the_log_alone_shows_whether_a_guest_is_still_down(analyze, rows, down):
+    assert guests_out(analyze(*rows)) == down
+
+
+@pytest.mark.parametrize("rows", [start_at_boot(100, TIMEOUT), failed_restart(100, HOUR, TIMEOUT)])
+def test_a_guest_is_only_likely_down_after_a_timeout(analyze, rows):
+    case = analyze(*rows)
+    assert not guests_out(case)
+    assert "VM 100 is likely down." in case.at_end.brief
+
+
+@pytest.mark.parametrize(("resources", "down"), [("", {"vm:100"}), ("vm: 100\n\tstate started\n", set())])
+def test_ha_can_have_started_a_guest_on_a_node_without_a_log(analyze, resources, down):
+    nodes = "".join(
+        f"  node {{\n    name: {name}\n    nodeid: {number}\n    ring0_addr: 192.0.2.{number}\n  }}\n"
+        for number, name in enumerate(("alpha", "beta", "gamma"), 1)
+    )
+    files = {"alpha/etc/pve/corosync.conf": f"nodelist {{\n{nodes}}}\n", "alpha/etc/pve/ha/resources.cfg": resources}
+    assert guests_out(analyze(*failed_restart(100, HOUR), more_files=files)) == down
+
+
+@pytest.mark.parametrize(("last_error", "cleared"), [(150, "storage_returned"), (END, "")])
+def test_a_start_suffices_once_the_storage_has_stopped_failing(analyze, last_error, cleared):
+    case = analyze(*offline("nas", 20, last_error), *start_at_boot(100, "storage 'nas' is not online"))
+    assert [state.fields["cleared"] for state in case.history.intervals if state.state == "unstarted"] == [cleared]

@@ -1,0 +1,71 @@
+"""What must hold for the order of the incidents and for the status. Each check yields its faults."""
+
+from pveforensics.timebase import DAY, HOUR
+from support.checks.case_facts import leading_incident, leading_rows
+
+_VITAL = ("guest", "node", "quorum")
+
+
+def _other_dated_outages(case):
+    """Return the ended rows of guests, nodes and quorum in the other outages of the last day, unless an option chose."""
+    if case.options.at or case.options.guest or case.reported or case.at_end.at is None:
+        return []
+    others = (each for each in case.summary.incidents if each.incident != case.summary.incident)
+    outages = {each.incident for each in others if each.category == "outage" and not each.long_standing}
+    rows = (row for row in case.outages if row.incident in outages and row.kind in _VITAL and not row.planned)
+    return [row for row in rows if row.start and row.end and case.at_end.at.us - row.end_us <= DAY]
+
+
+def a_guest_that_never_ran_displaces_no_outage(case):
+    lead = leading_incident(case)
+    subjects = {row.subject for row in leading_rows(case)}
+    states = [state for state in case.history.intervals if state.is_about("guest") and state.guest in subjects]
+    unstarted = {state.guest for state in states if state.state == "unstarted" and not state.fields.get("has_run")}
+    have_run = any(state.state in ("running", "down", "already_running") for state in states)
+    if not subjects or subjects != unstarted or have_run:
+        return
+    deeds = (action for action in case.history.actions if action.resource and not action.is_automatic)
+    is_wanted = any(deed.verb == "start" and deed.resource.name in subjects for deed in deeds)
+    if not is_wanted and _other_dated_outages(case):
+        yield f"{lead.title} leads over a dated outage"
+
+
+def an_ended_lesser_failure_displaces_no_outage_of_its_hour(case):
+    lead = leading_incident(case)
+    if lead is None or (lead.category, lead.status) != ("warning", "recovered") or lead.start is None:
+        return
+    if any(row.kind in (*_VITAL, "web") for row in leading_rows(case)):
+        return
+    for row in _other_dated_outages(case):
+        if row.start_us - HOUR <= lead.start.us <= row.end_us + HOUR:
+            yield f"{lead.title} leads over the outage of {row.subject}"
+
+
+def a_guest_whose_restart_failed_is_down(case):
+    """On a single node with a complete log, nothing can have started it unseen."""
+    if len(case.nodes) != 1 or not any(log.whole for log in case.nodes[0].logs):
+        return
+    states = {guest.guest: guest.state for guest in case.at_end.guests}
+    without_return = {row.subject for row in case.outages if row.end is None and not row.planned}
+    for state in case.history.intervals:
+        is_certain = state.state == "unstarted" and state.fields["down"] != "likely"
+        if is_certain and state.guest in without_return and states.get(state.guest) != "down":
+            yield f"{state.guest} did not start, but is {states.get(state.guest)}"
+
+
+def no_node_is_both_known_and_unknown(case):
+    page = f"{case.summary.headline} {case.at_end.brief}"
+    out = {row.subject for row in case.outages if row.ongoing and row.effect == "down"}
+    for node in case.at_end.nodes:
+        doubt = f"unknown whether {node.name} "
+        is_stated = f"{node.name} is online" in page.replace(doubt, "") or f"node:{node.name}" in out
+        if doubt in page and is_stated:
+            yield f"the state of {node.name} is both stated and unknown"
+
+
+LAWS_OF_STATUS = (
+    a_guest_that_never_ran_displaces_no_outage,
+    an_ended_lesser_failure_displaces_no_outage_of_its_hour,
+    a_guest_whose_restart_failed_is_down,
+    no_node_is_both_known_and_unknown,
+)
