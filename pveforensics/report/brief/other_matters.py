@@ -1,7 +1,7 @@
 """The brief's one line about another incident. Whatever its reader cannot have noticed stays in the full report."""
 
 from pveforensics.case import schema
-from pveforensics.model import Criticality, ImpactLevel
+from pveforensics.model import Criticality, ImpactLevel, IncidentCategory
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
@@ -11,6 +11,7 @@ from pveforensics.timebase import HOUR
 
 _NOTICEABLE = ("guest", "node", "quorum", "web")
 _WEB_DAEMONS = ("service:pveproxy@", "service:pvedaemon@", "service:pve-cluster@")
+_OF_NODES = ("fencing", "unclean_boot", "kernel_crash", "node_lost", "quorum_loss", "network_failure")
 _HOLD_DATA = ("storage_failure", "hardware_error", "replication_divergence")
 
 
@@ -45,7 +46,15 @@ def _is_noticeable(row: schema.OutageRow) -> bool:
 
 
 def _is_still_out(report: ReportContent, incident: schema.IncidentSummary) -> bool:
-    return any(row.ongoing for row in _noticeable_rows(report, incident))
+    """Return whether a noticeable row is open. A node that only its collected state shows to be out may have none."""
+    if any(row.ongoing for row in _noticeable_rows(report, incident)):
+        return True
+    is_of_node = any(failure.class_ in _OF_NODES for failure in _lasting_failures(report, incident))
+    return is_of_node and incident.category == IncidentCategory.OUTAGE
+
+
+def _lasting_failures(report: ReportContent, incident: schema.IncidentSummary) -> list[schema.Finding]:
+    return report.look_up([key for role in incident.roles for key in role.findings if key in report.ongoing])
 
 
 def _endangers_data(report: ReportContent, incident: schema.IncidentSummary) -> bool:
@@ -53,6 +62,6 @@ def _endangers_data(report: ReportContent, incident: schema.IncidentSummary) -> 
     # Apart from a guest or quorum that is still out, only a danger to data is rated as critical.
     if incident.impact_level == ImpactLevel.CRITICAL and not incident.is_of_unknown_age:
         return True
-    lasting = report.look_up([key for role in incident.roles for key in role.findings if key in report.ongoing])
+    lasting = _lasting_failures(report, incident)
     serious = (failure for failure in lasting if failure.criticality in (Criticality.HIGH, Criticality.CATASTROPHIC))
     return any(failure.class_ in _HOLD_DATA for failure in serious)
