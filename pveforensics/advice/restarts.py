@@ -45,7 +45,9 @@ def _guard(remedy: Remedy, findings: Iterable[Finding], context: StateContext) -
         return remedy
     guests = sort_names(guest for finding in findings for guest in finding.guests)
     obstacles = {guest: context.restart_obstacles.describe(guest, context.node_of(guest)) for guest in guests}
-    warnings = [f"{name_guests(guest)} cannot start again while {words}" for guest, words in obstacles.items() if words]
+    warnings = [
+        f"{name_guests(guest)} cannot start again while {clause}" for guest, clause in obstacles.items() if clause
+    ]
     # The text carries what is known, because steps with equal texts are merged later.
     text = ". ".join((remedy.text, *warnings[:MOST_NAMED]))
     return replace(remedy, text=text, caution=f"{remedy.caution} {_CAUTION}".strip())

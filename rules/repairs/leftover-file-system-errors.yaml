@@ -31,6 +31,7 @@ steps:
     text: Back up {name}, and keep the backups from before the outage.
   - role: change
     text: Shut down {name} in a maintenance window, run {checks}, and start it again. Exit code 1 means that errors were corrected, although `pct` calls it a failure.
+    acts: [restart guest]
     when: vmid
     risks: data_loss
   - role: change

@@ -11,20 +11,20 @@ from pveforensics.rulepack.errors import error_meanings
 PACK = load_pack(examples=False)
 GUEST = r"(?:(?:guests?|VMs?|containers?)\b|\{(?:label|[\w.]*guests?)\})"
 STOPS_A_GUEST = re.compile(
-    rf"(?i)(?<!not )\b(?:restart|reboot|stop|shut(?: down)?) (?:[\w-]+ ){{0,3}}{GUEST}"
-    r"|(?:qm|pct|\{tool\}) (?:reboot|shutdown|stop)\b|--restart|in stop mode|start it again|stopall"
+    rf"(?i)(?<!not )(?<!would )\b(?:restart|reboot|stop|shut(?: down)?) (?:[\w-]+ ){{0,3}}{GUEST}"
+    r"|(?:qm|pct|\{tool\}) (?:reboot|shutdown|stop)\b|--restart|Back up \S+ in stop mode|shut [^.]*start it again|stopall"
 )
 EXCEPTIONS = {
     "The stop protects data, whether or not the guest can start again.": """
-        both-halves-write guest-running-twice quorate-apart-by-status quorum-forced-beside-others requirement-image
+        both-halves-write guest-running-twice quorate-apart-by-status requirement-image
         runs-from-left-over-disk card-taken disk-controller-taken
     """,
     "The node itself is failing, and its crash would stop the guests uncleanly.": """
         bmc-names-hardware cpu-lockup data-damaged-on-all-copies kernel-oops machine-check memory-uncorrected
-        passed-device-stuck programs-crash-on-one-core zfs-panic
+        passed-device-stuck programs-crash-on-one-core zfs-panic card-hung
     """,
     "The guest is meant to stay stopped.": """
-        memory-nearly-exhausted memory-short no-process-started swap-not-usable
+        memory-nearly-exhausted memory-short no-process-started swap-not-usable pci-in-use
     """,
     "The administrator has already decided on the stop, and the advice only makes it clean.": """
         lock-holder leftover-pve-guests start-unblocked-units shutdown-hung shutdown-blocked-without-lock

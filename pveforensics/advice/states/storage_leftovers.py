@@ -76,6 +76,7 @@ def _check_of_file_system(context: StateContext, fault: StepMatch, failure: Find
     # Without options, `pct fsck` checks only the root disk, and skips a file system that is marked clean.
     checks = [f"`pct fsck {vmid} --device {keys[volume]} --force 1`" for volume in volumes]
     facts: RepairFacts = {
+        **(context.guest_facts(owner) if vmid else {}),
         "name": name,
         "node": guest.node if guest else fault.node,
         "vmid": vmid,

@@ -31,6 +31,7 @@ find:
   - {as: freeze, state: guest.frozen_by_backup, on: same}
 prevent:
   - text: "Back up {guests} in stop mode, or move the FUSE mount to the node and pass it in as a bind mount"
+    acts: [restart guest]
     where: {why: fuse_allowed}
 why: |
   A backup in suspend mode freezes the container for a final rsync. A FUSE daemon in the container is frozen too, so

@@ -1,7 +1,7 @@
 """A step does not leave a guest down, hide its files, weaken it, or take it out of HA for an error that is over."""
 
 import pytest
-from support.bundles.storage_logs import BOOT, END, NODE, analyzed, periods, polls, procedures, stamp, task
+from support.bundles.storage_logs import BOOT, END, NODE, analyzed, epoch, periods, polls, procedures, stamp, task
 from support.checks.case_facts import fields_of
 from support.checks.invariants import find_contradictions
 
@@ -11,9 +11,10 @@ CONTAINER = "hostname: b\nrootfs: thin:vm-201-disk-0,size=8G\n"
 CONFIGURATION = f"{NODE}/lxc/201.conf"
 LINKS = {
     "alpha/etc/network/interfaces": "auto vmbr0\niface vmbr0 inet manual\n\tbridge-ports none\n",
-    "alpha/commands/ip-link.txt": (
-        "root@alpha:~# ip link\n1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN\n"
-        "2: vmbr0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP\n"
+    "alpha/ip-address.txt": (
+        "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN\n"
+        "    inet 127.0.0.1/8 scope host lo\n"
+        "2: vmbr0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UNKNOWN\n"
     ),
 }
 NO_QUORUM = [
@@ -24,9 +25,9 @@ NO_QUORUM = [
 ]
 
 
-def steps_for_missing_share(options="", lines=()):
+def steps_for_missing_share(options="", lines=(), other_files=()):
     failure = (-2990, "systemd[1]: mnt-docs.mount: Failed with result 'exit-code'.")
-    files = {**LINKS, CONFIGURATION: f"{CONTAINER}mp0: /mnt/docs,mp=/docs\n{options}"}
+    files = {**LINKS, **dict(other_files), CONFIGURATION: f"{CONTAINER}mp0: /mnt/docs,mp=/docs\n{options}"}
     start = [(second, text.replace("pvedaemon", "pve-guests")) for second, text in task(-2980, "vzstart", 201)]
     report = analyzed((-3001, BOOT), failure, *start, *lines, files=files)
     return [f"{step.text} {step.command}" for repair in report.repairs for step in repair.steps]
@@ -65,9 +66,8 @@ def test_a_healthy_container_is_only_checked_and_its_hidden_files_stay_within_re
 
 
 def test_a_stale_lock_is_removed_before_the_restart():
-    start, (second, end) = task(5900, "vzsnapshot", 201)
-    refusal = (second, end.replace(" OK", " CT is locked (backup)"))
-    steps = steps_for_missing_share("lock: backup\n", (start, refusal))
+    backup = f"UPID:alpha:00001000:00002000:{epoch(900):X}:vzdump:201:root@pam: 1 {epoch(990):X} received interrupt\n"
+    steps = steps_for_missing_share("lock: backup\n", other_files={"alpha/var/log/pve/tasks/active": backup})
     assert position_of("pct unlock 201", steps) < position_of("pct reboot 201", steps)
 
 
