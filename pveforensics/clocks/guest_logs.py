@@ -77,13 +77,17 @@ def _date_in_likely_zone(
     end = max((span.end for span in timeline.coverage), default=None)
     has_offsets = all(run.first.epoch_us is not None for scan in scans for run in scan.log.runs)
     zones = ["UTC"] if has_offsets or not zone or load_zone(zone) is None else [zone, "UTC"]
-    vmid = scans[0].guest.partition(":")[2]
-    tasks = (event for event in timeline.events if event.kind == "task.start" and event.fields.get("tid") == vmid)
-    starts_us = [task.at.us for task in tasks if task.at]
+    starts_us = _times_of_tasks_us(timeline, scans[0].guest)
     choices = [_date_in_zone(scans, name, end, year) for name in zones]
     likely = max(choices, key=lambda choice: _count_boots_after(choice.events, starts_us))
     ends_us = {tuple(source.last.us for source in choice.sources if source.last) for choice in choices}
     return likely, len(ends_us) > 1 and not _count_boots_after(likely.events, starts_us)
+
+
+def _times_of_tasks_us(timeline: Timeline, guest: str) -> list[int]:
+    vmid = guest.partition(":")[2]
+    tasks = (event for event in timeline.events if event.kind == "task.start" and event.fields.get("tid") == vmid)
+    return [task.at.us for task in tasks if task.at]
 
 
 def _count_boots_after(events: Sequence[Event], starts_us: Sequence[int]) -> int:

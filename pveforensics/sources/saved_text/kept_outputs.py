@@ -34,7 +34,7 @@ def find_change(lines: list[str]) -> LineChange | None:
         rows = [split(line) for line in filled]
         if (column := _column_of_output(rows[1:])) is not None and len(rows[0]) == len(rows[1]):
             return functools.partial(_take_column, split, column)
-    return _StoredOutput() if _DOCUMENT.search("\n".join(filled[:4])) and _output_in("\n".join(lines)) else None
+    return _OutputInDocument() if _DOCUMENT.search("\n".join(filled[:4])) and _output_in("\n".join(lines)) else None
 
 
 def _split_object(line: str) -> tuple[str, ...]:
@@ -76,7 +76,7 @@ def _take_column(split: _Split, column: int, lines: Iterable[str]) -> Iterator[s
         yield cells[column] if column < len(cells) else ""
 
 
-class _StoredOutput(RecordChange):
+class _OutputInDocument(RecordChange):
     """Yields the command output in a YAML or JSON document, or the unchanged text if it holds none."""
 
     def __call__(self, lines: Iterable[str]) -> Iterator[str]:

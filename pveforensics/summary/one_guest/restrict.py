@@ -46,6 +46,7 @@ from pveforensics.model import (
     StoryRow,
     join_names,
 )
+from pveforensics.model.outages import Aspect
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import describe_incidents, write_first_screen
@@ -219,7 +220,10 @@ def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory) -> Ca
     is_rated_by_ticket = any(ticket.incident == case.summary.incident for ticket in case.reported)
     if is_rated_by_ticket and not any(row.incident == case.summary.incident for row in case.impact):
         level, reason = case.summary.impact_level, case.summary.impact_reason
-    impact = _summarize_impact(focus.guest, rows, others)
+    # The row of a failed service states its effect, although that is no downtime of the whole guest.
+    has_failed_service = any(finding.breaks(Aspect.GUEST_SERVICE) for finding in case.counted_findings)
+    summarized = [row for row in others if row.effect != "unknown" or not has_failed_service]
+    impact = _summarize_impact(focus.guest, rows, summarized)
     return replace(
         case,
         summary=replace(case.summary, impact_level=level, impact_reason=reason, impact=impact),
