@@ -4,8 +4,10 @@ title: "{node} began to shut down after a power failure was reported"
 summary: "A power problem was logged on {node}[[ at {battery.start}]]: “{battery.quote}”. A shutdown of the node was under way[[ at {asked.start}]]."
 headline:
   says: "began to shut down"
-  consequence: "A power failure or UPS battery operation had been reported before."
+  consequence: "{battery.fields.low} had been reported before."
   reason: "the node[[ {elsewhere}]] was shut down"
+phrases:
+  battery.fields.low: {"": "A power failure or UPS battery operation", "*": "A low UPS battery"}
 check:
   name: "Shutdown after a power failure"
   fallback: true
