@@ -124,10 +124,17 @@ class _EditSearch:
             return EditFit.NONE if has_doubled else EditFit.CLOSE
         if options := _options_of(change):
             return fit_of_options(options, self._failures, subject)
+        if change.is_of_snapshot and self._was_only_left_stopped(subject):
+            return EditFit.NONE
         if change.verb is not Verb.CHANGE:
             return EditFit.CLOSE if change.verb in (Verb.RESTORE, Verb.ATTACH) else EditFit.OPEN
         can_matter = self._test.can_rest_on_option(change.guest)
         return fit_of_options((), self._failures, subject) if can_matter else EditFit.NONE
+
+    def _was_only_left_stopped(self, subject: Disruption) -> bool:
+        """Return whether a guest was down after a failed task, and nothing had refused its start."""
+        have_only_tasks_failed = all(failure.class_ == "task_failure" for failure in self._failures)
+        return have_only_tasks_failed and not subject.is_of_job and not self._last_refusal_us(subject)
 
     def _has_led_to_recovery(self, edit: Action, subject: Disruption) -> bool:
         """Return whether the subject came back after an edit, and no other recovery explains that."""

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.commands import interpret_command, is_read_only, with_command
+from pveforensics.history.actions.edits import with_answer
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.actions.resources import CONFIGURATION, METADATA, guest_resource, resource_on, vmids_in
 from pveforensics.history.changes.edits import find_edits
@@ -272,4 +273,5 @@ def find_updates_without_journal(view: TimelineIndex) -> Iterator[Action]:
             node = view.resolve(row.get("node", ""))
             guest = guest_resource(f"{update['type'].lower()}:{update['vmid']}")
             cited = tuple(replace(line, text=update[0], derived=True) for line in lines)  # The values may be secret.
-            yield Action(at, node, Verb.CHANGE, guest, ActionTrace.TASK, cited, row.get("user", ""), part=CONFIGURATION)
+            edit = Action(at, node, Verb.CHANGE, guest, ActionTrace.TASK, cited, row.get("user", ""))
+            yield with_answer(view, replace(edit, part=CONFIGURATION), row.get("tag", ""))

@@ -1,6 +1,7 @@
 """Edits of settings, files and packages as actions."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -14,8 +15,11 @@ from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.history.operations.record import ROOT
 from pveforensics.history.operations.tools import origin_of_tool
+from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.index.web_requests import refused_requests, web_requests
 from pveforensics.model import Change, join_names
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.change_wording import word_edit
@@ -26,6 +30,9 @@ from pveforensics.setup.versions.file_times import manifests_with_times
 from pveforensics.timebase import HOUR, SECOND, Instant
 
 _CLEANUP_US = 3 * SECOND
+_ANSWER_US = 30 * SECOND
+"""pveproxy waits this long for the answer of pvedaemon."""
+_CONFIG_PATH = LazyPattern(r"nodes/[^/]+/(?:qemu|lxc)/(?P<vmid>\d+)/config")
 _OPTION = LazyPattern(r"(?:^| )-([a-z][\w-]*) ")
 _BOOKKEEPING_KEYS = frozenset({"digest", "background_delay", "skiplock"})
 _LONGEST_VALUE = 60
@@ -35,6 +42,11 @@ _KINDS_OF_SUBJECTS = {
     "interface": ResourceKind.NIC,
     "ha_resource": ResourceKind.GUEST,
 }
+
+
+class _EditAnswer(NamedTuple):
+    at: Instant
+    has_failed: bool
 
 
 def find_guest_updates(view: TimelineIndex) -> Iterator[Action]:
@@ -48,7 +60,28 @@ def find_guest_updates(view: TimelineIndex) -> Iterator[Action]:
             user = event.fields["user"]
             origin = origin_of_tool(view, event.node, guest.name, at) if user == ROOT else ""
             update = Action(at, event.node, Verb.CHANGE, guest, ActionTrace.TASK, event.evidence[:1], origin or user)
-            yield _with_options(update, event.fields["options"])
+            yield _with_options(with_answer(view, update, event.program), event.fields["options"])
+
+
+def with_answer(view: TimelineIndex, update: Action, program: str) -> Action:
+    """Return an edit as failed if the API answered with an error. It is logged when it begins, whatever its result."""
+    answers = _answers_to_edits(view).get((update.actor, update.guest.partition(":")[2]))
+    first_us = update.at.us // SECOND * SECOND
+    following = answers.between(first_us, first_us + _ANSWER_US) if answers else []
+    has_failed = program == "pvedaemon" and bool(following) and following[0].has_failed
+    return replace(update, has_succeeded=False) if has_failed else update
+
+
+@remembered
+def _answers_to_edits(view: TimelineIndex) -> dict[tuple[str, str], TimeSequence[_EditAnswer]]:
+    """Return the answers of the API by user and VMID. Within one second, a success comes first."""
+    answers = group_by_key(
+        ((request.user, found["vmid"]), _EditAnswer(request.at, has_failed))
+        for has_failed, requests in ((False, web_requests(view)), (True, refused_requests(view)))
+        for request in requests
+        if (found := _CONFIG_PATH.fullmatch(request.path))
+    )
+    return {key: TimeSequence(sorted(own), lambda answer: answer.at) for key, own in answers.items()}
 
 
 def _with_options(update: Action, options: str) -> Action:
