@@ -196,10 +196,10 @@ def _failure_at_stop(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Find
     """Return the hang, the lost disk, the old data or the lock from which a guest suffered when it was stopped."""
     if stop.down_from is None:
         return None
-    if stop.interval.fields.get("request") not in ("stop", "reboot"):
+    if stop.interval.fields.get("request") not in ("stop", "reboot", "migration"):
         return None
     for failure in naming.touching(stop.down_from.us - MINUTE, stop.down_from.us):
-        if index.guest_reports.disk_losses(stop.guest, [failure]):
+        if index.guest_reports.disk_losses(stop.guest, [failure]) or _has_hung_until(index, failure, stop):
             return failure
         is_failing = failure.impact.effect in ("hung", "unreachable")
         # A guest with a lock or with old data still works, so a stop that lasts may be meant to.
@@ -207,6 +207,14 @@ def _failure_at_stop(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Find
         if is_stuck and _precedes_stop(failure, stop):
             return failure
     return None
+
+
+def _has_hung_until(index: CaseIndex, failure: Finding, stop: GuestOutage) -> bool:
+    """Return whether a failure, such as that of a task, accounts for a hang that only a later stop ended."""
+    if stop.down_from is None or not _precedes_stop(failure, stop):
+        return False
+    hangs = (report.outage for report in index.guest_reports.about(stop.guest, [failure]) if report.effect == "hung")
+    return any(hang.restored_at is None or hang.restored_at >= stop.down_from for hang in hangs)
 
 
 def _precedes_stop(failure: Finding, stop: GuestOutage) -> bool:
