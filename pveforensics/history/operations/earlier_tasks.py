@@ -16,6 +16,7 @@ class EarlierTasks:
         self._by_worker: dict[tuple[str, str], GuestRequest] = {}
         self._by_guest: dict[str, dict[str, GuestRequest]] = defaultdict(dict)
         self._power_tasks: dict[str, GuestRequest] = {}
+        self._bulk_actions: dict[str, GuestRequest] = {}
         self._commanded: dict[str, GuestRequest] = {}
         self._carried_out: set[tuple[int, str]] = set()
         self._by_span: SpanIndex[GuestRequest] = SpanIndex((), lambda task: span_of_times(task.at, task.end))
@@ -28,6 +29,8 @@ class EarlierTasks:
         is_power_task = task.type in STARTING_TASKS or bool(task.definition.downtime)
         if is_power_task and task.outcome is not TaskOutcome.REFUSED:
             self._power_tasks[task.guest] = task
+        if not task.guest and task.definition.verb is None:
+            self._bulk_actions[task.node] = task
         if task.command:
             self._commanded[task.node] = task
         if request := task.command or task.parent:
@@ -46,6 +49,10 @@ class EarlierTasks:
     def last_power_task(self, guest: str) -> GuestRequest | None:
         """Return the last task that can have started a guest or taken it down."""
         return self._power_tasks.get(guest)
+
+    def last_bulk_action(self, node: str) -> GuestRequest | None:
+        """Return the last bulk action of a node."""
+        return self._bulk_actions.get(node)
 
     def last_commanded(self, node: str) -> GuestRequest | None:
         """Return the last task of a node that carried out a logged command."""

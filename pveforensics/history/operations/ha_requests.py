@@ -34,10 +34,12 @@ _QUEUED_US = 15 * MINUTE
 
 def find_ha_request(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest) -> GuestRequest | Action | None:
     """Return the task, command or web request for which the LRM ran a task, or None if HA acted by itself."""
+    if task.guest not in _commands_by_guest(view) and not earlier.last_of(task.guest, *_TASKS_OF_VERBS.values()):
+        return None
     ordered_at, order = _last_order(view, task)
     first_us = ordered_at.us - _PASSED_ON_US
     commands = _commands_between(view, task.guest, first_us, ordered_at.us + SECOND)
-    asked = [
+    asked: list[tuple[GuestRequest | Action, str]] = [
         *((command, _TASKS_OF_VERBS.get(command.verb, "")) for command in commands),
         *((edit, order) for edit in commands if _has_set_state(earlier, edit, order)),
         *_asked_by_task(earlier, task.guest, first_us),

@@ -8,12 +8,13 @@ from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
 from pveforensics.setup.backup_scopes import scope_of_command
-from pveforensics.sources.task_types import MOVING_TASKS
+from pveforensics.sources.task_types import MOVING_TASKS, look_up_task
 from pveforensics.timebase import SECOND, Instant
 
 _MODES_OF_FIRST_STEPS = {"qmshutdown": "stop", "qmpause": "suspend", "qmsuspend": "suspend"}
 """The tasks with which a backup prepares a VM, and the mode in which it does so."""
 _UNDONE_STEPS = {"qmstart": ("qmshutdown",), "qmresume": ("qmpause", "qmsuspend")}
+_INNER_TASKS = {child for name in ("qmreboot", "vzdump", *MOVING_TASKS) for child in look_up_task(name).children}
 
 
 def find_forking_parent(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest) -> GuestRequest | None:
@@ -33,9 +34,8 @@ def _running_bulk_action(earlier: EarlierTasks, task: GuestRequest) -> GuestRequ
     # The daemons run the tasks of many requests at once, whereas a tool has only one.
     if task.channel is Channel.HA or (task.channel is Channel.API and task.caller):
         return None
-    on_node = (other for other in earlier.running_at(task.at) if other.node == task.node)
-    bulks = (other for other in on_node if not other.guest and other.definition.verb is None)
-    return next(bulks, None)
+    bulk = earlier.last_bulk_action(task.node)
+    return bulk if bulk and bulk.was_running_at(task.at) else None
 
 
 def is_same_boot(view: TimelineIndex, first: GuestRequest, second: GuestRequest) -> bool:
@@ -45,7 +45,7 @@ def is_same_boot(view: TimelineIndex, first: GuestRequest, second: GuestRequest)
 
 def find_parent_of_tool(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest) -> GuestRequest | None:
     """Return the reboot, migration or backup for which Proxmox VE itself ran `qm` or `pct`."""
-    if task.program not in ("", "qm", "pct"):
+    if task.program not in ("", "qm", "pct") or task.type not in _INNER_TASKS:
         return None
     candidates = (_reboot_of(view, earlier, task), _migration_of(earlier, task), _backup_of(view, earlier, task))
     return next((parent for parent in candidates if parent and task.type in parent.definition.children), None)

@@ -18,22 +18,21 @@ def find_command(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest)
     """Return the very command that started a task. One that merely ran at that time proves nothing."""
     recent = _commands_on(view, task.node).between(task.at.us - LAUNCH_US, task.at.us + SECOND)
     latest_first = sorted(recent, key=lambda command: -command.at.us)
-    is_outside_cron = origin_of_tool(view, task.node, task.guest, task.at) not in ("", CRON_JOB)
     for command in (*latest_first, *_rest_of_scripts(view, earlier, task)):
-        if command.actor == CRON_JOB and is_outside_cron:
+        if not starts_task(command, task) or earlier.has_carried_out(command, task.type):
             continue
-        if starts_task(command, task) and not earlier.has_carried_out(command, task.type):
+        if command.actor != CRON_JOB or origin_of_tool(view, task.node, task.guest, task.at) in ("", CRON_JOB):
             return command
     return None
 
 
 def starts_task(command: Action, task: GuestRequest) -> bool:
     """Return whether a command has the tool, the verb and the guest of a task. A tool logs a task under its own name."""
-    words = command.command.replace("/", " ").split()
-    if not words or task.program not in ("", words[0]):
+    arguments = command.command.replace("/", " ").split()
+    if not arguments or task.program not in ("", arguments[0]):
         return False
     if not command.guest or not task.guest:
-        return task.type in words
+        return task.type in arguments
     definition = task.definition
     has_same_verb = command.verb in (definition.verb, definition.command_verb) and command.part == definition.part
     return has_same_verb and command.guest in task.guest.split()
