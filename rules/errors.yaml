@@ -667,6 +667,14 @@
   fix:
     - text: "Compare the snapshots in the configuration of the guest with those on its storage"
 
+- id: snapshot-not-in-image
+  means: missing
+  match: 'Could not apply snapshot ''(?P<snapshot>[^'']+)'': .*No such file or directory'
+  because: "one of its disk images lacked snapshot {error.fields.snapshot}"
+  sample: "qemu-img: Could not apply snapshot 'before': Failed to load snapshot: No such file or directory"
+  fix:
+    - text: "Check the data in the guest before you rely on it. The rollback may have reverted only some of its disks"
+
 - id: rollback-not-latest
   means: unsupported
   match: 'can''t rollback, (?:.* is not (?:the )?most recent snapshot|more recent snapshots exist)'

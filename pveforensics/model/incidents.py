@@ -90,6 +90,13 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
         return self.is_forgotten or (self.is_repair and self.stays_down == "stopped_on_request")
 
     @property
+    def kind_of_stop(self) -> str:
+        """The purpose of a requested stop, such as `reboot`. Sentences do not call a hibernation or rollback a stop."""
+        request = self.interval.fields.get("request", "")
+        operation = self.interval.fields.get("operation", "")
+        return operation if request == "stop" and operation in ("hibernation", "rollback") else request
+
+    @property
     def may_have_been_off(self) -> bool:
         """Whether nothing shows that the guest was running before."""
         return self.interval.fields.get("presumed") == "yes"

@@ -16,11 +16,13 @@ from pveforensics.timebase import DAY, Instant
 
 _PURPOSES = {
     "backup": "it was backed up in stop mode",
+    "hibernation": "it was hibernated",
     "migration": "it was migrated",
     "reboot": "it was rebooted",
+    "rollback": "it was rolled back to a snapshot",
     "stop": "it was stopped as planned",
 }
-_VERBS = {"migration": "migrated", "reboot": "rebooted", "stop": "stopped"}
+_VERBS = {"hibernation": "hibernated", "migration": "migrated", "reboot": "rebooted", "stop": "stopped"}
 _MOST_ROWS = 8
 
 
@@ -42,7 +44,7 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
         return []
     stops = []
     for outage in index.case.guest_outages:
-        purpose = _PURPOSES.get(outage.interval.fields.get("request", ""))
+        purpose = _PURPOSES.get(outage.kind_of_stop)
         is_recent = outage.down_from is not None and outage.down_from.us >= index.end.us - DAY
         if purpose is None or not outage.planned or not is_recent:
             continue
@@ -60,7 +62,7 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
 def _name_script(outage: GuestOutage) -> str:
     """Return the job or the API token that stopped a guest, as a clause. Its owner may not know of that stop."""
     actor = outage.actor or ""
-    verb = _VERBS.get(outage.interval.fields["request"])
+    verb = _VERBS.get(outage.kind_of_stop)
     return f"{actor} {verb} it" if verb and (actor in JOBS or "!" in actor) else ""
 
 

@@ -224,7 +224,7 @@ def _describe_detection(response: IncidentResponse) -> str:
     milestones = response.milestones
     sentences = []
     if (request := response.revealing_request) and not request.login:
-        sentences.append(f"The failure first showed when {describe_actions([request], names_node=False)}.")
+        sentences.append(f"The failure first showed when {describe_deed(request, names_node=False)}.")
     if milestones.first_sign and milestones.first_action:
         delay = duration_words(max(milestones.first_action.us - milestones.first_sign.us, 0) / SECOND)
         sentences.append(f"The first action in the logs came {delay} after the first sign.")

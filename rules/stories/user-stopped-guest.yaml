@@ -11,6 +11,8 @@ sentences:
       - {text: "{stopped.at}, {stop.fields.actor} hibernated {guests} on {nodes}.", when: request=hibernation}
       - "{stopped.at}, {stop.fields.actor} stopped {guests} on {nodes}."
     link: [shut down, stopped, hibernated]
+  - text: "The request came while {hook_owner} was starting or stopping, so it was likely made by the hook script of that guest."
+    topic: explanation
   - text: "Unlike Shutdown, the Stop action ends a guest at once, as a power cut would."
     when: request=stop
   - role: effect

@@ -9,6 +9,7 @@ from pveforensics.incidents.failures import is_current_failed_start, is_failed_s
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
+from pveforensics.model.actions import AUTOMATIC_ACTORS
 from pveforensics.model.outages import Aspect, Capability, Health
 from pveforensics.setup.dependencies.listings import sections_of
 from pveforensics.setup.dependencies.mounts import find_boot_mount
@@ -159,5 +160,6 @@ def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
     for outage in context.index.outages_of(guest)[-1:]:
         facts["ended_as"] = outage.state
         facts["stays_down"] = outage.stays_down
-        facts["actor"] = (outage.actor or "") if outage.stays_down == "stopped_on_request" else ""
+        can_be_asked = outage.stays_down == "stopped_on_request" and outage.actor not in AUTOMATIC_ACTORS
+        facts["actor"] = (outage.actor or "") if can_be_asked else ""
     return facts

@@ -197,8 +197,8 @@ def _pause(view: TimelineIndex, symptom: GuestSymptom, cause: str) -> Interval:
     fields["pid"] = paused_guests(view)[symptom.guest].pid
     if symptom.status == "paused":
         last = requests_between(view, symptom.guest, 0, FOREVER_US)[-1:]
-        request = next((task for task in last if task.type == "qmpause" and task.actor), None)
-        fields |= {"why": "request", "actor": request.actor} if request else {"why": ""}
+        request = next((task for task in last if task.type == "qmpause" and task.requester), None)
+        fields |= {"why": "request", "actor": request.requester} if request else {"why": ""}
     return Interval(f"guest:{symptom.guest}@{symptom.node}", "paused", symptom.since, None, fields, symptom.evidence)
 
 

@@ -37,6 +37,7 @@ from pveforensics.sources.task_types import (
     REPLACING_TASKS,
     STARTING_TASKS,
     STOPPING_TASKS,
+    noun_of_task,
 )
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
@@ -100,7 +101,7 @@ def _with_request(view: TimelineIndex, down: Interval, task: GuestRequest, since
         planned="yes",
         request="node_shutdown" if _is_for_node_shutdown(view, task, since) else task.purpose_of_stop,
         actor="" if task.requester == SYSTEMD else task.requester,
-        operation=task.definition.noun,
+        operation=noun_of_task(task.type),
     )
 
 
@@ -225,14 +226,19 @@ def _may_have_task(view: TimelineIndex, guest: str, node: str, at: Instant) -> b
         has_restarted = request.definition.restarts and request.has_succeeded and not request.was_running_at(at)
         if request.has_started_guest or has_restarted:
             return False  # Earlier tasks were about another process.
-        if request.outcome is TaskOutcome.REFUSED and request.type not in REPLACING_TASKS:
-            continue  # Only a rollback takes its lock again after it has stopped its guest.
-        if _is_finished_backup(view, request, at) or (request.type in STARTING_TASKS and not request.status):
-            continue
-        end_us = request.end.us if request.end else request.at.us + ORDER_HOLDS_US["stop"]
-        if end_us + SAME_END_US >= at.us:
+        if _may_be_at_work(view, request, at):
             return True
     return False
+
+
+def _may_be_at_work(view: TimelineIndex, task: GuestRequest, at: Instant) -> bool:
+    """Return whether a task can have been acting on the process of its guest at a time."""
+    if task.outcome is TaskOutcome.REFUSED and task.type not in REPLACING_TASKS:
+        return False  # Only a rollback takes its lock again after it has stopped its guest.
+    if _is_finished_backup(view, task, at) or (task.type in STARTING_TASKS and not task.status):
+        return False
+    end_us = task.end.us if task.end else task.at.us + ORDER_HOLDS_US["stop"]
+    return end_us + SAME_END_US >= at.us
 
 
 def _earliest_request(view: TimelineIndex, guest: str, ended: Instant) -> Instant:
@@ -330,12 +336,7 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         yield replace(missed, subject=subject, state="missed", fields=fields | dict(missed.fields))
         return
     actor = down.fields.get("actor", "")
-    operation = down.fields.get("operation", "")
-    fields |= {
-        "operation": operation,
-        "how": operation if operation in ("hibernation", "rollback") else "stop",
-        "hook_of": down.fields.get("hook_of", ""),
-    }
+    fields |= {"operation": down.fields.get("operation", "unknown"), "hook_of": down.fields.get("hook_of", "")}
     is_stopped_by_user = down.fields.get("stays_down") == "stopped_on_request" and _is_by_account(down)
     last_change = down.end or down.start
     if last_change is None or end_of_logs_us(view) - last_change.us > DAY:
@@ -346,8 +347,7 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         yield replace(down, subject=subject, state="stayed_off", fields={"why": why})
     elif why := _why_started_again(view, down, setup):
         fields |= {"actor": actor, "why": why, "closed_by": ClosedBy.BACK.value}
-        fields["requester"] = actor if why == "request" else ""
-        fields["how"] = fields["how"] if why == "request" else ""
+        fields |= {"requester": actor} if why == "request" else {"requester": "", "operation": ""}
         yield replace(down, subject=subject, state="started_again", fields=fields)
 
 

@@ -14,6 +14,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
 from pveforensics.incidents.tickets.needs import guest_behind, nodes_of_subject
 from pveforensics.model import ClosedBy, Facts, Finding, Interval, OutageRow
+from pveforensics.model.actions import HOOK_SCRIPT
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import LATE_US, Ticket
 from pveforensics.rulepack import RulePack
@@ -78,7 +79,9 @@ def _describe_request(index: CaseIndex, row: OutageRow) -> dict[str, str]:
     stops = index.downtimes_of(row.subject).around(row.start) if row.start and row.planned else []
     if not stops:
         return {"request": "pause" if row.planned and row.effect == "paused" else "", "actor": ""}
-    request, actor = stops[-1].interval.fields.get("request", ""), stops[-1].actor or ""
-    if request not in ("backup", "migration", "reboot"):
+    request, actor = stops[-1].kind_of_stop, stops[-1].actor or ""
+    if actor == HOOK_SCRIPT:
+        request = "hook"
+    elif request not in ("backup", "hibernation", "migration", "reboot", "rollback"):
         request = "stop"
     return {"request": request if actor or request in ("backup", "migration") else "anonymous", "actor": actor}

@@ -14,7 +14,20 @@ from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import DAY, Instant
 
-_PURPOSES = {"reboot": "for a requested reboot", "backup": "for a backup", "stop": "on request"}
+_PURPOSES = {
+    "reboot": "for a requested reboot",
+    "backup": "for a backup",
+    "stop": "on request",
+    "hibernation": "for its hibernation",
+    "migration": "for a migration",
+    "rollback": "by a snapshot rollback",
+}
+_DEEDS = {
+    "hibernation": "hibernated {guests}",
+    "reboot": "stopped {guests} for a reboot",
+    "rollback": "began a snapshot rollback, which stopped {guests}",
+    "stop": "stopped {guests}",
+}
 _DISK_RULES = frozenset(
     {"disk-errors", "disk-vanished", "several-disks-fail", "disks-fail-behind-one-controller", "disk-controller-fails"}
 )
@@ -31,7 +44,7 @@ def tell_first_stop(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield who or what had stopped the guests that then could not come back."""
     earlier = _stops_before_failed_returns(incident)
     earlier += [stop for stop in _stops_without_quorum(incident) if stop not in earlier]
-    keyed = (((stop.interval.fields.get("request", ""), stop.actor), stop) for stop in earlier)
+    keyed = (((stop.kind_of_stop, stop.actor), stop) for stop in earlier)
     for (request, actor), alike in group_by_key(keyed).items():
         if request not in _PURPOSES:
             continue
@@ -77,8 +90,8 @@ def _describe_shutdowns(nodes: Collection[str], deed: str, times: Sequence[Insta
 
 
 def _describe_stop(incident: AssessedIncident, guests: Collection[str], request: str, actor: str | None) -> str:
-    if actor and request != "backup":
-        return f"{actor} stopped {list_guests(guests)}{' for a reboot' if request == 'reboot' else ''}"
+    if actor and request in _DEEDS:
+        return f"{actor} {_DEEDS[request].format(guests=list_guests(guests))}"
     mode = " in stop mode" if request == "backup" and _has_backup_in_stop_mode(incident) else ""
     was = "was" if len(guests) == 1 else "were"
     return f"{list_guests(guests)} {was} stopped {_PURPOSES[request]}{mode}"

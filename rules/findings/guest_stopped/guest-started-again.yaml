@@ -1,11 +1,13 @@
 id: guest-started-again
 class: guest_stopped
 title: "{guests} was stopped and started again[[ on {node}]]"
-summary: "{guests} was down[[ on {node}]] from {stop.start} to {stop.end} because {stop.fields.why}."
+summary: "{guests} was down[[ on {node}]] from {stop.start} to {stop.end} because {stop.fields.operation}."
 phrases:
-  stop.fields.why:
-    request: "{stop.fields.actor} stopped it"
-    no_onboot: "“Start at boot” was not enabled when the node booted"
+  stop.fields.operation:
+    "*": "{stop.fields.actor} stopped it"
+    hibernation: "{stop.fields.actor} hibernated it"
+    rollback: "{stop.fields.actor} rolled it back to a snapshot"
+    "": "“Start at boot” was not enabled when the node booted"
 headline:
   subject: "{guests}"
   says: "went down"
@@ -14,7 +16,7 @@ headline:
   now: "is stopped"
   now_many: "are stopped"
   recovered: "was started again"
-  because: "{stop.fields.why}"
+  because: "{stop.fields.operation}"
   because_many: "[[{stop.fields.requester} stopped them]]"
 check: {name: "Stops that somebody undid", fallback: true}
 course: outage

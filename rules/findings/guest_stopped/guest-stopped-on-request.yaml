@@ -1,8 +1,12 @@
 id: guest-stopped-on-request
 class: guest_stopped
-title: "{stop.fields.actor} stopped {guests}[[ on {node}]]"
-summary: "{stop.fields.actor} stopped {guests}[[ on {node}]] at {stop.start}. The guest {stop.fields.managed}, and no later start is logged."
+title: "{stop.fields.operation} {guests}[[ on {node}]]"
+summary: "{stop.fields.operation} {guests}[[ on {node}]] at {stop.start}. The guest {stop.fields.managed}, and no later start is logged."
 phrases:
+  stop.fields.operation:
+    "*": "{stop.fields.actor} stopped"
+    hibernation: "{stop.fields.actor} hibernated"
+    rollback: "a snapshot rollback by {stop.fields.actor} stopped"
   stop.fields.managed: {"yes": "is managed by HA", "no": "is set to start at boot"}
 headline:
   subject: "{guests}"
@@ -11,9 +15,9 @@ headline:
   since_many: "have been down"
   now: "is stopped"
   now_many: "are stopped"
-  because: "{stop.fields.actor} stopped it[[ on {node}]]"
-  because_many: "{stop.fields.actor} stopped them[[ on {node}]]"
-  reason: "{stop.fields.actor} stopped {guests}"
+  because: "{stop.fields.operation} it[[ on {node}]]"
+  because_many: "{stop.fields.operation} them[[ on {node}]]"
+  reason: "{stop.fields.operation} {guests}"
 check: "Guests that a user recently stopped"
 course: outage
 criticality: info

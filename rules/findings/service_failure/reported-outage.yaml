@@ -7,6 +7,9 @@ phrases:
   ticket.fields.request:
     stop: "{ticket.fields.actor} stopped it"
     reboot: "{ticket.fields.actor} rebooted it"
+    hibernation: "{ticket.fields.actor} hibernated it"
+    rollback: "{ticket.fields.actor} rolled it back to a snapshot"
+    hook: "a hook script likely stopped it"
     backup: "a backup stopped it"
     migration: "it was stopped for a migration"
     pause: "it was paused on request"

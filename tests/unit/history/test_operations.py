@@ -3,7 +3,9 @@
 import pytest
 from msgspec.structs import replace
 from pve import case
+from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import GUEST, START, RepairLog
+from support.checks.case_facts import leading_incident
 from support.checks.laws_of_operations import a_downtime_and_its_step_have_the_same_requester
 
 from pveforensics.model.actions import CRON_JOB, HA, HOOK_SCRIPT, SCHEDULER
@@ -12,6 +14,9 @@ from pveforensics.sources.task_types import TASK_TYPES
 ROOT = "root@pam"
 LOCK_TIMEOUT = "can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout"
 NO_POWER_OFF = "VM quit/powerdown failed - got timeout"
+NO_ANSWER = (
+    "VM 100 qmp command 'query-status' failed - unable to connect to VM 100 qmp socket - timeout after 588 retries"
+)
 CONFIGS = "alpha/etc/pve/nodes/alpha"
 HOOKED = {f"{CONFIGS}/qemu-server/103.conf": f"{GUEST}hookscript: local:snippets/swap.sh\n"}
 CONTAINER = {f"{CONFIGS}/lxc/200.conf": "hostname: wiki\nonboot: 1\nostype: debian\n"}
@@ -271,3 +276,56 @@ def test_the_law_notices_another_requester(log):
     found = log.case()
     damaged = replace(found, guest_outages=(replace(found.guest_outages[0], actor="bo@pve"),))
     assert any(a_downtime_and_its_step_have_the_same_requester(damaged))
+
+
+@pytest.mark.parametrize("is_started_again", [True, False])
+@pytest.mark.parametrize(
+    ("task", "kind", "word"),
+    [("qmsuspend", "hibernation", "hibernated"), ("qmrollback", "rollback", "snapshot"), ("qmstop", "stop", "stopped")],
+)
+def test_the_headline_names_the_operation_that_took_a_guest_down(log, task, kind, word, is_started_again):
+    log.run(300, 305, task)
+    log.exit(303)
+    if is_started_again:
+        log.run(900, 902, "qmstart")
+    found = log.case()
+    assert [(down.kind_of_stop, down.actor) for down in found.guest_outages] == [(kind, "ada@pve")]
+    assert word in found.summary.headline
+
+
+@pytest.mark.parametrize(("was_refused", "result"), [(False, "unknown"), (True, "prepared")])
+def test_removing_a_snapshot_repairs_a_guest_only_if_it_could_not_start(log, was_refused, result):
+    log.run(300, 305, "qmrollback", status="command 'qemu-img snapshot -a old' failed: exit code 1")
+    log.exit(303)
+    if was_refused:
+        log.run(340, 342, "qmstart", status="start failed: QEMU exited with code 1")
+    log.run(400, 402, "qmdelsnapshot")
+    log.run(420, 422, "qmstart")
+    steps = leading_incident(log.case()).response
+    assert [step.result for step in steps if step.at.us == START.plus(400).us] == [result]
+
+
+@pytest.mark.parametrize(
+    ("answers", "has_succeeded"),
+    [
+        ([(305, "ada@pve", 500)], False),
+        ([(300, "ada@pve", 200), (305, "ada@pve", 500)], None),
+        ([(305, "bo@pve", 500)], None),
+    ],
+)
+def test_an_edit_has_failed_if_the_api_answered_it_with_an_error(log, answers, has_succeeded):
+    log.update(300, 100, "-cpuunits 200")
+    request = {"method": "PUT", "path": "nodes/alpha/qemu/100/config"}
+    rows = [{"time": START.us // 10**6 + at, "user": user, **request, "status": code} for at, user, code in answers]
+    found = log.case({"alpha/commands/web-changes.txt": query_output("alpha", "web_changes", rows)})
+    assert [step.has_succeeded for step in found.history.actions if step.options] == [has_succeeded]
+
+
+@pytest.mark.parametrize(("timeouts", "is_planned"), [((300, 360, 361, 375), False), ((360,), True), ((), True)])
+def test_the_stop_of_a_hung_guest_belongs_to_its_outage(log, timeouts, is_planned):
+    worker = log.run(300, 361, "qmresume", status=NO_ANSWER)
+    for second in timeouts:
+        log.say(second, f"pvedaemon[{worker}]: VM 100 qmp command failed - {NO_ANSWER}")
+    log.run(385, 400, "qmstop")
+    log.run(410, 412, "qmstart")
+    assert [down.planned for down in log.case().guest_outages] == [is_planned]
