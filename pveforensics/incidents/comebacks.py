@@ -78,15 +78,17 @@ def find_comebacks(
     found += list(_of_rows(rows, found))
     links = _lost_links(disruptions, found)
     reboots = [step for step in steps if step.action.verb in (Verb.BOOT, Verb.REBOOT) and not step.action.guest]
-    own = (back for back in found if not _was_behind(links, back) and not _only_ends_reboot(back, reboots))
-    uplinks = SortedTimes.build(back.at for back in found if back.kind is ComebackKind.UPLINK)
-    distinct = (back for back in own if not _is_link_over_uplink(back, uplinks))
-    return sorted(distinct, key=lambda back: back.at.us)
+    own = [back for back in found if not _was_behind(links, back) and not _only_ends_reboot(back, reboots)]
+    return sorted(_without_links_over_uplinks(own), key=lambda back: back.at.us)
 
 
-def _is_link_over_uplink(back: Comeback, uplinks: SortedTimes) -> bool:
-    """Return whether a node merely reached a peer again whose network had just come back."""
-    return back.kind is ComebackKind.LINK and uplinks.any_between(back.at.us - _NOTICED_US, back.at.us + _NOTICED_US)
+def _without_links_over_uplinks(comebacks: Sequence[Comeback]) -> Iterator[Comeback]:
+    """Leave out that a node reached a peer again whose network had just come back."""
+    uplinks = SortedTimes.build(back.at for back in comebacks if back.kind is ComebackKind.UPLINK)
+    for back in comebacks:
+        is_with_uplink = uplinks.any_between(back.at.us - _NOTICED_US, back.at.us + _NOTICED_US)
+        if back.kind is not ComebackKind.LINK or not is_with_uplink:
+            yield back
 
 
 def _of_rows(rows: Sequence[OutageRow], known: Sequence[Comeback]) -> Iterator[Comeback]:

@@ -122,7 +122,7 @@ def test_a_share_from_which_a_guest_has_started_has_recovered():
 )
 def test_the_reboot_that_brings_a_fault_back_is_no_part_of_the_repair(name, of_repair):
     reboots = [row for row in recording_case(name).outages if row.subject == "node:banyan" and row.incident]
-    assert [row.during_repair for row in reboots] == of_repair
+    assert [row.during_repair for row in reboots if row.effect == "down"] == of_repair
 
 
 def test_a_boot_without_the_error_ends_the_loss_of_a_bridge_port():

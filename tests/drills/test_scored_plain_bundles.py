@@ -24,10 +24,7 @@ UNMET_CHECKS = {
     # A newer outage leads, and on a healthy day a trifle from the installation does.
     "proxy-listens-on-foreign-address": {"lead"},
     "busy-day": {"lead"},
-    # A plain bundle shows no successful replication, no network configuration and no web request.
-    "both-copies-run": {"guests", "over"},
-    "cable-pulled-plain": {"guests"},
-    "fenced-after-corosync-stop-plain": {"over"},
+    # A plain bundle shows no successful replication and no web request.
     "ha-local-directory": {"over", "trigger"},
     "shell-banner-breaks-replication": {"over"},
     # Only its time connects the stop of a second container with the outage, so it is neither a row nor a step.

@@ -123,7 +123,7 @@ def find_likely_run_back(
     view: TimelineIndex, configuration: Configuration, found: RecoveredGuest
 ) -> LoginSeries | None:
     """Return the logins of a run that has likely overwritten the old node, unless there is better evidence."""
-    if found.back_at or _would_a_file_show_run(configuration, found):
+    if found.back_at or _would_a_file_show_run(configuration, found) or was_replicated_back(view, configuration, found):
         return None
     return find_likely_run(view, configuration, found)
 

@@ -68,7 +68,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
                 fields = {name: fields[name] for name in _LEFT_OVER_FIELDS}
                 yield Interval(subject, "left_over", down.end, end, fields, down.evidence)
             continue
-        run = find_likely_run_back(view, configuration, found) if fields["overwritten"] != "yes" else None
+        run = find_likely_run_back(view, configuration, found)
         if run:
             fields |= {"overwritten": "possibly", "ran_back_by": run.last.utc_words(), "was_due": ""}
         is_intact = fields["overwritten"] == "no"

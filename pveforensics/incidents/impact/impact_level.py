@@ -56,8 +56,7 @@ def rate_impact(
     if reason := _lost_writes(failures, rows) or _large_outage(outages):
         return ImpactRating(ImpactLevel.MAJOR, reason)
     if service := _interrupted_service(index, ongoing):
-        verb = "is still" if any(failure.confidence >= LIKELY for failure in ongoing) else "may still be"
-        return ImpactRating(ImpactLevel.MAJOR, f"The failure {verb} disrupting {service}.")
+        return ImpactRating(ImpactLevel.MAJOR, _describe_disruption(service, ongoing))
     if outages:
         return _rate_small_outage(outages, status)
     if status is Status.NO_FAILURE:
@@ -66,6 +65,11 @@ def rate_impact(
         level = ImpactLevel.MAJOR if _large_outage(stops) else ImpactLevel.MINOR
         return ImpactRating(level, _describe_outages(stops))
     return _rate_without_downtime(index, failures, rows, status)
+
+
+def _describe_disruption(service: str, ongoing: Sequence[Finding]) -> str:
+    verb = "is still" if any(failure.confidence >= LIKELY for failure in ongoing) else "may still be"
+    return f"The failure {verb} disrupting {service}."
 
 
 def _rows_of_shutdowns(index: CaseIndex, shutdowns: Sequence[Finding]) -> list[ImpactRow]:

@@ -103,7 +103,7 @@ def _was_stopped(index: CaseIndex, guest: str, at: Instant | None) -> bool:
 def _has_exposed(index: CaseIndex, incident: AssessedIncident, match: TicketMatch) -> bool:
     """Return whether a failure of that time names the guest of a ticket or may have cut it off, without a row."""
     guest = match.ticket.guest
-    link = find_suspect_link(index, incident.cause.finding)
+    link = find_suspect_link(index, incident)
     is_behind_link = bool(guest) and link is not None and nodes_of_subject(index, match) == [link.node]
     if is_behind_link and _was_in_effect(index, incident.cause.finding, match):
         return True

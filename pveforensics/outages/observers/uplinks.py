@@ -168,14 +168,19 @@ def _lost_together(
         near = by_start.touching(first.start.us, first.start.us + _TOGETHER_US)
         together = [loss for loss in near if loss.kind != "link" or loss.address in running]
         # A server that had been off all along does not show that the uplink worked.
-        lost = {loss.address for loss in (*together, *by_period.around(first.start))}
-        expected = {address for address in running if uplink_to(view, node, address) == uplink}
-        has_survivor = not lost >= expected or _has_spared_storage(view, node, together, losses)
+        remaining = running - {loss.address for loss in (*together, *by_period.around(first.start))}
+        has_survivor = _is_any_behind(view, node, uplink, remaining) or _has_spared_storage(
+            view, node, together, losses
+        )
         if has_survivor or not _are_independent(together) or _may_be_one_machine(view, together):
             continue
         if not _has_carried_traffic(view, node, uplink, together):
             covered_us = first.start.us + _TOGETHER_US
             yield together
+
+
+def _is_any_behind(view: TimelineIndex, node: str, uplink: str, addresses: Iterable[str]) -> bool:
+    return any(uplink_to(view, node, address) == uplink for address in addresses)
 
 
 def _has_spared_storage(
@@ -270,6 +275,13 @@ def _start_of(losses: Sequence[_LostPeer]) -> Instant:
     return min(logged, default=first.start)
 
 
+def _first_line_of_each_kind(losses: Sequence[_LostPeer]) -> tuple[Evidence, ...]:
+    first_of_kinds: dict[str, _LostPeer] = {}
+    for loss in sorted(losses, key=lambda loss: loss.start):
+        first_of_kinds.setdefault(loss.kind, loss)
+    return tuple(line for loss in first_of_kinds.values() for line in loss.evidence)
+
+
 def _of_dead_uplink(
     view: TimelineIndex, reachable: Capability, uplink: str, losses: Sequence[_LostPeer], guests: GuestsBehindPorts
 ) -> Iterator[Observation]:
@@ -277,10 +289,7 @@ def _of_dead_uplink(
     end = _end_of(losses)
     if end and end.us <= max(loss.start.us for loss in losses):
         return  # The losses did not overlap.
-    first_of_kinds = {loss.kind: loss for loss in sorted(losses, key=lambda loss: loss.start, reverse=True)}
-    lines = tuple(
-        line for loss in sorted(first_of_kinds.values(), key=lambda loss: loss.start) for line in loss.evidence
-    )
+    lines = _first_line_of_each_kind(losses)
     behind = guests.fields_of(Interval(f"node:{reachable.node}", "cut_off", start, end), uplink).get("guests", "")
     # Clients and servers are also lost through a wrong address or route of the node, which its guests do not use.
     needs_clients = not _are_independent([loss for loss in losses if loss.kind != _CLIENTS])

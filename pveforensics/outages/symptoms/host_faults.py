@@ -20,6 +20,7 @@ _RECORDED_US = 15 * SECOND
 """The recorder has logged a change within this time, which can be after the first loss."""
 _OF_HOST = ("address", "route")
 _OF_LINK = ("nic", "port")
+_WORKING_LINKS = ("up", "attached")
 _TIME = attrgetter("at")
 
 
@@ -38,7 +39,7 @@ def is_fault_of_host(view: TimelineIndex, node: str, uplink: str, start: Instant
 def _recorded_changes(view: TimelineIndex, node: str) -> TimeSequence[RecordedLine]:
     periods = recorded_periods(view, node)
     changes = (period.first for kind in (*_OF_HOST, *_OF_LINK) for period in periods[kind] if period.is_change)
-    own = (change for change in changes if not GUEST_PORT.fullmatch(change.name))
+    own = (change for change in changes if change.state not in _WORKING_LINKS and not GUEST_PORT.fullmatch(change.name))
     return TimeSequence(sorted(own, key=_TIME), _TIME)
 
 

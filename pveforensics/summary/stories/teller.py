@@ -143,8 +143,7 @@ class _Narration:
             labeled += background.tell_contributing(self._index, self._incident, self._covered)
         if SharedPart.UNKNOWN not in self._replaced:
             labeled += background.tell_open_cause(self._index, self._incident)
-        if self._incident.trigger is None:
-            labeled += background.tell_suspect_link(find_suspect_link(self._index, self._incident.cause.finding))
+        labeled += background.tell_suspect_link(find_suspect_link(self._index, self._incident))
         labeled += background.tell_open_end(self._index, self._incident)
         yield from (claim for claim in labeled if claim.role is NarrativeRole.CONTRIBUTING and claim.evidence)
         yield from (question for question in labeled if question.role is NarrativeRole.UNKNOWN)
