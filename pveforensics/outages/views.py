@@ -37,7 +37,7 @@ def _resumed(outage: Outage, resume: Observation) -> Interval:
     fields = {
         "guest": guest,
         "actor": resume.actor,
-        "why": "full" if full else "request",
+        "why": "full" if full else pause.condition or "request",
         "paused_by": "" if full else pause.actor or "A task",
         "storage": full.actual if full else "",
         "closed_by": ClosedBy.BACK.value,

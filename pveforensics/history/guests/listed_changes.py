@@ -8,6 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, index_intervals, span_of_times
 from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, outcome_of_task
@@ -21,6 +22,7 @@ from pveforensics.model import Interval
 from pveforensics.sources.task_types import MOVING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
+_ERROR_OF_START = LazyPattern(r"^startup for container |^hookscript error for \d+ on pre-start")
 _ROUNDING_US = 2 * SECOND
 _SAME_START_US = MINUTE
 """An LRM has carried out the order to start a guest within this time."""
@@ -75,15 +77,22 @@ def _unlogged_changes(view: TimelineIndex, known: Sequence[GuestChange]) -> Iter
         return
     known_times = sort_times_by_name((_effect_of(change), change.at) for change in known)
     for task in guest_requests(view):
-        what = outcome_of_task(task.type, task.status)
+        what = _outcome_of(task)
         if what is None or task.end is None:
             continue
         outcome = GuestChange(max(task.at, task.end), task.guest, what, task.node, evidence=task.evidence)
-        if _is_known(task, outcome, known_times) or _may_be_of_backup(view, task):
+        if _is_known(task, outcome, known_times) or may_be_of_backup(view, task):
             continue
         if task.type in MOVING_TASKS:
             yield replace(outcome, at=task.at, what=GuestChangeKind.ORDER, to="move")
         yield outcome
+
+
+def _outcome_of(task: GuestRequest) -> GuestChangeKind | None:
+    """Return what a task did. A reboot that ends with an error of its start has stopped its container."""
+    if task.type == "vzreboot" and _ERROR_OF_START.search(task.status):
+        return GuestChangeKind.STOPPED
+    return outcome_of_task(task.type, task.status)
 
 
 def _effect_of(change: GuestChange) -> str:
@@ -97,10 +106,15 @@ def _is_known(task: GuestRequest, outcome: GuestChange, known_times: Mapping[str
     return times is not None and times.any_between(task.at.us - _ROUNDING_US, outcome.at.us + _ROUNDING_US)
 
 
-def _may_be_of_backup(view: TimelineIndex, task: GuestRequest) -> bool:
-    """Return whether a backup in stop mode can have shut a VM down. No list would have the start that follows."""
-    if task.type != "qmshutdown":
+def may_be_of_backup(view: TimelineIndex, task: GuestRequest) -> bool:
+    """Return whether a backup can have shut a VM down or paused it. It then lets the VM run again without a task.
+
+    A task list does not show which guest a job had reached, so the parent of such a task can be unknown.
+    """
+    if task.type not in ("qmshutdown", "qmpause") or not task.may_be_of_tool:
         return False
+    if task.parent or task.command:
+        return task.origin.type == "vzdump"
     vmid = task.guest.partition(":")[2]
     return any(backup.tid in ("", vmid) for backup in _backups_of(view, task.node).around(task.at))
 

@@ -25,6 +25,8 @@ _UNAVAILABLE = ("down", "hung", "unreachable")
 _MAY_STOP_GUESTS = ("fencing", "ha_failure", "resource_exhaustion", "storage_failure")
 """The classes of failures after which a guest that they name may have been down, even if they state no effect."""
 
+_PLANNED_PAUSES = {"request": "Paused on request", "backup": "Paused for a backup"}
+
 _NodeOutages = Mapping[tuple[Evidence, ...], Sequence[NodeOutage]]
 """The outages of nodes by the lines that show them."""
 
@@ -131,11 +133,12 @@ def _rows_of_guest(
 
 
 def _requested_pauses(index: CaseIndex) -> Iterator[DowntimeRow]:
-    """Yield a planned row for each pause that a user requested and ended."""
+    """Yield a planned row for each pause that a user or a backup requested, and that has ended."""
     for pause in index.case.history.intervals:
-        if pause.state != "resumed" or pause.fields.get("why") != "request" or not pause.evidence:
+        if pause.state != "resumed" or pause.fields.get("why") not in _PLANNED_PAUSES or not pause.evidence:
             continue
-        row = ImpactRow(pause.fields["guest"], "", effect="hung", text="Paused on request", evidence=pause.evidence)
+        text = _PLANNED_PAUSES[pause.fields["why"]]
+        row = ImpactRow(pause.fields["guest"], "", effect="hung", text=text, evidence=pause.evidence)
         row = complete_row(index, replace(row, start=pause.start, end=pause.end, actor=actor_of(pause.evidence[0])))
         yield DowntimeRow(**asdict(row), planned=True, node_before=pause.node, node_after=pause.node)
 

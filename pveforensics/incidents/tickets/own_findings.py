@@ -15,6 +15,7 @@ from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, 
 from pveforensics.incidents.tickets.needs import guest_behind, nodes_of_subject
 from pveforensics.model import ClosedBy, Facts, Finding, Interval, OutageRow
 from pveforensics.model.actions import HOOK_SCRIPT
+from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import LATE_US, Ticket
 from pveforensics.rulepack import RulePack
@@ -74,14 +75,23 @@ def _describe_defect(ticket: Ticket) -> dict[str, str]:
     return {key: fields[key] for key in ("how", "other", "family", "interface", "mtu") if key in fields}
 
 
+def _purpose_of_pause(index: CaseIndex, row: OutageRow) -> str:
+    pause = index.outages.during(Capability(Aspect.UNPAUSED, row.subject), row.start_us)
+    return "backup_pause" if pause and pause.failures[0].condition == "backup" else "pause"
+
+
 def _describe_request(index: CaseIndex, row: OutageRow) -> dict[str, str]:
     """Return who or what asked for the stop of a guest, as far as a line says so."""
     stops = index.downtimes_of(row.subject).around(row.start) if row.start and row.planned else []
     if not stops:
-        return {"request": "pause" if row.planned and row.effect == "paused" else "", "actor": ""}
+        return {"request": _purpose_of_pause(index, row) if row.planned and row.effect == "paused" else "", "actor": ""}
     request, actor = stops[-1].kind_of_stop, stops[-1].actor or ""
+    if request == "reboot" and not actor:
+        return {"request": "anonymous_reboot", "actor": ""}
     if actor == HOOK_SCRIPT:
         request = "hook"
+    elif stops[-1].removed_by == actor:
+        request = "removal"
     elif request not in ("backup", "hibernation", "migration", "reboot", "rollback"):
         request = "stop"
     return {"request": request if actor or request in ("backup", "migration") else "anonymous", "actor": actor}

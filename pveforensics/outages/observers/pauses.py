@@ -1,11 +1,13 @@
-"""The pauses of VMs that were resumed. QEMU does not log when it pauses a VM, or why."""
+"""The pauses of guests that have ended. QEMU does not log when it pauses a VM, or why."""
 
 from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import guest_requests
+from pveforensics.history.guests.listed_changes import may_be_of_backup
 from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.resumed_writers import (
@@ -15,6 +17,9 @@ from pveforensics.history.storage.resumed_writers import (
     find_resume_by_monitor,
 )
 from pveforensics.history.storage.sampled_storages import Exhaustion
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import Quantity
 from pveforensics.model import Interval, cite_sample
@@ -24,22 +29,59 @@ from pveforensics.outages.observers.samples import of_full_storage
 from pveforensics.outages.observers.states import is_fault_of_pool
 from pveforensics.timebase import Meaning
 
+_SHORTEST_PAUSE_S = 5
+"""A backup log has whole seconds and does not date its steps, so it cannot place a shorter pause."""
+
 
 def observe_pauses(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
-    """Yield each pause that a task ended or tried to end.
+    """Yield each pause that a backup, a task or a stop ended, or that a task tried to end.
 
     A task that resumes a running VM also succeeds, so a pause needs a second sign: its request, or a full storage.
     """
+    yield from _for_backups(view)
     relevant = (task for task in guest_requests(view) if task.type in PAUSE_TASKS and task.has_succeeded)
-    for tasks in group_by_key((task.guest, task) for task in relevant).values():
+    downtimes = group_by_key((down.guest, down) for down in intervals if down.state == "down")
+    for guest, tasks in group_by_key((task.guest, task) for task in relevant).items():
+        stops = TimeSequence(downtimes[guest], lambda down: down.start)
         for previous, task, following in zip((None, *tasks), tasks, (*tasks[1:], None), strict=False):
-            if task.type != "qmresume":
-                continue
-            if previous and previous.type == "qmpause":
-                yield replace(_of_task(previous, Effect.PAUSED), is_message=True)  # Somebody asked for it.
-                yield _of_task(task, None)
-            else:
+            is_after_pause = previous is not None and previous.type == "qmpause"
+            if task.type == "qmpause" and not may_be_of_backup(view, task):
+                yield from _on_request(view, task, following, stops.first_from(task.at.us))
+            elif task.type == "qmresume" and not is_after_pause:
                 yield from _on_full_storage(view, intervals, previous, task, following)
+
+
+def _for_backups(view: TimelineIndex) -> Iterator[Observation]:
+    """Yield the pauses for backups in suspend mode, of which only the task log has the length.
+
+    Such a backup continues a VM without a task once the copy has begun. Its `qm resume` at the end changes nothing
+    (qemu-server:src/PVE/VZDump/QemuServer.pm).
+    """
+    for dump in view.dumps("backup_pauses"):
+        for row in dump.rows:
+            began = row_time(view, dump.node, row["at"])
+            paused_s = int(row["paused_s"])
+            if began is None or paused_s < _SHORTEST_PAUSE_S:
+                continue
+            start = began.plus(int(row["after_s"]))
+            unpaused = Capability(Aspect.UNPAUSED, name_guest(view, row["vmid"]))
+            resume = Observation(unpaused, start.plus(paused_s), None, lines_of_rows(dump, row), node=dump.node)
+            yield replace(resume, at=start, effect=Effect.PAUSED, is_message=True, condition="backup")
+            yield resume
+
+
+def _on_request(
+    view: TimelineIndex, pause: GuestRequest, following: GuestRequest | None, stop: Interval | None
+) -> Iterator[Observation]:
+    """Yield a pause that somebody asked for, if the logs show the stop or the task that ended it."""
+    begun = replace(_of_task(pause, Effect.PAUSED), is_message=True)
+    if stop and stop.start and (following is None or stop.start <= following.at):
+        if view.covered(pause.node, pause.at, stop.start):
+            yield begun
+            yield Observation(begun.capability, stop.start, None, stop.evidence[:1], node=pause.node)
+    elif following and (following.type == "qmresume" or may_be_of_backup(view, following)):
+        yield begun
+        yield _of_task(following, None)
 
 
 def _of_task(task: GuestRequest, effect: Effect | None) -> Observation:

@@ -13,6 +13,9 @@ phrases:
     backup: "a backup stopped it"
     migration: "it was stopped for a migration"
     pause: "it was paused on request"
+    backup_pause: "a backup in suspend mode paused it"
+    removal: "{ticket.fields.actor} stopped and removed it"
+    anonymous_reboot: "it was rebooted"
     anonymous: "it was stopped on request"
 check: {name: "Outages given with --outage", fallback: true}
 course: outage

@@ -1,5 +1,6 @@
 """The task list and `systemctl status` reach further back than the system log."""
 
+import pytest
 from support.bundles.task_logs import TaskLog, downtimes_of
 
 from pveforensics.sources.logfiles import is_full_system_log
@@ -65,3 +66,14 @@ def test_the_list_has_the_results_of_the_members_of_a_bulk_action():
         log.say(first + 1, f"pvedaemon[800]: <ada@pve> starting task {upid}")
     log.container_ends(204)
     assert downtimes_of(log.analyze()) == [(204, 235, True)]
+
+
+@pytest.mark.parametrize(
+    ("error", "expected"), [("startup for container '200' failed", [(210, 902, False)]), ("CT 200 not running", [])]
+)
+def test_the_error_of_a_listed_reboot_shows_whether_it_stopped_its_container(error, expected):
+    log = TaskLog()
+    log.run(20, 22, "vzstart", 200)
+    log.list_task(200, 210, "vzreboot", 200, error)
+    log.run(900, 902, "vzstart", 200)
+    assert downtimes_of(log.analyze()) == expected

@@ -21,6 +21,7 @@ from pveforensics.sources.documents.dumps.command_output import (
     score_by_most_lines,
 )
 from pveforensics.sources.documents.dumps.json_state import as_texts, entries_of
+from pveforensics.sources.documents.dumps.tasks.task_steps import read_backup_pauses, stage_of_restore
 from pveforensics.sources.documents.dumps.tasks.task_text import (
     TaskText,
     details_of_failed_start,
@@ -201,8 +202,9 @@ def _read_log(lines: tuple[str, ...], upid: dict[str, str], name: str) -> Docume
         fields["breaks_off"] = "yes"
     fields |= _details_of_failure(lines, fields)
     log = UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows)
-    states = read_backup_states(lines, node) if fields["type"] == "vzdump" else ()
-    return DocumentReading(snapshots=(log, *states))
+    if fields["type"] != "vzdump":
+        return DocumentReading(snapshots=(log,))
+    return DocumentReading(snapshots=(log, *read_backup_states(lines, node), *read_backup_pauses(lines, node)))
 
 
 def _find_result(lines: Sequence[str]) -> tuple[int, str, str]:
@@ -220,13 +222,15 @@ def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[st
     """Return the extra fields of a failed task, or an empty mapping for any other task.
 
     A backup has `stopped_for_s`, the time for which it kept its guest stopped. Its `undated_end` is yes if the log
-    shows the end of the job but no UPID gives its start time. Any other task has `guest_stopped` if it was a live
-    migration whose VM was no longer running.
+    shows the end of the job but no UPID gives its start time. A restore has the `stage` that it reached. Any other
+    task has `guest_stopped` if it was a live migration whose VM was no longer running.
     """
     if fields["result"] != "error":
         return {}
     if fields["type"] in ("qmstart", "vzstart", "vzreboot"):
         return details_of_failed_start(lines)
+    if fields["type"] in ("qmrestore", "vzrestore"):
+        return {"stage": stage_of_restore(lines)}
     if fields["type"] != "vzdump":
         return details_of_lost_guest(lines)
     has_end = any(line.startswith("INFO: Backup job finished with errors") for line in lines)

@@ -1,0 +1,51 @@
+"""Reads from the log of a backup or a restore what its steps did to the guest."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.sources.documents.dumps.command_output import DumpDraft
+from pveforensics.sources.readings import UndatedSnapshot
+
+_BACKUP_STEP = LazyPattern(
+    r"INFO: (?:Starting Backup of VM (?P<vmid>\d{1,9}) "
+    r"|Backup started at (?P<at>[\d-]{10} [\d:]{8})"
+    r"|first sync finished (?:\(|- transferred .* in )(?P<after_s>\d{1,9}) ?s"
+    r"|(?P<finished>Finished Backup of VM )"
+    r"|(?P<suspended>suspending guest|suspend vm$)"
+    r"|(?:resuming VM|guest is online) again after (?P<paused_s>\d{1,9}) seconds)"
+)
+_WRITING_DISKS = LazyPattern(r"new volume ID is '|restoring '.*' now\.\.")
+_RESTORED = ("error after data was restored", "rescan volumes...")
+
+
+def read_backup_pauses(lines: Sequence[str], node: str) -> Iterator[UndatedSnapshot]:
+    """Yield a snapshot of the guests that a successful backup in suspend mode paused.
+
+    Each row has `vmid`, the local time `at` which its backup began, and the duration `paused_s`. A container is frozen
+    only after a first copy, which took `after_s`.
+    """
+    rows = []
+    row: dict[str, str] = {}
+    for number, line in enumerate(lines, 1):
+        step = _BACKUP_STEP.match(line)
+        if step is None:
+            continue
+        if step["vmid"]:
+            row = {}
+        # The first value counts, because the resume at the end of a VM's backup can state a duration too.
+        row = {name: value for name, value in step.groupdict().items() if value} | row
+        if step["paused_s"] and row.pop("suspended", ""):
+            row |= {"line": str(number), "text": step[0]}
+        elif step["finished"] and {"vmid", "at", "line"} <= row.keys():
+            rows.append({name: row.get(name, "0") for name in ("vmid", "at", "after_s", "paused_s", "line", "text")})
+    if rows:
+        yield DumpDraft(node=node, rows=rows).finish("backup_pauses")
+
+
+def stage_of_restore(lines: Sequence[str]) -> str:
+    """Return `copying` if a restore ended while it wrote the new disks, `copied` if later, and else an empty string."""
+    if any(line.startswith("starting VM for live-restore") for line in lines):
+        return "copying"
+    if any(line.startswith(_RESTORED) for line in lines):
+        return "copied"
+    return "copying" if any(map(_WRITING_DISKS.match, lines)) else ""

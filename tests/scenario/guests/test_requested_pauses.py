@@ -1,0 +1,44 @@
+"""How long a guest was paused for a user or for a backup in suspend mode."""
+
+import pytest
+from support.bundles.task_logs import TaskLog, downtimes_of
+
+
+@pytest.mark.parametrize(
+    ("steps", "expected"), [(["suspending guest", "resuming VM again after 8 seconds"], [(200, 208, True)]), ([], [])]
+)
+def test_the_pause_of_a_backup_does_not_last_until_its_resume_task(steps, expected):
+    log = TaskLog()
+    log.back_up(200, 2900, 100, "suspend", steps)
+    log.run(201, 202, "qmpause", 100, program="qm")
+    log.run(2898, 2899, "qmresume", 100, program="qm")
+    assert downtimes_of(log.analyze()) == expected
+
+
+def test_the_pause_of_a_user_during_a_backup_lasts_until_its_resume():
+    log = TaskLog()
+    log.back_up(200, 2900, 100, "snapshot")
+    log.run(201, 202, "qmpause", 100)
+    log.run(900, 901, "qmresume", 100)
+    assert downtimes_of(log.analyze()) == [(201, 901, True)]
+
+
+@pytest.mark.parametrize(
+    ("step", "expected"), [("suspending guest", [(200, 1040, True)]), ("stopping virtual guest", [])]
+)
+def test_a_container_is_frozen_for_the_second_copy(step, expected):
+    log = TaskLog()
+    steps = ["first sync finished - transferred 1G bytes in 100s", step, "guest is online again after 840 seconds"]
+    log.back_up(100, 1200, 200, "suspend", steps)
+    assert downtimes_of(log.analyze()) == expected
+
+
+@pytest.mark.parametrize(("is_resumed", "end"), [(False, 2001), (True, 301)])
+def test_a_stop_ends_a_pause_that_no_resume_has_ended(is_resumed, end):
+    log = TaskLog()
+    log.run(200, 201, "qmpause", 100)
+    if is_resumed:
+        log.run(300, 301, "qmresume", 100)
+    log.run(2000, 2001, "qmstop", 100)
+    log.run(2010, 2012, "qmstart", 100)
+    assert downtimes_of(log.analyze()) == [(200, end, True), (2001, 2012, True)]
