@@ -47,6 +47,8 @@ class TaskType(Struct, frozen=True, forbid_unknown_fields=True):
     """The purpose for which it takes a running guest down."""
     restarts: bool = False
     """Whether it brings that guest back before it ends."""
+    freezes: bool = False
+    """Whether its guest can be frozen while it runs, so that it is routine only if it is quick."""
     children: frozenset[str] = frozenset()
     """The types of the tasks that can run on its behalf."""
     delegates: bool = False

@@ -33,6 +33,8 @@ _REQUESTED_VERBS = {
     "stop": Verb.STOP,
 }
 _GUEST_TYPES = {"lxc": "ct", "qemu": "vm"}
+_NOTICED_FREEZE_S = 60
+"""Proxies and clients commonly give up on a request after this time."""
 
 
 def find_tasks(view: TimelineIndex) -> Iterator[Action]:
@@ -117,6 +119,7 @@ def _request_to_abort(view: TimelineIndex, node: str, at: Instant) -> WebRequest
 def action_of_task(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resource: Resource) -> Action:
     """Return the trace that a task leaves on a resource."""
     form = look_up_task(task.type)
+    is_long_freeze = form.freezes and task.end is not None and task.end.seconds_since(at) >= _NOTICED_FREEZE_S
     return Action(
         at,
         task.node,
@@ -129,5 +132,5 @@ def action_of_task(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resou
         end=task.end,
         part=form.part,
         detail=form.detail,
-        is_routine=form.is_routine,
+        is_routine=form.is_routine and not is_long_freeze,
     )

@@ -9,7 +9,6 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.cluster import find_maintenance
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.episodes import is_starting
-from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.jobs.tasks import CHANGES, NodeTask, tasks_of_node
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
@@ -22,6 +21,7 @@ from pveforensics.setup.service_table import ServiceRole, units_with
 from pveforensics.timebase import DAY, MINUTE, Instant
 
 _TOPICS_OF_TASKS = {
+    "auth-realm-sync": "routine",
     "clustercreate": "cluster",
     "clusterjoin": "cluster",
     "qmrollback": "rollback",
@@ -75,8 +75,7 @@ def _tasks(view: TimelineIndex, node: str) -> Iterator[Change]:
         if task.type not in CHANGES or not has_effect:
             continue
         # A numeric ID is a VMID, except in tasks for Ceph, services and storages, where it may be an OSD number.
-        is_about_guest = task.tid.isdigit() and not task.type.startswith(("ceph", "srv", "zfs", "lvm", "dir"))
-        guest = name_guest(view, task.tid, task.type) if is_about_guest else ""
+        guest = "" if task.type.startswith(("ceph", "srv", "zfs", "lvm", "dir")) else task.guest
         what = _describe_task(task, guest)
         change = Change(task.start, node, what, "task", task.evidence[:1], _topic_of_task(task), guest)
         yield replace(change, actor=actor_of(*task.evidence), subject=_subject_of_task(view, task, guest))

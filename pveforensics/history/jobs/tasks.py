@@ -148,8 +148,10 @@ def task_of_mention(view: TimelineIndex, node: str, mention: TaskMention) -> Nod
     fields = mention.fields
     tid, task_type = fields.get("tid", ""), fields.get("type", "")
     guest = settle_guest_types(view, fields["guests"]) if fields.get("guests") else ""
-    if not guest and is_vmid(tid, task_type):
-        guest = name_guest(view, tid, task_type)
+    # The move of a disk to another guest has an ID such as `100-scsi1>101-scsi1`.
+    vmid = tid.partition("-")[0] if ">" in tid else tid
+    if not guest and is_vmid(vmid, task_type):
+        guest = name_guest(view, vmid, task_type)
     started_s = int(fields.get("starttime") or "0", 16)
     uptime_ticks = int(fields.get("pstart") or "0", 16)
     return NodeTask(

@@ -1,0 +1,39 @@
+"""The less common ways to stop or change a guest are actions on that guest."""
+
+import pytest
+from support.bundles.task_logs import TaskLog
+
+
+def notable_actions(log):
+    return [(action.verb, action.guest) for action in log.analyze().history.actions if not action.is_routine]
+
+
+@pytest.mark.parametrize(
+    ("command", "expected"),
+    [
+        ("qm guest cmd 100 shutdown", [("shut down", "vm:100")]),
+        ("qm guest cmd 100 ping", []),
+        ("lxc-stop -n 200 --kill", [("stop", "ct:200")]),
+        ("systemctl stop pve-container@200.service", [("stop", "ct:200")]),
+    ],
+)
+def test_a_command_can_stop_a_guest_without_a_task(command, expected):
+    log = TaskLog()
+    log.run(20, 21, "vzsnapshot", 200)
+    log.sudo(200, command)
+    assert notable_actions(log) == expected
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "seconds", "guests"),
+    [
+        ("qmmove", "100-scsi1>101-scsi1", 1, ["vm:100"]),
+        ("push_file", 200, 1, ["ct:200"]),
+        ("qmsnapshot", 100, 600, ["vm:100"]),
+        ("qmsnapshot", 100, 5, []),
+    ],
+)
+def test_a_task_that_can_disturb_its_guest_is_not_routine(kind, name, seconds, guests):
+    log = TaskLog()
+    log.run(200, 200 + seconds, kind, name)
+    assert [guest for _, guest in notable_actions(log)] == guests
