@@ -1402,6 +1402,22 @@
   logged_late: 15s
   because: replication fails while the node at the other end is down or unreachable
 
+- causes: storage_failure
+  effects: [storage_failure, task_failure]
+  cause_rules: destroyed-storage
+  shared: line
+  within: 30d
+  because: nothing can use a storage that was destroyed
+
+- causes: task_failure
+  effects: task_failure
+  cause_rules: restore-erased
+  effect_rules: [task-failed, guest-start]
+  shared: guest
+  within: 1d
+  only_related: true
+  because: a restore deletes the disks of a guest before it reads the backup
+
 - causes: task_failure
   effects: [task_failure, service_failure]
   cause_rules: guest-files

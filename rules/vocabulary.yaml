@@ -224,7 +224,7 @@ states:
     wait_for_quorum: {fields: armed regained to closed_by}
 
   guest:
-    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to moved on_own_disks unseen_on actor request unrequested id_reused left_out stays_down removed removed_by, seen_by: any, start_is_bound: true}
+    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to moved on_own_disks unseen_on actor request unrequested id_reused left_out stays_down removed removed_by operation hook_of, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}
     outbound_only: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
     disconnected: {fields: guest how direction usual remaining option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
@@ -245,14 +245,16 @@ states:
     not_started: {fields: node, seen_by: any}
     already_running: {fields: node, seen_by: any}
     exited: {fields: guest type managed closed_by}
+    erased: {fields: guest type outcome}
+    powered_off_late: {fields: guest operation outcome took closed_by}
     stayed_off: {fields: why}
     unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s has_run undated}
     paused: {fields: status unwanted pid why actor blocked_by, shown_by: metrics}
     left_paused: {fields: guest status closed_by}
     frozen_by_backup: {fields: guest why closed_by}
     resumed: {fields: guest actor why paused_by storage closed_by}
-    left_stopped: {fields: guest actor managed}
-    started_again: {fields: guest actor requester managed why closed_by}
+    left_stopped: {fields: guest actor managed operation hook_of}
+    started_again: {fields: guest actor requester managed why closed_by operation hook_of}
     missed: {fields: guest managed why actor usual former actual waits_for delay_s closed_by}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
@@ -284,6 +286,7 @@ states:
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed guest_io writing}
     degraded: {fields: storage kind source pool ids also holds how devices unusable phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
+    destroyed: {fields: storage type name actor guests erased_guests closed_by}
     still_full: {fields: storage percent, shown_by: pvesm_status}
     unmounted: {fields: storage path mount mount_known closed_by, shown_by: df}
 
@@ -355,7 +358,7 @@ states:
     breaks_off: {}
     summed_up: {}
     unfinished: {fields: guest operation}
-    left_guest_off: {fields: left_stopped restart_reason}
+    left_guest_off: {fields: left_stopped restart_reason guest reason error}
     failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
 
   config:

@@ -23,8 +23,10 @@ from pveforensics.history.cluster import (
 from pveforensics.history.guests import (
     bridges,
     downtimes,
+    erased_guests,
     exclusions,
     failed_resumes,
+    failed_returns,
     guest_changes,
     lock_holders,
     own_kernels,
@@ -69,6 +71,7 @@ from pveforensics.history.storage import (
     disks,
     file_systems,
     missing_shares,
+    removed_storages,
     split_volumes,
     storages,
     taken_controllers,
@@ -152,9 +155,14 @@ _EFFECT_TRACKERS = (
     implied_arming.track,
     missing_shares.track,
     taken_controllers.track,
+    removed_storages.track,
+    erased_guests.track,
+    failed_returns.track_late_power_offs,
+    failed_returns.track_backups_without_restart,
 )
 _FIELD_FINDERS = (
     find_failed_restarts,
+    failed_returns.find_overtaken_timeouts,
     find_data_ages,
     find_uses,
     find_ceph_users,

@@ -15,6 +15,7 @@ from pveforensics.findings.requirements import (
 )
 from pveforensics.findings.requirements.storages_and_jobs import find_lost_servers
 from pveforensics.history.registry import add_fields
+from pveforensics.history.storage.removed_storages import mark_explained_needs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import History, Interval
@@ -100,6 +101,7 @@ def add_collected_states(
     intervals = list(history.intervals)
     for find in _FIELD_FINDERS:
         add_fields(intervals, attempt(notes, (), find, view, configuration, history.intervals))
+    new_intervals = mark_explained_needs(intervals, new_intervals)
     intervals = guest_requirements.mark_blocked_tasks(intervals, new_intervals)
     guest_backups: tuple[GuestBackup, ...] = attempt(
         notes, (), find_guest_backups, view, configuration, (*intervals, *new_intervals)

@@ -55,10 +55,15 @@ def backup_at(view: TimelineIndex, node: str, guest: str, at: Instant) -> VmBack
 
 def is_backup_without_stop(view: TimelineIndex, node: str, guest: str, at: Instant) -> bool:
     """Return whether the last backup of a guest before a time ran in snapshot or suspend mode. Neither falls back to stop mode."""
+    return mode_of_backup(view, node, guest, at) in ("snapshot", "suspend")
+
+
+def mode_of_backup(view: TimelineIndex, node: str, guest: str, at: Instant) -> str:
+    """Return the mode in the command line of the last backup of a guest before a time, or an empty string."""
     recent = view.events_between(node, at.us - DAY, at.us, "backup.job_start", "backup.guest_start")
     workers = [_worker(start) for _, start in recent if start.fields.get("vmid") == guest.partition(":")[2]]
     own = [job for _, job in recent if job.kind == "backup.job_start" and _worker(job) in workers[-1:]]
-    return bool(own) and scope_of_command(own[-1].fields["cmd"]).mode in ("snapshot", "suspend")
+    return scope_of_command(own[-1].fields["cmd"]).mode if own else ""
 
 
 @remembered

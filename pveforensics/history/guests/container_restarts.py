@@ -90,18 +90,19 @@ def _is_decided_by_task(view: TimelineIndex, node: str, guest: str, began: Insta
 def _end_of_operation(view: TimelineIndex, node: str, guest: str, began: Instant) -> Instant | None:
     """Return the end of the migration or backup that began a start. Like a start task, both wait until it is done."""
     migration = task_under_way(view, node, guest, "vzmigrate", began)
-    end = migration.end if migration else end_of_backup(view, node, guest, began)
-    return end if end and 0 <= end.us - began.us <= START_TAKES_US else None
+    result = result_of_backup(view, node, guest, began)
+    ends = (migration.end if migration else None, result.at if result else None)
+    return next((end for end in ends if end and 0 <= end.us - began.us <= START_TAKES_US), None)
 
 
-def end_of_backup(view: TimelineIndex, node: str, guest: str, at: Instant) -> Instant | None:
-    """Return when the backup of a guest that was running at a time logged its result."""
+def result_of_backup(view: TimelineIndex, node: str, guest: str, at: Instant) -> Event | None:
+    """Return the closing line of the backup of a guest that was running at a time."""
     lines = _backup_lines(view, node, guest)
     before, after = lines.last_until(at.us - 1), lines.first_from(at.us)
     if before is None or after is None:
         return None
     is_running = before.kind == "backup.guest_start" and after.kind != "backup.guest_start"
-    return after.at if is_running else None
+    return after if is_running else None
 
 
 @remembered

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.episodes import end_of_logs_us, is_due_to_shutdown, is_stopping
 from pveforensics.history.guests.backup_processes import backup_at, is_backup_without_stop
+from pveforensics.history.guests.container_restarts import restarts_of
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import is_stop_for_unlogged_reboot, requests_between
@@ -207,11 +208,19 @@ def _explain_exit(view: TimelineIndex, down: Interval, setup: GuestSetup, since:
         return _with_fields(down, planned="yes", request="guest")  # qmeventd ends a VM that has powered itself off.
     if view.events_between(node, *around, *_OTHER_CAUSES) or _may_have_task(view, setup.guest, node, since):
         return down
+    if _is_reboot_of_container(view, down, since):
+        return _with_fields(down, planned="yes", request="reboot")
     if not _is_missed(view, down, setup, since):
         return down
     if setup.starts_at_boot is False and not setup.has_ha and is_scheduled_run(view, setup.guest, since):
         return _with_fields(down, planned="yes", request="guest")
     return _with_fields(down, planned="no", unrequested="yes")
+
+
+def _is_reboot_of_container(view: TimelineIndex, down: Interval, since: Instant) -> bool:
+    """Return whether the unit of a container came back at once without a task, as it does for a reboot from inside."""
+    restart = restarts_of(view, down.fields["node_before"], down.guest).first_from(since.us)
+    return restart is not None and restart.at == down.end and restart.at.seconds_since(since) <= _REBOOT_TAKES_S
 
 
 def _may_have_task(view: TimelineIndex, guest: str, node: str, at: Instant) -> bool:

@@ -196,12 +196,17 @@ def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Itera
             if following is not None and following.what is not GuestChangeKind.STARTED:
                 continue
             proof = following or stopped.get(guest)
-            is_left_off = _has_restart_failed(view, end, following)
+            is_left_off = _has_restart_failed(view, end, following) or _was_killed_by_task(view, end)
             if task_under_way(view, end.node, guest, "vzmigrate", end.at) and (proof or is_left_off):
                 # Unlike a VM, a container does not keep running on the target when its process ends.
                 yield replace(end, what=GuestChangeKind.STOPPED)
             elif is_left_off or _has_stayed_off(view, end, proof):
                 yield replace(end, what=GuestChangeKind.ENDED)
+
+
+def _was_killed_by_task(view: TimelineIndex, end: GuestChange) -> bool:
+    """Return whether a unit ended for a forced removal or a rollback, after which only a start task brings it back."""
+    return any(task_under_way(view, end.node, end.guest, kind, end.at) for kind in ("vzdestroy", "vzrollback"))
 
 
 def _has_restart_failed(view: TimelineIndex, end: GuestChange, following: GuestChange | None) -> bool:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from pveforensics.history.episodes import end_of_logs_us
+from pveforensics.history.guests.backup_processes import backup_at
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
@@ -60,6 +61,10 @@ def _own_reboots(view: TimelineIndex, log: GuestLog, events: Sequence[Event]) ->
 def _is_from_inside(view: TimelineIndex, log: GuestLog, at: Instant) -> bool:
     since = Instant(at.us - _LONGEST_BOOT_US)
     if at.us > end_of_logs_us(view) or not view.covered(log.node, since, at):
+        return False
+    # A backup in stop mode starts the VM without a task.
+    backup = backup_at(view, log.node, log.guest, at)
+    if backup and backup.stopped_at and since <= (backup.process[0] if backup.process else backup.stopped_at):
         return False
     tasks = requests_between(view, log.guest, since.us, at.us + _LONGEST_BOOT_US)
     return not any(task.type in _LAUNCHING_TASKS for task in tasks)

@@ -71,9 +71,14 @@ def _backups_without_restart(view: TimelineIndex, node: str) -> Iterator[Interva
     """Yield each successful backup that could not start its guest again. vzdump only warns of that."""
     for task in tasks_of_node(view, node):
         if task.details.get("left_stopped") and task.has_succeeded and not is_outside_window(view, task):
-            fields = {key: task.details.get(key, "") for key in ("left_stopped", "restart_reason")}
+            fields = fields_of_failed_restart(task.details["left_stopped"], task.details.get("restart_reason", ""))
             subject = f"task:{task.type}:{task.tid}@{node}"
             yield Interval(subject, "left_guest_off", task.start, task.end, fields, task.evidence)
+
+
+def fields_of_failed_restart(guest: str, reason: str = "") -> dict[str, str]:
+    """Return the fields of the state left_guest_off, which include those by which a failed start is diagnosed."""
+    return {"left_stopped": guest, "restart_reason": reason, "guest": guest, "reason": reason, "error": reason}
 
 
 def _logs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:

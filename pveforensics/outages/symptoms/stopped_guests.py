@@ -321,7 +321,7 @@ def _is_stop_on_request(down: Interval) -> bool:
 
 
 def _is_failed_start(task: Interval) -> bool:
-    is_start = task.state == "failed" and task.fields.get("how") == "start"
+    is_start = task.state == "left_guest_off" or (task.state == "failed" and task.fields.get("how") == "start")
     return is_start and len(task.fields["guest"].split()) == 1 and not task.fields.get("ordinary")
 
 

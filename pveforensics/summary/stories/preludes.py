@@ -100,7 +100,8 @@ def _describe_stop(incident: AssessedIncident, guests: Collection[str], request:
 def _stops_before_failed_returns(incident: AssessedIncident) -> list[GuestOutage]:
     failed_at = failure_time(incident.view.head)
     attempts = (failure for failure in incident.view.findings if is_failed_start(failure) or has_held_up_guest(failure))
-    refused = {guest for failure in attempts for guest in failure.guests}
+    # A late power-off tells its own stop, which came long after the request.
+    refused = {guest for failure in attempts if failure.rule != "guest-powered-off-late" for guest in failure.guests}
     stops = (down for down in incident.guests if down.guest in refused and not down.is_repair)
     return [stop for stop in stops if failed_at and stop.down_from and stop.down_from <= failed_at]
 

@@ -23,6 +23,8 @@ diagnose:
     on: "{node}"
     command: "{tool} status {vmid}"
     while: down
+  - text: "Check the task log of the backup for the error that kept {guests} from starting"
+    where: {restart_reason: ""}
 avoid: []
 fix:
   - text: "Start {guests} once the cause is fixed"

@@ -13,13 +13,14 @@ phrases:
   task.fields.ordinary:
     refused: "was refused as an invalid request"
     repeated: "failed, but succeeded when it was repeated"
+    late: "timed out, but the guest finished its shutdown afterward"
 criticality: info
-severity_reason: "the request was invalid, or a later attempt completed it"
+severity_reason: "the request was invalid, or it was completed later"
 confidence: 0.95
 per: node
 merge: {within: 1d, by: [type, tid, ordinary]}
 find:
-  - {as: task, state: task.failed, where: {ordinary: [refused, repeated]}, on: same}
+  - {as: task, state: task.failed, where: {ordinary: [refused, repeated, late]}, on: same}
 diagnose:
   - text: "List the failed tasks and the users who started them"
     on: "{node}"

@@ -1,6 +1,10 @@
 """Reboots, backups and migrations stop and start their guests without tasks for that."""
 
+import pytest
 from support.bundles.task_logs import TaskLog, downtimes_of
+from support.checks.case_facts import fields_of, guests_out, main_failure
+
+TIMEOUT = "VM quit/powerdown failed - got timeout"
 
 
 def test_a_container_is_down_until_its_reboot_is_done():
@@ -32,3 +36,96 @@ def test_a_container_that_moved_to_a_node_without_a_log_is_not_left_down():
     log.run(200, 300, "vzmigrate", 200)
     log.container_ends(205)
     assert not downtimes_of(log.analyze())
+
+
+def test_a_reboot_whose_start_fails_leaves_its_container_down():
+    log = TaskLog()
+    log.run(200, 212, "vzreboot", 200, "startup for container '200' failed")
+    log.container_ends(208)
+    log.container_starts(210, fails=True)
+    found = log.analyze()
+    assert downtimes_of(found) == [(208, None, False)]
+    assert main_failure(found).rule == "guest-start-failed"
+
+
+def test_a_reboot_from_inside_is_planned_even_under_ha():
+    log = TaskLog()
+    log.say(20, "pve-ha-lrm[700]: service status ct:200 started")
+    log.run(18, 20, "vzstart", 200, program="pve-ha-lrm")
+    log.container_ends(300)
+    log.container_starts(301)
+    assert downtimes_of(log.analyze()) == [(300, 301, True)]
+
+
+def test_a_reboot_from_inside_whose_start_fails_is_an_outage():
+    log = TaskLog()
+    log.run(18, 20, "vzstart", 200)
+    log.container_ends(300)
+    log.container_starts(301, fails=True)
+    assert downtimes_of(log.analyze()) == [(300, None, False)]
+
+
+@pytest.mark.parametrize("kind", ["vzdestroy", "vzrollback"])
+def test_a_forced_removal_or_a_rollback_stops_a_running_container(kind):
+    log = TaskLog()
+    log.run(200, 210, kind, 200)
+    log.container_ends(202)
+    assert downtimes_of(log.analyze()) == [(202, None, True)]
+
+
+def stopped_for_backup(mode="stop"):
+    log = TaskLog()
+    log.back_up(200, 260, 200, mode)
+    log.container_ends(205)
+    return log
+
+
+def test_a_backup_whose_restart_fails_leaves_its_container_down():
+    log = stopped_for_backup()
+    log.container_starts(255, fails=True)
+    found = log.analyze()
+    assert downtimes_of(found) == [(205, None, False)]
+    assert main_failure(found).rule == "guest-not-restarted-by-backup"
+
+
+@pytest.mark.parametrize(("mode", "is_blamed"), [("stop", True), ("snapshot", False)])
+def test_a_later_start_shows_that_a_backup_in_stop_mode_left_its_container_down(mode, is_blamed):
+    log = stopped_for_backup(mode)
+    log.run(900, 902, "vzstart", 200)
+    rules = {finding.rule for finding in log.analyze().findings}
+    assert ("guest-not-restarted-by-backup" in rules) is is_blamed
+
+
+def test_a_missing_line_alone_does_not_show_that_a_backup_left_its_container_down():
+    assert stopped_for_backup().analyze().summary.status == "no_failure"
+
+
+def powered_off_late(kind):
+    log = TaskLog()
+    log.run(200, 260, kind, 100, TIMEOUT)
+    log.vm_ends(500)
+    return log
+
+
+def test_a_vm_that_powers_off_after_its_reboot_has_timed_out_stays_down():
+    found = powered_off_late("qmreboot").analyze()
+    assert main_failure(found).rule == "guest-powered-off-late"
+    assert guests_out(found) == {"vm:100"}
+
+
+def test_a_late_power_off_is_no_outage_if_ha_starts_the_vm():
+    log = powered_off_late("qmreboot")
+    log.run(508, 510, "qmstart", 100, program="pve-ha-lrm")
+    assert downtimes_of(log.analyze()) == [(500, 510, True)]
+
+
+def test_a_late_power_off_completes_a_shutdown():
+    found = powered_off_late("qmshutdown").analyze()
+    assert downtimes_of(found) == [(500, None, True)]
+    assert found.summary.status == "no_failure"
+
+
+def test_a_stop_after_a_reboot_has_timed_out_is_no_late_power_off():
+    log = powered_off_late("qmreboot")
+    log.run(499, 501, "qmstop", 100)
+    assert not fields_of(log.analyze(), "powered_off_late")

@@ -1,0 +1,72 @@
+"""Finds the guests whose disks a failed restore has deleted.
+
+A restore over a guest deletes its disks before it reads the backup, and the new ones after an error or an abort
+(pve-container:src/PVE/API2/LXC.pm, qemu-server:src/PVE/QemuServer.pm).
+"""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.guests.guest_requests import guest_requests, requests_between
+from pveforensics.history.jobs.tasks import task_logs_by_upid, tasks_of_node
+from pveforensics.history.operations.record import GuestRequest
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import newest_time
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import Interval
+from pveforensics.setup.dated import setup_of
+from pveforensics.sources.task_types import REMOVING_TASKS, STARTING_TASKS
+from pveforensics.timebase import FOREVER_US
+
+_LIVE_RESTORE_FAILED = "live-restore failed"
+_ERROR_OF_COPY = LazyPattern(rf"tar xpf |root\.pxar|/usr/bin/pbs-restore |{_LIVE_RESTORE_FAILED}")
+_SETTLING_TASKS = STARTING_TASKS | REMOVING_TASKS | {"qmcreate", "vzcreate", "qmrestore", "vzrestore"}
+"""After one of these has succeeded, the guest has disks again or is meant to be gone."""
+
+
+def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<n>` erased, unless the guest has been restored since. A restore is meant to replace its data."""
+    still_down = {down.guest for down in intervals if down.state == "down" and down.end is None}
+    for guest in dict.fromkeys(task.guest for task in guest_requests(view) if _is_failed_restore(task)):
+        restore = _find_erasing_restore(view, guest)
+        # A task list also has the guests that were given up long before the logs begin.
+        if restore and (restore.program or guest in still_down):
+            yield from _as_erased(view, restore)
+
+
+def _is_failed_restore(task: GuestRequest) -> bool:
+    return task.definition.purpose == "restore" and task.has_failed
+
+
+def _find_erasing_restore(view: TimelineIndex, guest: str) -> GuestRequest | None:
+    """Return the restore since which a guest lacks its disks. Under an unused ID, there is nothing to lose."""
+    erasing = None
+    has_existed = False
+    for task in requests_between(view, guest, 0, FOREVER_US):
+        if task.has_succeeded:
+            has_existed = task.type not in REMOVING_TASKS
+            erasing = None if task.type in _SETTLING_TASKS else erasing
+        elif has_existed and erasing is None and _is_failed_restore(task) and _was_copying(view, task):
+            erasing = task
+    return erasing
+
+
+def _was_copying(view: TimelineIndex, restore: GuestRequest) -> bool:
+    """Return whether a restore failed after its first checks, and before it had written all data."""
+    stages = [log.fields.get("stage") for log in task_logs_by_upid(view, restore.node).get(restore.upid, ())]
+    if any(stages):
+        return "copying" in stages
+    configured = setup_of(view).guest(restore.guest, newest_time(view)).value
+    is_placeholder = configured is not None and configured.options == {"memory": "128"}
+    return is_placeholder or bool(_ERROR_OF_COPY.search(restore.status))
+
+
+def _as_erased(view: TimelineIndex, restore: GuestRequest) -> Iterator[Interval]:
+    """Yield the state, unless the configuration shows that somebody has given the guest other disks."""
+    is_live = _LIVE_RESTORE_FAILED in restore.status
+    if not is_live and setup_of(view).disks(restore.guest, newest_time(view)).value:
+        return
+    ends = (task for task in tasks_of_node(view, restore.node) if task.upid == restore.upid)
+    lines = distinct_lines(*(line for task in ends for line in task.evidence[:2]), *restore.evidence)
+    fields = {"guest": restore.guest, "type": "live" if is_live else restore.type, "outcome": restore.outcome.value}
+    yield Interval(f"guest:{restore.guest}@{restore.node}", "erased", restore.end or restore.at, None, fields, lines)

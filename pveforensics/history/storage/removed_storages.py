@@ -1,0 +1,139 @@
+"""Finds the storages that failed because a task had destroyed their pool, volume group or mount.
+
+These tasks do not look for guests that use the storage (pve-storage:src/PVE/API2/Disks/). Such a task is ordinary work
+unless the very next use of the storage fails.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.jobs.tasks import NodeTask, all_tasks
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import ClosedBy, Interval
+from pveforensics.rulepack.errors import what_error_means
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.parts import Storage
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant
+
+_IDS_OF_TASKS: Mapping[str, Callable[[Storage], str]] = {
+    "dirremove": lambda storage: storage.directory.removeprefix("/mnt/pve/") if storage.type == "dir" else "",
+    "lvmremove": lambda storage: storage.options.get("vgname", ""),
+    "lvmthinremove": lambda storage: storage.thin_pool.replace("/", "-"),
+    "zfsremove": lambda storage: storage.options.get("pool", "").partition("/")[0] if storage.type == "zfspool" else "",
+    "cephdestroypool": lambda storage: storage.options.get("pool", "rbd") if storage.type == "rbd" else "",
+    "cephdestroyfs": lambda storage: storage.options.get("fs-name", "cephfs") if storage.type == "cephfs" else "",
+}
+"""The ID that each type of task has if it destroys a storage."""
+_NAME = LazyPattern(r"[\w./-]+")
+_NOTICED_US = MINUTE
+"""Even a slow round of pvestatd has polled every storage within this time."""
+
+
+def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `storage:<id>@<n>` destroyed, until what failed without the storage works again. It cites those failures."""
+    removals = [task for task in all_tasks(view) if task.type in _IDS_OF_TASKS and task.tid and task.has_succeeded]
+    for removal in removals:
+        for storage in _storages_of(view, removal):
+            # Without guests, errors that have ended only show the order in which somebody retired the storage.
+            is_used = bool(_users_of(view, removal, storage))
+            errors = [error for error in _first_errors(intervals, removal, storage) if is_used or error.end is None]
+            starts = _failed_starts(view, intervals, removal, storage)
+            if errors or starts:
+                yield _as_destroyed(view, removal, storage, errors, starts)
+
+
+def _storages_of(view: TimelineIndex, removal: NodeTask) -> list[Storage]:
+    """Return the storages that a task destroyed. It can also delete their entry, which has the name of the pool."""
+    configured = setup_of(view).storages_on(removal.node, removal.start)
+    if own := [storage for storage in configured if _IDS_OF_TASKS[removal.type](storage) == removal.tid]:
+        return own
+    # The web interface gives a thin pool and its volume group the same name.
+    name = removal.tid[: len(removal.tid) // 2]
+    name = name if removal.tid == f"{name}-{name}" else removal.tid
+    return [] if any(storage.id == name for storage in configured) else [Storage(name, "")]
+
+
+def _first_errors(intervals: Sequence[Interval], removal: NodeTask, storage: Storage) -> list[Interval]:
+    """Return the outages of a storage that began with a task."""
+    if removal.start is None or removal.end is None:
+        return []
+    offline = (state for state in intervals if state.state == "offline" and _is_within_reach(state, removal, storage))
+    own = (state for state in offline if storage.id in state.fields.get("ids", "").split())
+    return [
+        state for state in own if state.start and removal.start.us <= state.start.us <= removal.end.us + _NOTICED_US
+    ]
+
+
+def _failed_starts(
+    view: TimelineIndex, intervals: Sequence[Interval], removal: NodeTask, storage: Storage
+) -> list[Interval]:
+    """Return the starts that missed a storage after its removal, and before any guest had started from it again."""
+    since_us = removal.start.us if removal.start else FOREVER_US
+    users = _users_of(view, removal, storage)
+    uses = filter(None, (_next_start(view, guest, since_us) for guest in users))
+    until_us = min((used.us for used in uses), default=FOREVER_US)
+    failed = (task for task in intervals if task.state == "failed" and task.fields.get("how") == "start")
+    starts = (task for task in failed if task.start and since_us <= task.start.us < until_us)
+    of_users = (task for task in starts if task.fields["guest"] in users)
+    return [task for task in of_users if _is_within_reach(task, removal, storage) and _misses(task, storage)]
+
+
+def _misses(start: Interval, storage: Storage) -> bool:
+    """Return whether the error of a start says that a storage, or what it lies on, is not there."""
+    reason = start.fields["reason"]
+    names = {storage.id, storage.thin_pool, storage.options.get("vgname"), storage.options.get("pool")}
+    return what_error_means(reason) in ("missing", "unavailable") and not names.isdisjoint(_NAME.findall(reason))
+
+
+def _is_within_reach(failure: Interval, removal: NodeTask, storage: Storage) -> bool:
+    return storage.shared or failure.node == removal.node
+
+
+def _users_of(view: TimelineIndex, removal: NodeTask, storage: Storage) -> list[str]:
+    """Return the guests with a disk on a storage. Each node has its own pool for a local one."""
+    guests = setup_of(view).guests_on([storage.id], removal.start).values()
+    return [guest.sid for guest in guests if storage.shared or guest.node == removal.node]
+
+
+def _next_start(view: TimelineIndex, guest: str, since_us: int) -> Instant | None:
+    return next(
+        (task.end for task in requests_between(view, guest, since_us, FOREVER_US) if task.has_started_guest), None
+    )
+
+
+def _as_destroyed(
+    view: TimelineIndex, removal: NodeTask, storage: Storage, errors: Sequence[Interval], starts: Sequence[Interval]
+) -> Interval:
+    ends = [error.end for error in errors]
+    ends += (_next_start(view, start.fields["guest"], start.start.us) for start in starts if start.start)
+    end = max(filter(None, ends)) if all(ends) else None
+    users = " ".join(_users_of(view, removal, storage))
+    fields = {
+        "storage": storage.id,
+        "type": removal.type,
+        "name": (storage.thin_pool or storage.id) if removal.type == "lvmthinremove" else removal.tid,
+        "actor": removal.user,
+        "guests": users,
+        # A directory keeps its files unless its disk is wiped too, which the task does not record.
+        "erased_guests": "" if removal.type == "dirremove" else users,
+        "closed_by": ClosedBy.BACK if end else "",
+    }
+    lines = distinct_lines(
+        *removal.evidence[:1], *(line for state in (*errors, *starts) for line in state.evidence[:1])
+    )
+    return Interval(f"storage:{storage.id}@{removal.node}", "destroyed", removal.start, end, fields, lines)
+
+
+def mark_explained_needs(tracked: Sequence[Interval], states: Sequence[Interval]) -> list[Interval]:
+    """Return the states with the unmet requirements of destroyed storages as reported. They would hide that cause."""
+    losses = (loss for loss in tracked if loss.qualified_state == "storage.destroyed" and loss.end is None)
+    destroyed = {(loss.node, loss.fields["storage"]) for loss in losses}
+
+    def is_explained(need: Interval) -> bool:
+        return need.state == "unmet" and (need.node, need.fields.get("storage")) in destroyed
+
+    return [replace(need, fields={**need.fields, "reported": "yes"}) if is_explained(need) else need for need in states]

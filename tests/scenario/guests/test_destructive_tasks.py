@@ -1,0 +1,102 @@
+"""Restores that fail after they have deleted the old disks, and tasks that destroy a storage."""
+
+import pytest
+from pve import words_of
+from support.bundles.repair_logs import GUEST
+from support.bundles.task_logs import TaskLog
+from support.checks.case_facts import cause_rule, fields_of, guests_out
+
+VM_FILE = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
+WITH_DISK = f"{GUEST}scsi0: fast:vm-100-disk-0,size=8G\n"
+NEW_VOLUME = "new volume ID is 'fast:vm-100-disk-0'"
+THIN_POOL = "lvmthin: fast\n\tvgname ssd\n\tthinpool data\n"
+NO_POOL = "no such logical volume ssd/data"
+
+
+def stopped_vm(configuration):
+    log = TaskLog()
+    log.run(100, 110, "qmshutdown", 100)
+    log.others[VM_FILE] = configuration
+    return log
+
+
+@pytest.mark.parametrize(
+    ("status", "output", "configuration"),
+    [
+        ("interrupted by signal", [NEW_VOLUME], ""),
+        ("command 'vma extract -v' failed: exit code 133", [], "memory: 128\n"),
+        ("live-restore failed", [], WITH_DISK),
+    ],
+)
+def test_a_restore_that_ends_during_its_copy_has_erased_its_vm(status, output, configuration):
+    log = stopped_vm(configuration)
+    log.run(200, 400, "qmrestore", 100, status, output=output)
+    found = log.analyze()
+    assert fields_of(found, "erased")
+    assert guests_out(found) == {"vm:100"}
+    assert "qm start" not in words_of(found)
+
+
+@pytest.mark.parametrize("output", [[], ["restore vma archive: zstd -q -d"], [NEW_VOLUME, "rescan volumes..."]])
+def test_a_restore_that_fails_before_or_after_its_copy_has_erased_nothing(output):
+    log = stopped_vm("")
+    log.run(200, 400, "qmrestore", 100, "got timeout", output=output)
+    assert not fields_of(log.analyze(), "erased")
+
+
+@pytest.mark.parametrize(("second", "kind"), [(150, "qmdestroy"), (500, "qmdestroy"), (500, "qmrestore")])
+def test_a_vm_that_was_removed_or_has_been_restored_is_not_erased(second, kind):
+    log = stopped_vm("")
+    log.run(200, 400, "qmrestore", 100, "interrupted by signal", output=[NEW_VOLUME])
+    log.run(second, second + 10, kind, 100)
+    assert not fields_of(log.analyze(), "erased")
+
+
+def after_removal(kind, name, storage=THIN_POOL, status="OK"):
+    log = stopped_vm(WITH_DISK)
+    log.others["alpha/etc/pve/storage.cfg"] = storage
+    log.run(200, 202, kind, name, status)
+    return log
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "storage", "error"),
+    [
+        ("lvmthinremove", "ssd-data", THIN_POOL, NO_POOL),
+        ("lvmremove", "ssd", THIN_POOL, NO_POOL),
+        ("lvmthinremove", "fast-fast", "dir: local\n\tpath /var/lib/vz\n", "storage 'fast' does not exist"),
+        ("cephdestroypool", "fast", "dir: local\n\tpath /var/lib/vz\n", "storage 'fast' does not exist"),
+    ],
+)
+def test_the_removal_of_a_pool_is_the_cause_of_the_start_that_misses_it(kind, name, storage, error):
+    log = after_removal(kind, name, storage)
+    log.run(800, 801, "qmstart", 100, error)
+    assert cause_rule(log.analyze()) == "destroyed-storage"
+
+
+@pytest.mark.parametrize(("first_error", "is_blamed"), [(210, True), (2000, False)])
+def test_the_removal_of_a_pool_explains_only_the_errors_that_begin_with_it(first_error, is_blamed):
+    log = after_removal("zfsremove", "tank", "zfspool: fast\n\tpool tank/guests\n")
+    for second in range(first_error, 3000, 30):
+        log.say(
+            second,
+            "pvestatd[900]: could not activate storage 'fast', zfs error: cannot import 'tank': no such pool available",
+        )
+    assert bool(fields_of(log.analyze(), "destroyed")) is is_blamed
+
+
+@pytest.mark.parametrize(
+    ("status", "error"), [("OK", "bridge 'vmbr7' does not exist"), ("the pool is in use", NO_POOL)]
+)
+def test_a_removal_explains_no_other_error_and_nothing_if_it_failed(status, error):
+    log = after_removal("lvmthinremove", "ssd-data", status=status)
+    log.run(800, 801, "qmstart", 100, error)
+    assert not fields_of(log.analyze(), "destroyed")
+
+
+def test_a_removal_explains_nothing_once_the_storage_has_worked_again():
+    log = after_removal("lvmthinremove", "ssd-data")
+    log.run(500, 502, "qmstart", 100)
+    log.run(700, 710, "qmshutdown", 100)
+    log.run(800, 801, "qmstart", 100, NO_POOL)
+    assert not fields_of(log.analyze(), "destroyed")
