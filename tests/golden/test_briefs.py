@@ -6,6 +6,7 @@ from support.checks.brief_text import brief_text
 from support.checks.laws_of_networks import LAWS_OF_NETWORKS
 from support.checks.laws_of_rows import LAWS_OF_ROWS
 from support.checks.laws_of_status import LAWS_OF_STATUS
+from support.checks.same_periods import find_differing_periods
 from support.recordings.index import all_archives, names_with_check
 from support.shared_cases import shared_case, ticket_case
 from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
@@ -24,8 +25,10 @@ class TextFile(SingleFileSnapshotExtension):
 @pytest.mark.parametrize("name", sorted(ARCHIVES))
 def test_brief(name, snapshot):
     case = shared_case(ARCHIVES[name])
-    text = brief_text(brief_html(make_document(case)))
+    document = make_document(case)
+    text = brief_text(brief_html(document))
     assert text == snapshot(extension_class=TextFile)
+    assert list(find_differing_periods(document)) == []
     assert list(find_foreign_numbers(text, case)) == []
     assert [fault for law in (*LAWS_OF_ROWS, *LAWS_OF_NETWORKS, *LAWS_OF_STATUS) for fault in law(case)] == []
 

@@ -1,6 +1,7 @@
 """The chart of the brief. Each lane belongs to one row of the table, so that the editor can remove both together."""
 
 from collections.abc import Callable, Iterator, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 from pveforensics.model.response import ActionResult
@@ -76,7 +77,7 @@ def draw_brief(brief: Brief, steps: Sequence[BriefStep], clock: ReportClock) -> 
         bars=bars,
         marks={mark.number: (position(mark.us), percent(x)) for mark, x in zip(marks, positions, strict=True)},
         ticks=[(percent(tick.x), tick.label) for tick in canvas.ticks() if tick.label],
-        legend=_name_styles([bar for own in bars.values() for bar in own]),
+        legend=_name_styles(list(chain.from_iterable(bars.values()))),
         graphs=dict(_draw_graph_of_guest(brief, window, position)),
         results=_name_results(steps),
     )
@@ -91,7 +92,7 @@ def _draw_bar(row: UnavailableCells, bar: BriefBar, position: Callable[[int], fl
         tails.append((start, round(max(0, start - _TAIL), 1)))
     if bar.has_open_end:
         tails.append((end, round(min(100, end + _TAIL), 1)))
-    style = _style_of(row) if bar.certainty is BarCertainty.MEASURED else bar.certainty.value
+    style = _style_of(row) if row.is_planned or bar.certainty is BarCertainty.MEASURED else bar.certainty.value
     return DrawnBar(start, width, style, tails)
 
 

@@ -312,20 +312,39 @@ def _blocks_all_io(finding: schema.Finding) -> bool:
 
 
 def _component_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lane]:
-    """Yield a lane for each storage or other component that had an uninterrupted outage."""
+    """Yield a lane for each storage or other component that was out. A finding dates only one that has no rows."""
+    of_storages = group_by_key(_storage_bars(report))
     findings = report.look_up([key for role in report.lead_roles if role.role != "risk" for key in role.findings])
     bars = []
     for finding in filter(_is_component_outage, findings):
         start = time_us(finding.start)
         end = report.end_of_logs if finding.id in report.ongoing else time_us(finding.end)
-        if start is not None and end is not None and end > start:
+        has_rows = bool(finding.storages) and of_storages.keys() >= set(finding.storages)
+        if start is not None and end is not None and end > start and not has_rows:
             name = finding.storages[0] if len(finding.storages) == 1 else label_of(CLASSES, finding.class_)
             title = plain_prose(finding.title, report.clock, start)
             shorter = (without_parentheses(title), title.partition(",")[0])
             state = "down" if _blocks_all_io(finding) else "degraded"
             bars.append((name, Bar(state, start, end, title, shorter)))
-    for name, members in group_by_key(bars).items():
+    for name, members in (*of_storages.items(), *group_by_key(bars).items()):
         yield Lane(name, _flatten(reversed(members), window))
+
+
+def _storage_bars(report: ReportContent) -> Iterator[tuple[str, Bar]]:
+    """Yield the name of a storage with a bar for each of its rows. Those of the main failure come first."""
+    main = {name for head in report.look_up([report.lead.head] if report.lead else []) for name in head.storages}
+    for row in sorted(report.rows_of(report.lead_id), key=lambda row: _storage_name(row) not in main):
+        end = report.end_of_logs if row.ongoing else row.end_us
+        has_own_fault = row.kind == "storage" and not row.planned and row.basis != "inferred"
+        if not has_own_fault or row.duration_s is None or end is None:
+            continue
+        certainty = certainty_of([row])
+        state = "down" if certainty is BarCertainty.MEASURED else certainty.value
+        yield _storage_name(row), Bar(state, row.start_us, end, name_effect(row))
+
+
+def _storage_name(row: OutageRow) -> str:
+    return row.subject.removeprefix("storage:").partition("@")[0]
 
 
 def _is_component_outage(finding: schema.Finding) -> bool:
