@@ -183,6 +183,8 @@ def _is_ongoing(index: CaseIndex, outage: Outage, reporters: Sequence[Finding]) 
         return False
     if any(finding.id in index.ongoing for finding in reporters):
         return True
+    if outage.capability.aspect is Aspect.BACKUP and outage.effect is Effect.HUNG:
+        return outage.is_open  # Only its storage has a finding.
     job = outage.capability
     last = index.outages.latest(job, FOREVER_US) if job.aspect is Aspect.JOB else None
     if last is None or last.start_us > outage.last_sign_us:

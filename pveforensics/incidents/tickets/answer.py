@@ -22,7 +22,7 @@ from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, known_span_us, match_ticket
 from pveforensics.incidents.tickets.needs import find_needed_incident, guest_behind
 from pveforensics.incidents.tickets.steps import find_steps
-from pveforensics.incidents.totals import Totals, sum_by_subject
+from pveforensics.incidents.totals import Totals, join_restarts, sum_by_subject
 from pveforensics.model import Case, Finding, GuestState, ImpactLevel, IncidentCategory, OutageRow, Status
 from pveforensics.model.outages import Effect
 from pveforensics.model.subject_labels import label_subject, start_with_label
@@ -221,7 +221,7 @@ def _rate(index: CaseIndex, match: TicketMatch) -> ImpactRating:
     """Rate the measured rows of a ticket like any outage of that length."""
     if not match.measured:
         return _NOT_MEASURED
-    total = max(sum_by_subject(match.measured), key=lambda total: total.seconds or 0)
+    total = max(sum_by_subject(join_restarts(match.measured)), key=lambda total: total.seconds or 0)
     label = label_subject(match.ticket.subject, index.name_of_guest(guest_behind(index, match.ticket)))
     subject = start_with_label(label)
     state = "out of service" if total.last.kind == "guest" and total.last.effect == Effect.FAILING else "unavailable"

@@ -426,13 +426,15 @@ def test_the_last_line_about_a_drbd_volume_decides(lines, status):
     assert checked(*lines).summary.status == status
 
 
-@pytest.mark.parametrize("share", ["dumps", "filer"])
-def test_a_share_was_mounted_between_two_boots_without_pmxcfs(share):
+@pytest.mark.parametrize(
+    ("share", "first_end", "second_end"), [("dumps", "10:38:59", "10:47:35"), ("filer", "10:38:35", "10:47:07")]
+)
+def test_a_share_was_mounted_between_two_boots_without_pmxcfs(share, first_end, second_end):
     case = recording_case("pmxcfs-hosts-entry-twice")
     rows = [row for row in case.outages if row.subject == f"storage:{share}@banyan"]
     assert [(time_of_day(row.start), time_of_day(row.end)) for row in rows] == [
-        ("10:29:04", "10:38:59"),
-        ("10:42:12", "10:48:05"),
+        ("10:29:04", first_end),
+        ("10:42:12", second_end),
     ]
     assert {row.incident for row in rows} == {case.summary.incident}
 

@@ -1,7 +1,9 @@
 """A row begins and ends where the logs say, and no guest or node that was out lacks one."""
 
+import json
+
 import pytest
-from support.bundles.storage_logs import BOOT, CFG, NFS, NODE, THIN, analyzed, periods, task
+from support.bundles.storage_logs import BOOT, CFG, NFS, NODE, THIN, analyzed, epoch, periods, polls, stamp, task
 from support.checks.case_facts import leading_rows, time_of_day
 from support.checks.laws_of_rows import LAWS_OF_ROWS
 from support.shared_cases import recording_case
@@ -100,7 +102,7 @@ def test_a_guest_that_a_reboot_left_off_is_shown_as_still_stopped(later, is_stop
     start_of_all = by_node(task(1130, "startall", ""))
     case = lawful(*task(0, "vzstart", 201), *REBOOT, *stop_with_node(201), *start_of_all, *later)
     (row,) = (row for row in case.outages if row.subject == "ct:201")
-    assert (row.condition == "still_stopped" or row.ongoing) is is_stopped
+    assert (row.condition == "still_stopped") is is_stopped
 
 
 def test_a_guest_without_start_at_boot_is_no_victim_of_the_failed_start_of_another():
@@ -121,6 +123,59 @@ def test_a_reboot_has_rows_in_the_brief_of_a_job_only_as_one_of_its_steps(errors
     restart = (*task(0, "vzstart", 200), *REBOOT, *stop_with_node(200), *by_node(task(1130, "vzstart", 200)))
     case = lawful(*restart, *((second, error) for second in errors_at), files=AT_BOOT)
     assert {row.subject for row in case.outages if row.step_of} == ({"ct:200", "node:alpha"} if is_shown else set())
+
+
+def log_of_beta(*lines):
+    routine = ((second, "CRON[70]: routine message") for second in range(0, 6001, 200))
+    text = "".join(f"{stamp(second).isoformat()} beta {line}\n" for second, line in sorted((*routine, *lines)))
+    return {"beta/var/log/syslog": text}
+
+
+def corosync(second, *messages):
+    return [(second, f"corosync[60]:   {message}") for message in messages]
+
+
+@pytest.mark.parametrize("has_peer_lost_quorum", [True, False])
+def test_a_stop_of_corosync_is_planned_unless_the_peer_loses_quorum_with_it(has_peer_lost_quorum):
+    quorate = "[QUORUM] This node is within the primary component and will provide service."
+    both = (quorate, "[QUORUM] Members[2]: 1 2")
+    request = "[CFG   ] Node 1 was shut down by sysadmin"
+    lost = "[QUORUM] This node is within the non-primary component and will NOT provide any services."
+    shared = [*corosync(0, *both), *corosync(1000, request), *corosync(1303, *both)]
+    left = corosync(1000, "[TOTEM ] A new membership (2.40) was formed. Members left: 1")
+    alone = corosync(1001, lost if has_peer_lost_quorum else quorate, "[QUORUM] Members[1]: 2")
+    stop = corosync(1001, "[MAIN  ] Corosync Cluster Engine exiting normally")
+    start = corosync(1300, "[MAIN  ] Corosync Cluster Engine 3.1.9 starting up")
+    members = (f"node {{\nname: {name}\nnodeid: {number}\n}}\n" for number, name in enumerate(("alpha", "beta"), 1))
+    settings = {"alpha/etc/pve/corosync.conf": f"nodelist {{\n{''.join(members)}}}\ntotem {{\ncluster_name: a\n}}\n"}
+    case = lawful(*shared, *stop, *start, files=settings | log_of_beta(*shared, *left, *alone))
+    assert [row.planned for row in case.outages if row.subject == "quorum:alpha"] == [not has_peer_lost_quorum]
+
+
+@pytest.mark.parametrize(("synced", "expected"), [(1200, [(1000, 1200), (1500, None)]), (900, [(1000, None)])])
+def test_the_failures_of_a_job_on_two_nodes_are_one_row_without_a_run_between_them(synced, expected):
+    error = "pvescheduler[95]: 200-0: got unexpected replication job error - command 'ssh' failed: exit code 255"
+    state = {
+        "last_sync": epoch(synced),
+        "last_try": epoch(1500),
+        "fail_count": 1,
+        "error": "failed",
+        "last_node": "alpha",
+    }
+    files = {
+        "alpha/etc/pve/replication.cfg": "local: 200-0\n\ttarget beta\n\tsource alpha\n",
+        "alpha/var/lib/pve-manager/pve-replication-state.json": json.dumps({"200": {"local/beta": state}}),
+    }
+    assert periods(lawful((1500, error), files=files | log_of_beta((1000, error))), "replication:200-0") == expected
+
+
+@pytest.mark.parametrize("aborted", [2000, None])
+def test_the_hang_of_a_backup_is_open_only_while_its_task_runs(aborted):
+    request, result, job, guest, error = backup(990, 200, "interrupted by signal")
+    abort = [(aborted, text) for _, text in (error, result) if aborted]
+    offline = polls("storage 'nas' is not online", 1000, 6000)
+    case = lawful(request, job, guest, *offline, *abort, files={CFG: THIN + NFS})
+    assert periods(case, "backup:ct:200")[0] == (991, aborted)
 
 
 def test_shares_that_only_lacked_pmxcfs_are_back_with_its_first_poll():

@@ -81,6 +81,15 @@ def without_ends(report):
     return replace(report, outages=tuple(replace(row, end=None, ongoing=True) for row in report.outages))
 
 
+def with_each_row(**changes):
+    return lambda report: replace(report, outages=tuple(replace(row, **changes) for row in report.outages))
+
+
+def with_guests_in_no_incident(report):
+    rows = (replace(row, incident=None) if row.kind == "guest" else row for row in report.outages)
+    return replace(report, outages=tuple(rows))
+
+
 def with_earlier_starts(report):
     return replace(report, outages=tuple(replace(row, start=row.start.plus(-5)) for row in report.outages if row.start))
 
@@ -92,6 +101,12 @@ def with_earlier_starts(report):
         ("nas-drops-three-times", without_downtimes, "a_guest_is_affected_while_its_disk_is_out"),
         ("nas-drops-three-times", without_ends, "each_subject_has_one_state_at_a_time"),
         ("nas-drops-three-times", without_ends, "a_logged_recovery_ends_the_row_of_its_storage"),
+        ("fenced-three-times", with_guests_in_no_incident, "a_guest_that_ha_recovered_has_a_row"),
+        ("pmxcfs-hosts-entry", without_ends, "a_successful_use_ends_the_row_of_its_storage"),
+        ("pmxcfs-hosts-entry", with_each_row(stopped_at=None), "a_guest_is_shown_from_the_stop_of_its_restart"),
+        ("busy-snapshot-unlocked", with_each_row(subject="node:pve1"), "a_failed_start_at_boot_has_a_row"),
+        ("root-login-disabled", with_each_row(step_of=()), "a_reboot_among_the_steps_gives_its_guests_a_row"),
+        ("shutdown-holds-lock-during", with_each_row(ongoing=False), "an_ongoing_failure_has_an_open_row"),
         ("killed-backup-and-reboot", with_earlier_starts, "an_incident_begins_with_its_first_row"),
     ],
 )
@@ -116,12 +131,12 @@ def test_only_a_shutdown_that_ran_to_its_end_is_completed():
     assert (set(earlier), hung) == ({True}, False)
 
 
-def test_every_view_leaves_the_planned_stop_out_of_a_downtime():
+def test_every_view_includes_the_stop_for_a_restart_that_failed():
     case = recording_case("data-disk-not-mounted")
     (unplanned,) = (row for row in case.downtimes if row.incident == case.summary.incident and not row.planned)
     document = make_document(case)
     (span,) = guest_spans(ReportContent(document))[unplanned.guest]
     (impact,) = (row for row in document.impact if (row.guest, row.incident) == (unplanned.guest, unplanned.incident))
     assert impact.duration_s > unplanned.duration_s + 30
-    assert (span.end - span.start) / SECOND == pytest.approx(unplanned.duration_s, abs=0.01)
-    assert duration_text(impact) == joint_duration([unplanned])
+    assert (span.end - span.start) / SECOND == pytest.approx(impact.duration_s, abs=0.01)
+    assert duration_text(impact) == joint_duration([replace(unplanned, duration_s=impact.duration_s)])
