@@ -16,13 +16,12 @@ from pveforensics.incidents.standing import (
     counted_at_us,
     find_standing,
     has_vital_outage,
-    is_dispensable,
     is_ended_lesser_failure,
     is_mere_message,
 )
 from pveforensics.model import Criticality, FailureHarm
 from pveforensics.outages.known_problems import is_never_known
-from pveforensics.timebase import DAY, HOUR, WEEK, Meaning
+from pveforensics.timebase import DAY, HOUR, WEEK
 
 
 class _PlaceInOrder(NamedTuple):
@@ -42,16 +41,13 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
         return []
     now_us = max(index.end.us if index.end else 0, *(counted_at_us(incident, 0) for incident in incidents))
     is_excerpt = _is_excerpt(index)
-    standings = {incident: find_standing(index, incident, now_us) for incident in incidents}
-    inherited = set() if is_excerpt else {each for each in incidents if _is_inherited(each, standings[each])}
-    for incident in inherited:
-        standings[incident] = standings[incident]._replace(tier=Tier.OLDER_FAILURE, is_news=False)
+    standings = {incident: find_standing(index, incident, now_us, is_excerpt=is_excerpt) for incident in incidents}
     leader, *others = sorted(incidents, key=_Order(standings, is_excerpt=is_excerpt).place_of)
     listed = (other for other in others if not is_part_of_other_work(index, other))
     ranked = {}
     for rank, incident in enumerate((leader, *listed), 1):
         standing = standings[incident]
-        is_known = incident in inherited or _is_known_problem(incident, standing, leads=incident is leader)
+        is_known = standing.is_inherited or _is_known_problem(incident, standing, leads=incident is leader)
         ranked[incident] = replace(
             incident,
             tier=standing.tier,
@@ -103,7 +99,7 @@ class _Order:
             return own
         first_us, last_us = _span_of(incident)
         nearby = self._vital_outages.touching(first_us - HOUR, last_us + HOUR)
-        outage = min((place for _, place in nearby), default=None)
+        outage = min((key for _, key in nearby), default=None)
         if outage is None or outage < own:
             return own
         return outage._replace(mildness=(*outage.mildness, own.age_us))
@@ -136,12 +132,6 @@ class _Order:
         if standing.tier is Tier.REQUESTED:
             return self._has_loss_of_last_week and not standing.is_long
         return standing.tier is Tier.RECENT_FAILURE and self._has_outage_of_last_week and is_mere_message(incident)
-
-
-def _is_inherited(incident: AssessedIncident, standing: IncidentStanding) -> bool:
-    """Return whether something that no guest needs has failed throughout logs that are too short to show it as old."""
-    is_logged = incident.at is not None and incident.at.meaning is not Meaning.OUTPUT
-    return standing.is_of_unknown_age and is_logged and not incident.long_standing and is_dispensable(incident)
 
 
 def _is_dated_outage(standing: IncidentStanding) -> bool:

@@ -19,6 +19,7 @@ from pveforensics.model import (
     OutageRow,
     Status,
 )
+from pveforensics.model.changes import ChangeRole
 from pveforensics.model.incidents import FailureAge
 from pveforensics.model.response import ActionResult
 from pveforensics.outages.ages import is_spare_service
@@ -42,6 +43,8 @@ class IncidentStanding(NamedTuple):
     is_news: bool = False
     is_of_unknown_age: bool = False
     """Whether it can have gone unnoticed for weeks, because neither a log nor the metrics show its beginning."""
+    is_inherited: bool = False
+    """Whether something that no guest needs has failed throughout logs that are too short to show it as old."""
 
     @property
     def is_long(self) -> bool:
@@ -49,7 +52,9 @@ class IncidentStanding(NamedTuple):
         return self.length_us >= LONG_OUTAGE_S * SECOND
 
 
-def find_standing(index: CaseIndex, incident: AssessedIncident, now_us: int) -> IncidentStanding:
+def find_standing(
+    index: CaseIndex, incident: AssessedIncident, now_us: int, *, is_excerpt: bool = False
+) -> IncidentStanding:
     """Return the standing of an incident at the end of the logs."""
     age_us = now_us - _last_change_us(incident, now_us)
     standing = IncidentStanding(_tier_without_failure(incident), age_us, _length_us(incident, now_us))
@@ -66,14 +71,26 @@ def find_standing(index: CaseIndex, incident: AssessedIncident, now_us: int) -> 
         endangers_data=endangers_data,
         is_of_unknown_age=age is not FailureAge.SEEN_WORKING and _can_go_unnoticed(index, incident),
     )
-    if standing.is_of_unknown_age and age is FailureAge.OLD and is_failed_start(incident.view.head):
+    return _with_tier(index, incident, standing, now_us, is_excerpt=is_excerpt)
+
+
+def _with_tier(
+    index: CaseIndex, incident: AssessedIncident, standing: IncidentStanding, now_us: int, *, is_excerpt: bool
+) -> IncidentStanding:
+    """Return the standing of a failure with its tier, and with whether it is news."""
+    is_old = incident.view.incident.age is FailureAge.OLD
+    if standing.is_of_unknown_age and is_old and is_failed_start(incident.view.head):
         tier = Tier.OLDER_FAILURE if incident.long_standing else Tier.RECENT_FAILURE
         return standing._replace(tier=tier, is_news=not incident.long_standing)
+    if standing.is_of_unknown_age and not is_excerpt and _is_inherited(incident):
+        return standing._replace(tier=Tier.OLDER_FAILURE, is_inherited=True)
     tier = _tier_of_failure(index, incident, standing, now_us)
     if tier is Tier.HABIT or _was_only_retried(incident):
         return standing._replace(tier=tier)
     has_shown_beginning = standing.had_worked or not incident.long_standing
-    return standing._replace(tier=tier, is_news=tier is Tier.URGENT or (has_shown_beginning and age_us <= WEEK))
+    return standing._replace(
+        tier=tier, is_news=tier is Tier.URGENT or (has_shown_beginning and standing.age_us <= WEEK)
+    )
 
 
 def counted_at_us(incident: AssessedIncident, now_us: int) -> int:
@@ -101,6 +118,8 @@ def _can_go_unnoticed(index: CaseIndex, incident: AssessedIncident) -> bool:
         return False
     if is_failed_start(incident.view.head):
         return _is_of_idle_guests(index, incident)
+    if any(change.role is ChangeRole.CAUSE for change in incident.changes):
+        return False  # The change dates it.
     has_stalled_guest = any(row.has_known_effect and row.effect != "unreachable" for row in incident.impact)
     return not has_stalled_guest and not any(map(_matters_at_any_age, incident.view.problems))
 
@@ -114,6 +133,11 @@ def _matters_at_any_age(failure: Finding) -> bool:
     # A guest's own settings can isolate it on purpose.
     is_cut_off = failure.class_ in _OF_CUT_OFF_NODES and failure.rule != "guest-disconnected"
     return is_cut_off and failure.traits.harm is not FailureHarm.NONE
+
+
+def _is_inherited(incident: AssessedIncident) -> bool:
+    is_logged = incident.at is not None and incident.at.meaning is not Meaning.OUTPUT
+    return is_logged and not incident.long_standing and is_dispensable(incident)
 
 
 def is_dispensable(incident: AssessedIncident) -> bool:

@@ -1,7 +1,7 @@
 """The brief's one line about another incident. Whatever its reader cannot have noticed stays in the full report."""
 
 from pveforensics.case import schema
-from pveforensics.model import Criticality, ImpactLevel, IncidentCategory
+from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, OutageRow
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
@@ -35,13 +35,13 @@ def describe_other_matter(report: ReportContent, incident: schema.IncidentSummar
     return ""
 
 
-def _noticeable_rows(report: ReportContent, incident: schema.IncidentSummary) -> list[schema.OutageRow]:
+def _noticeable_rows(report: ReportContent, incident: schema.IncidentSummary) -> list[OutageRow]:
     """Return the unplanned rows of guests, nodes, quorum and web interfaces. Nobody misses a guest that never ran."""
     rows = (row for row in report.rows_of(incident.incident) if _is_noticeable(row) and not row.planned)
     return [row for row in rows if not (incident.is_of_unknown_age and row.effect == "down")]
 
 
-def _is_noticeable(row: schema.OutageRow) -> bool:
+def _is_noticeable(row: OutageRow) -> bool:
     return kind_of(row) in _NOTICEABLE or row.subject.startswith(_WEB_DAEMONS)
 
 

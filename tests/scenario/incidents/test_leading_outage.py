@@ -74,6 +74,13 @@ def offline(storage, first, last=END):
     return [(second, f"pvestatd[1100]: storage '{storage}' is not online") for second in range(first, last + 1, 10)]
 
 
+def command_output(command, text):
+    return (
+        f"### [alpha] {command} ###\n# began 2026-03-02T05:00:00+0000, limit 10 s\n"
+        f"{text}\n# ended 2026-03-02T05:00:00+0000, ok, exit 0\n"
+    )
+
+
 def brief_of(case):
     report = ReportContent(make_document(case))
     return Brief(report, report.lead, Anonymizer(report.doc))
@@ -110,11 +117,8 @@ def test_a_guest_that_somebody_tries_to_start_does_not_give_way(analyze):
 )
 def test_the_metrics_show_whether_a_guest_had_run(analyze, first, last, leader):
     begin_s = int(BEGIN.timestamp())
-    runs = (
-        "### [alpha] query guest_runs ###\n# began 2026-03-02T05:00:00+0000, limit 10 s\n"
-        f"vmid=100\ttype=vm\tstatus=running\tfirst={begin_s + first}\tlast={begin_s + last}\n"
-        "# ended 2026-03-02T05:00:00+0000, ok, exit 0\n"
-    )
+    run = f"vmid=100\ttype=vm\tstatus=running\tfirst={begin_s + first}\tlast={begin_s + last}"
+    runs = command_output("query guest_runs", run)
     rows = (*start_at_boot(100, NO_IMAGE), *outage(101, HOUR))
     case = analyze(*rows, more_files={"alpha/commands/guest-runs.txt": runs})
     assert main_failure(case).guests == (leader,)
@@ -196,3 +200,37 @@ def test_ha_can_have_started_a_guest_on_a_node_without_a_log(analyze, resources,
 def test_a_start_suffices_once_the_storage_has_stopped_failing(analyze, last_error, cleared):
     case = analyze(*offline("nas", 20, last_error), *start_at_boot(100, "storage 'nas' is not online"))
     assert [state.fields["cleared"] for state in case.history.intervals if state.state == "unstarted"] == [cleared]
+
+
+@pytest.mark.parametrize(("rows", "leader"), [([], "ct:200"), (outage(101, HOUR), "vm:101")])
+def test_an_undated_state_of_a_running_guest_gives_way_but_stays_in_the_brief(analyze, rows, leader):
+    bridge = "  address 192.0.2.1/24\n  gateway 192.0.2.253\n  bridge-ports eno1\n"
+    state = "vmid=200\tstatus=running\taddressed=yes\tgateway=192.0.2.254\treplies=no"
+    files = {
+        "alpha/etc/pve/nodes/alpha/lxc/200.conf": "net0: name=eth0,bridge=vmbr0,gw=192.0.2.254,ip=192.0.2.50/24\n",
+        "alpha/etc/network/interfaces": f"auto vmbr0\niface vmbr0 inet static\n{bridge}",
+        "alpha/commands/pct-list.txt": command_output(
+            "pct list", "VMID  Status   Lock  Name\n200   running        web"
+        ),
+        "alpha/commands/container-states.txt": command_output("query container_states", state),
+    }
+    case = analyze(*rows, more_files=files)
+    assert main_failure(case).guests == (leader,)
+    assert ("CT 200" in brief_of(case).other_outage) == bool(rows)
+
+
+def test_a_storage_that_was_measured_before_the_only_boot_had_worked(analyze):
+    begin_s = int(BEGIN.timestamp())
+    updates = (
+        f"update /var/lib/rrdcached/db/pve2-storage/alpha/vault {second}:1000000:500000\n"
+        for second in range(begin_s - 600, begin_s - 120, 10)
+    )
+    files = {f"alpha/var/lib/rrdcached/journal/rrd.journal.{begin_s - 600}.000001": "".join(updates)}
+    assert brief_of(analyze(*offline("vault", 20), more_files=files)).status == "ongoing"
+
+
+def test_a_guest_that_does_not_return_from_a_crash_belongs_to_it(analyze):
+    crash = [(2 * HOUR + 200, KERNEL_START)]
+    case = analyze(*start_at_boot(100), *crash, *task(2 * HOUR + 240, "qmstart", 100, NO_IMAGE, "pve-guests"))
+    assert {row.incident for row in case.outages} == {case.summary.incident}
+    assert guests_out(case) == {"vm:100"}
