@@ -238,6 +238,7 @@ states:
     share_missing: {fields: guest mount inside how unmounted closed_by}
     reconnected: {fields: guest how option bridge closed_by}
     silenced: {fields: guest how direction usual remaining changed address family bridge other since at_boot ended_by interface mtu guest_mtu closed_by, shown_by: metrics}
+    halted: {fields: guest closed_by}
     stalled: {fields: guest how direction usual remaining ended_by cpu closed_by, shown_by: metrics}
     exposed: {fields: guest how basis address family bridge other since at_boot ended_by interface mtu guest_mtu closed_by}
     address_taken: {fields: guest address family owner, shown_by: qm_list pct_list}

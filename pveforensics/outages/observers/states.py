@@ -43,6 +43,7 @@ _LOSSES = {
     "filesystem.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
     "guest.disconnected": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest", is_inferred=True),
     "guest.frozen_by_backup": _Loss(Aspect.UNPAUSED, Effect.PAUSED, "guest"),
+    "guest.halted": _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest", is_inferred=True),
     "guest.left_paused": _Loss(Aspect.UNPAUSED, Effect.PAUSED, "guest"),
     "guest.reconnected": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest"),
     _TIMEOUTS: _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest"),

@@ -1,0 +1,55 @@
+"""Finds the VMs that did not return from a reboot because qmeventd was not running.
+
+QEMU runs with `-no-shutdown`, so its process stays after the guest has powered off. qmeventd ends it, and starts the VM
+again (qemu-server:src/qmeventd/qmeventd.c). A later start of qmeventd does not make up for that.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.common.span_index import index_intervals
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.index.by_node import boot_end_after
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import ClosedBy, Interval
+from pveforensics.sources.task_types import MOVING_TASKS, REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
+
+_FORCED_TASKS = ("qmstop", "qmreset")
+_POWER_TASKS = STARTING_TASKS | STOPPING_TASKS | REBOOTING_TASKS | MOVING_TASKS | {"qmreset", "qmresume"}
+
+
+def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<n>` halted, from the timeout of a reboot until the VM was stopped or reset.
+
+    A VM that ignores the request times out in the same way, and keeps working. The forced stop is the second witness.
+    """
+    of_daemon = (state for state in intervals if state.subject.startswith("service:qmeventd@"))
+    absences = index_intervals(state for state in of_daemon if state.state in ("down", "inactive"))
+    reported = set()
+    for task in filter(_is_timeout_of_reboot, intervals):
+        if task.start is None or task.end is None:
+            continue
+        absence = next((state for state in absences.around(task.start) if state.node == task.node), None)
+        if absence is None or (absence.end is not None and absence.end < task.end):
+            continue
+        guest = task.fields["guest"]
+        end = _find_forced_end(view, task, task.end)
+        if end is None or (guest, end) in reported:
+            continue
+        reported.add((guest, end))
+        fields = {"guest": guest, "closed_by": ClosedBy.BACK}
+        lines = (*task.evidence[:1], *absence.evidence[:1])
+        yield Interval(f"guest:{guest}@{task.node}", "halted", task.end.meant_as(Meaning.DETECTED), end, fields, lines)
+
+
+def _is_timeout_of_reboot(task: Interval) -> bool:
+    is_reboot = task.qualified_state == "task.failed" and task.fields["type"] == "qmreboot"
+    return is_reboot and "powerdown failed" in task.fields["error"]
+
+
+def _find_forced_end(view: TimelineIndex, reboot: Interval, timed_out: Instant) -> Instant | None:
+    """Return when the VM was stopped or reset, if that was the next change of its power state in the same boot."""
+    boot_end = boot_end_after(view, reboot.node, timed_out)
+    later = requests_between(view, reboot.fields["guest"], timed_out.us, boot_end.us if boot_end else FOREVER_US)
+    change = next((task for task in later if task.type in _POWER_TASKS and task.has_succeeded), None)
+    return change.end if change and change.type in _FORCED_TASKS else None
