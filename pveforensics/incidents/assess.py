@@ -64,7 +64,7 @@ from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
-from pveforensics.incidents.status import status_of_incident
+from pveforensics.incidents.status import find_lasting_failures, status_of_incident
 from pveforensics.incidents.totals import join_restarts, last_return, sum_impact, sum_periods, sum_rows
 from pveforensics.model import (
     Case,
@@ -197,7 +197,7 @@ def assess_incident(
     totals = sum_rows(rows, main_end)
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = main.first.start if main.seconds else first_sign
-    ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
+    ongoing = find_lasting_failures(index, view)
     response = find_response(index, view, outages, rows, status)
     candidates = index.changes.candidates_for(
         _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)

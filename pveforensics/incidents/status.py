@@ -17,7 +17,7 @@ from pveforensics.timebase import FOREVER_US, MINUTE
 
 def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> Status:
     """Return the status of one incident. It has recovered if its main failure is over and its guests are back."""
-    if any(finding.id in index.ongoing for finding in view.findings):
+    if find_lasting_failures(index, view):
         return Status.ONGOING
     # A logged misconfiguration or an irregular shutdown did go wrong, although its class is not a failure.
     is_irregular = view.head.class_ in ("misconfiguration", "planned_shutdown") and not is_orderly_shutdown(view.head)
@@ -25,6 +25,17 @@ def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[Im
     if not is_mishap and not any(map(is_failure, view.findings)):
         return Status.NO_FAILURE
     return Status.RECOVERED if _is_shown_over(index, view, impact) else Status.UNKNOWN
+
+
+def find_lasting_failures(index: CaseIndex, view: IncidentView) -> list[Finding]:
+    """Return what keeps an incident open. A daemon that its failure left down, and that nothing uses, does not."""
+    ongoing = [finding for finding in view.findings if finding.id in index.ongoing]
+    are_leftovers = all(_is_of_idle_daemon(finding) and finding not in view.group for finding in ongoing)
+    return [] if are_leftovers else ongoing
+
+
+def _is_of_idle_daemon(failure: Finding) -> bool:
+    return failure.is_about("service") and any(match.first.fields.get("idle") for match in failure.facts)
 
 
 def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> bool:

@@ -87,6 +87,9 @@ class Brief:
     def _write_table(self) -> tuple[list[UnavailableCells], int]:
         """Return the rows, and how many did not fit."""
         outages = [] if self._is_old_news else self._report.rows_of(self._id)
+        if self.status == Status.RECOVERED:
+            # A daemon that is still down is one that nothing uses, and its start is a follow-up.
+            outages = [row for row in outages if not (row.ongoing and row.kind == "service")]
         is_planned_work = not self._is_failure and not self._report.may_be_mistake(self._id)
         head = self._report.findings.get(self._incident.head)
         main_kind = _KINDS_OF_CLASSES.get(head.class_, "") if head else ""
