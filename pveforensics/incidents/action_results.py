@@ -11,6 +11,7 @@ from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult
+from pveforensics.setup.service_table import COROSYNC
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 RESTARTS = frozenset({Verb.START, Verb.RESTART, Verb.RELOAD, Verb.REBOOT, Verb.RESET, Verb.RESUME, Verb.BOOT})
@@ -104,7 +105,7 @@ def _grade_final_change(step: JudgedAction, test: BearingTest) -> JudgedAction:
 def tries_again(action: Action, disruption: Disruption) -> bool:
     """Return whether an action starts or uses the very thing that failed. A reboot does not bring a node back."""
     if action.resource != disruption.resource:
-        return False
+        return _returns_vote(action, disruption)
     if disruption.is_of_job:
         return action.verb in VERBS_OF_JOBS.get(disruption.aspect, ())
     if disruption.resource.kind is ResourceKind.NODE:
@@ -112,6 +113,14 @@ def tries_again(action: Action, disruption: Disruption) -> bool:
     if disruption.is_cut_off and action.verb is Verb.START:
         return False  # The guest is still running, so this is a second instance.
     return action.verb in RESTARTS or action.verb in _OTHER_RETURNS.get(disruption.aspect, ())
+
+
+def _returns_vote(action: Action, disruption: Disruption) -> bool:
+    """Return whether a stopped corosync was started, on whichever node, and quorum came back with that."""
+    is_start = action.verb is Verb.START and action.resource is not None and action.resource.name == COROSYNC
+    if not (is_start and action.has_succeeded and disruption.aspect is Aspect.QUORUM):
+        return False
+    return action.at.us - ROUNDING_US <= disruption.end_us <= action.last_us + _RESTART_US
 
 
 def _has_held(attempt: Action, disruption: Disruption, first_sign: Instant) -> bool:
