@@ -25,7 +25,7 @@ from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.change_wording import word_edit
 from pveforensics.model.changes import REWRITTEN_FILES, SECTION_KEY
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.model.edit_phrases import phrase_of
+from pveforensics.model.edit_phrases import EditPhrase, phrase_of
 from pveforensics.setup.versions.file_times import manifests_with_times
 from pveforensics.timebase import HOUR, SECOND, Instant
 
@@ -225,6 +225,8 @@ def _with_values(action: Action, change: Change) -> Action:
         return replace(action, part=CONFIGURATION if action.guest else "")
     if change.key == SECTION_KEY and not (change.old and change.new):
         return replace(action, verb=Verb.ADD if change.new else Verb.REMOVE)
+    if change.is_about("package") and change.new and change.old == change.new:
+        return replace(action, phrase=EditPhrase("reinstall", f"package {change.name}", ""))
     _, values = word_edit(change.old, change.new)
     part = f"the {change.key} option" if change.kind == "config" else ""
     verb = Verb.CHANGE if change.new else Verb.REMOVE

@@ -60,11 +60,13 @@ def _outcome(row: PackageRow) -> tuple[str, str]:
 
 def _with_versions(change: Change, log: Snapshot, row: PackageRow) -> Change:
     """Return a package change with its versions, and with its component if it gave one another version."""
+    is_reinstalled = row["action"] == "reinstall" or row["old"] == row["new"]
     if change.subject == f"package:{row['package']}":
         _, new = _outcome(row)
-        change = replace(change, key="version", old=row["old"], new=new, old_source=ValueSource.LOG)
+        old = new if is_reinstalled else row["old"]
+        change = replace(change, key="version", old=old, new=new, old_source=ValueSource.LOG)
     component = versions.COMPONENT_OF_PACKAGE.get(row["package"])
-    if component is None or row["old"] == row["new"] or not versions.was_installed(log, row):
+    if component is None or is_reinstalled or not versions.was_installed(log, row):
         return change
     return replace(change, component=component, old=row["old"], new=row["new"])
 

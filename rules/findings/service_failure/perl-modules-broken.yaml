@@ -11,7 +11,8 @@ headline:
   since: "has been unable to load its Perl modules"
   now: "cannot load its Perl modules"
   recovered: "started again"
-  consequence: "[[{down.fields.unit} at {down.start}.]]"
+  consequence: "[[{down.fields.unit} as a result.]]"
+  lead: "[[A daemon keeps its old modules after a failed reload, so {later.fields.unit} ran until it was restarted at {later.start}.]]"
   reason: "Perl modules[[ on {elsewhere}]] failed to compile"
   weight: 6
 phrases:
@@ -24,8 +25,12 @@ per: node
 merge: 1h
 find:
   - {as: broken, state: modules.broken, on: same}
-  # After a failed reload, a daemon keeps running with its old modules until it is restarted.
   - {as: down, state: service.down, where: {unit: [pveproxy, pvedaemon]}, on: same, between: [broken.start, broken.end], pick: first, optional: true}
+  - as: later
+    all:
+      - {state: service.down, where: {unit: "{broken.fields.program}"}, on: same, between: [broken.start, broken.end]}
+      - {absence: {state: service.down, where: {unit: "{broken.fields.program}"}, on: same, between: [broken.start, broken.start + 90s]}}
+    optional: true
 diagnose:
   - text: "Check for packages that are partly installed or come from different releases"
     on: "{node}"

@@ -20,6 +20,8 @@ find:
   - as: alive
     absence: {state: service.down, on: same, between: [error.start - 10s, error.end + 1m]}
     coverage: best_effort
+  # Another reload fails too until these are repaired, which ends with a start.
+  - {as: modules, state: modules.broken, on: same, between: [error.start - 5s, error.end], optional: true}
 diagnose:
   - text: "Check the journal of {error.fields.unit} for the output of the failed command"
     on: "{node}"
@@ -31,7 +33,7 @@ fix:
     on: "{node}"
     command: "systemctl reload {error.fields.unit}"
     while: same_boot
-    where: {unit: [pveproxy.service, pvedaemon.service, spiceproxy.service, pvestatd.service, pvescheduler.service, pve-firewall.service]}
+    where: {modules.fields.program: "", unit: [pveproxy.service, pvedaemon.service, spiceproxy.service, pvestatd.service, pvescheduler.service, pve-firewall.service]}
   - text: "Fix the error or failed dependency in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
     aim: restore
     where: {unit: networking.service}
