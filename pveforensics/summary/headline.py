@@ -204,7 +204,8 @@ def write_opening(logs: LogContext, incident: AssessedIncident, headline: Headli
     news = (alike for alike in (lasting, restored) if not stated.issuperset(guest.first.subject for guest in alike))
     for alike in news:
         qualifier = qualify_downtime(incident.impact, alike, is_by_reboot=incident.has_only_rebooted_guests)
-        opening.append(Phrase(f" {describe_guests(alike, 3)}{qualifier}{_earlier_start(incident, alike)}."))
+        ending = _earlier_start(incident, alike) + _doubt_about_end(incident, alike)
+        opening.append(Phrase(f" {describe_guests(alike, 3)}{qualifier}{ending}."))
     return plain_text(_insert_names(logs, incident, tuple(opening)))
 
 
@@ -212,6 +213,12 @@ def _needs_opening(incident: AssessedIncident, headline: HeadlinePart) -> bool:
     """Return False if the headline says that the guests run on a failing disk. "Unavailable" would claim more."""
     can_still_read = all(row.ongoing and row.disk_access in ("unwritable", "failing") for row in incident.impact)
     return incident.is_outage and not (headline.on_guests and can_still_read)
+
+
+def _doubt_about_end(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:
+    """Return the words without which errors that merely stopped, as with their poller, would read as a recovery."""
+    have_only_fallen_silent = all(guest.last.end and guest.last.end_bound == "earliest" for guest in guests)
+    return ", with no confirmed recovery" if have_only_fallen_silent and not incident.is_main_failure_over else ""
 
 
 def _earlier_start(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:

@@ -84,7 +84,8 @@ _UNDATED = "The bundle has no system log that dates the state of the nodes."
 _NO_STATE = "The state of the nodes is unknown."
 
 _Patterns = dict[str, tuple[str, str]]
-_RULES_OF_FAILED_UNITS = ("base-service-failed", "daemon-crashed", "daemon-start-limit")
+_RULES_OF_FAILED_UNITS = ("base-service-failed", "daemon-crashed", "daemon-start-limit", "inactive-daemon")
+_LISTED_UNIT = "unit-in-bad-state"
 _UNIT_BEHIND_RULE = {"lrm-dead": "pve-ha-lrm"}
 """The findings that add nothing once this unit of their node is listed as failed."""
 _FEWEST_LISTED_UNITS = 3
@@ -184,6 +185,8 @@ def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: Sta
     ongoing = [
         failure for failure in index.look_up(at_end.ongoing) if not _is_shown_by_states(failure, index.case.at_end)
     ]
+    explained = {failure.subject for failure in ongoing if failure.rule != _LISTED_UNIT}
+    ongoing = [failure for failure in ongoing if failure.rule != _LISTED_UNIT or failure.subject not in explained]
     known = [failure for failure in ongoing if failure.id in stated.findings]
     units, others = _list_failed_units([failure for failure in ongoing if failure.id not in stated.findings])
     failures = _group_failures(_without_jobs_of(known, others), leading)

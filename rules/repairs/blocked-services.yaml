@@ -1,13 +1,11 @@
 id: blocked-services
 rules: [services-blocked]
-unless: part.fields.problem=package_unfinished|package_removed|file_modified|file_missing|sshd_config|host_keys|shell|home|boot_mount
+unless: part.fields.problem=stopped|package_unfinished|package_removed|file_modified|file_missing|sshd_config|host_keys|shell|home|boot_mount
 answers: [base-service-failed, daemon-reports-error, daemon-crashed, daemon-start-limit, unit-in-bad-state, ordering-cycle, pmxcfs-not-running, proxy-without-certificate, proxy-without-access-log, guest-not-running]
 subject: "{part.fields.needs}"
 stage: quorum
 goal: Correct the error that {part.fields.unit} logs[[ on {node}]], and then restart it.
 goal_when:
-  - text: "Start {part.fields.unit}[[ on {node}]], unless it was stopped for work that is still in progress."
-    when: part.fields.problem=stopped
   - text: "Unmask and start {part.fields.unit}[[ on {node}]], unless it was stopped for work that is still in progress."
     when: part.fields.problem=masked
   - text: "Enable and start {part.fields.unit}[[ on {node}]], unless it was stopped for work that is still in progress."
@@ -40,7 +38,7 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: Only a masked pve-cluster, a stopped pvescheduler and an unusable custom key were tested.
+  limits: Only a masked pve-cluster and an unusable custom key were tested.
   stopped_when: the key had been replaced, and when a replica had writes of its own
 steps:
   - role: change

@@ -19,6 +19,7 @@ sentences:
   - text: "Line {part.fields.number} of {part.fields.file} adds the dependency on {part.fields.other}."
   - role: effect
     text: "The {part.words.units:service|services} {part.words.units} {part.words.units:is|are} not running."
+    unless: part.fields.problem=stopped
     covers: [base-service-failed, daemon-crashed, daemon-start-limit, pmxcfs-not-running, guest-not-running]
   - role: effect
     text: "The web interface therefore shows question marks."

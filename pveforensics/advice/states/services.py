@@ -1,6 +1,7 @@
 """Finds the nodes on which Proxmox VE services are stopped, failed or hung. Each gets one repair for all units."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import filterfalse
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import RepairFacts
@@ -52,14 +53,21 @@ def find_failed_services(context: StateContext) -> Iterator[Need]:
 
 def _failures_of_units(context: StateContext) -> Iterator[Finding]:
     """Yield the open findings about a Proxmox VE service that needs a restart of its own."""
+    yield from filter(_was_only_stopped, context.open_findings("services-blocked"))
     for finding in _without_blocked_units(context, context.open_findings(*_RULES_OF_ANY_UNIT, *_UNIT_OF_RULE)):
         if _unit_of_finding(finding) in PROXMOX_UNITS and not _is_lrm_waiting_for_quorum(context, finding):
             yield finding
 
 
+def _was_only_stopped(finding: Finding) -> bool:
+    """Return whether a daemon needs nothing but its start, which can wait for the repair of quorum and storages."""
+    is_listed_as_stopped = any(part.fields["problem"] == "stopped" for part in matches_of([finding], "part"))
+    return is_listed_as_stopped or finding.rule == "inactive-daemon"
+
+
 def _without_blocked_units(context: StateContext, findings: Sequence[Finding]) -> Iterator[Finding]:
     """Yield the findings whose units are neither queued nor started by the repair of something that they need."""
-    parts = matches_of(context.open_findings("services-blocked"), "part")
+    parts = matches_of(list(filterfalse(_was_only_stopped, context.open_findings("services-blocked"))), "part")
     blocked = {(part.node, unit) for part in parts for unit in part.fields["units"].split()}
     for finding in findings:
         unit = _unit_of_finding(finding)
@@ -122,14 +130,14 @@ def _unit_facts(context: StateContext, node: str, failures: _FindingsByUnit) -> 
     lrm = "" if startup else _lrm_doubt(failures.get(_LRM, ()), listed[_LRM])
     if lrm == "hung":
         units.remove(_LRM)
-    rules = {unit: {finding.rule for finding in findings} for unit, findings in failures.items()}
-    stopped = {unit for unit in rules if "inactive-daemon" in rules[unit]}
+    rules = {finding.rule for findings in failures.values() for finding in findings}
+    stopped = {unit for unit, findings in failures.items() if any(map(_was_only_stopped, findings))}
     corrections = _corrections(failures)
     return {
         "node": node,
         "were_stopped": bool(stopped),
         "was_ha_turned_off": bool(startup or stopped & _HA_UNITS),
-        "has_failed_start": bool(corrections) or any("daemon-start-limit" in own for own in rules.values()),
+        "has_failed_start": bool(corrections) or "daemon-start-limit" in rules,
         "units": in_start_order(units - {PMXCFS, AUTOSTART}),
         "corrections": corrections,
         "lacks_watchdog_mux": "watchdog-mux" in units,
