@@ -4,10 +4,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from pveforensics.common.span_index import index_intervals
+from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.history.cluster.blocked_pmxcfs import blocked_pmxcfs
 from pveforensics.history.episodes import is_stopping
-from pveforensics.history.nodes.daemon_stops import DAEMONS, KILLS, daemon_stops, killed_daemon
+from pveforensics.history.nodes.daemon_stops import DAEMONS, KILLS, DaemonStop, daemon_stops, killed_daemon
 from pveforensics.history.storage.silenced_polls import POLL_S
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
@@ -99,20 +99,25 @@ def _find_missed_work(
             ):
                 return None
             missed = _last_poll(view, node, since_us, killed)
-        case "pve-cluster" if _was_blocked(view, node, killed):
+        case "pve-cluster" if _blocks_of_pmxcfs(view, node).around(killed, MINUTE):
             return None
     missed = missed or _ignored_request(view, kill)
     return None if missed is None or is_stopping(view, node, missed.at) else missed
 
 
-def _was_blocked(view: TimelineIndex, node: str, killed: Instant) -> bool:
-    stuck = (state for state in blocked_pmxcfs(view, node) if state.fields["how"] != "refused")
-    return bool(index_intervals(stuck).around(killed, MINUTE))
+@remembered
+def _blocks_of_pmxcfs(view: TimelineIndex, node: str) -> SpanIndex[Interval]:
+    return index_intervals(state for state in blocked_pmxcfs(view, node) if state.fields["how"] != "refused")
+
+
+@remembered
+def _stops_by_kill(view: TimelineIndex, node: str) -> Mapping[Evidence, DaemonStop]:
+    return {stop.kill.evidence[0]: stop for stop in daemon_stops(view, node) if stop.kill}
 
 
 def _ignored_request(view: TimelineIndex, kill: Event) -> _MissedWork | None:
     """Return the request to stop to which a daemon did not react at all, unless it had been working until then."""
-    stop = next((stop for stop in daemon_stops(view, kill.node) if stop.kill is kill), None)
+    stop = _stops_by_kill(view, kill.node).get(kill.evidence[0])
     if stop is None or not stop.was_ignored or _was_working(view, kill.node, stop.unit, stop.requested):
         return None
     return _MissedWork(stop.requested.meant_as(Meaning.DETECTED), ())

@@ -11,7 +11,7 @@ headline:
   now: "is not running"
   recovered: "recovered"
   detail: "[[{svc.fields.reason}]]"
-  because: "[[a user or script killed {killed.fields.unit}]]"
+  because: "[[a user or script killed {killed.fields.unit}]][[the boot of {skipped.node} had not started it]]"
   lead: "[[It was sent {killed.fields.signal} with `systemctl kill`.]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
 phrases:
@@ -41,6 +41,7 @@ find:
       - {absence: {state: service.down, where: {unit: "{svc.fields.unit}", result: timeout}, on: same, between: [svc.start, svc.start]}, coverage: best_effort}
       - {absence: {state: service.blocked, where: {unit: "{svc.fields.unit}", how: stuck}, on: same, between: [svc.start - 61s, svc.start - 61s]}, coverage: best_effort}
   - {as: killed, event: service.kill_requested, where: {unit: "{svc.fields.unit}"}, on: same, between: [svc.start - 5s, svc.start + 1s], pick: first, optional: true}
+  - {as: skipped, state: service.down, where: {unit: "{svc.fields.unit}", began: silent}, on: same, between: [svc.start, svc.start], optional: true}
 causes:
   - name: killed-on-request
     cause: operator
@@ -95,6 +96,10 @@ diagnose:
     command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
 avoid: []
 fix: []
+prevent:
+  - text: "[[Check that {skipped.fields.unit} is enabled on {node}, and that no ordering cycle keeps a boot from starting it]]"
+    on: "{node}"
+    command: "systemctl is-enabled {svc.fields.unit}; systemd-analyze verify --man=no multi-user.target"
 why: |
   Each Proxmox VE service has its own role. pvestatd reports the status of guests and storages, pvescheduler runs backup
   and replication jobs, and pve-cluster provides /etc/pve. Guests normally keep running if one of these services fails,

@@ -7,7 +7,7 @@ import pytest
 from support.bundles import daemon_logs
 from support.bundles.collected_state import DAY, PACK
 from support.bundles.daemon_logs import DESCRIPTIONS, DaemonLog
-from support.checks.case_facts import leading_incident, time_of_day
+from support.checks.case_facts import cause_rule, leading_incident, time_of_day
 from support.checks.invariants import find_contradictions
 from support.simulations.cluster_simulation import write_tree
 
@@ -117,7 +117,7 @@ def test_a_daemon_that_ignores_its_stop_had_hung_by_then(unit):
 def test_a_daemon_that_a_boot_leaves_out_is_down_until_its_start(unit):
     case = case_of(daemon_logs.not_started(unit))
     assert rows(case, unit) == [("down", "09:00:30", "09:10:02")]
-    assert_told(case, unit, "not running" if unit == "pve-cluster" else "not started")
+    assert_told(case, unit, "not started")
     assert_ended_by_start(case)
 
 
@@ -163,3 +163,69 @@ def test_a_ticket_on_the_web_interface_gets_the_incident_of_its_daemon(unit, com
     [own] = (row for row in case.outages if row.subject == f"service:{unit}@oak")
     assert case.summary.incident == own.incident
     assert NO_DOWNTIME in leading_incident(case).impact_reason
+
+
+@pytest.mark.parametrize(
+    ("compose", "ending", "is_stuck"),
+    [
+        (daemon_logs.stopped, "qmstop", True),
+        (daemon_logs.killed, "qmreset", True),
+        (daemon_logs.restarted, "qmstop", False),
+        (daemon_logs.stopped, "qmshutdown", False),
+        (daemon_logs.stopped, "vncproxy", False),
+    ],
+)
+def test_a_reboot_without_qmeventd_is_an_outage_if_the_vm_then_had_to_be_forced(compose, ending, is_stuck):
+    log = compose("qmeventd")
+    del log.setup["ha/resources.cfg"]
+    log.task(-600, -599, "qmstart")
+    log.task(60, 120, "qmreboot", "VM quit/powerdown failed - got timeout")
+    log.task(400, 401, ending)
+    hangs = [row for row in case_of(log).outages if (row.subject, row.effect) == ("vm:100", "hung")]
+    expected = [("10:02:00", "10:06:41", "inferred")] if is_stuck else []
+    assert [(time_of_day(row.start), time_of_day(row.end), row.basis) for row in hangs] == expected
+
+
+@pytest.mark.parametrize(
+    ("unit", "resources", "status"),
+    [("pve-ha-crm", "", "recovered"), ("pve-ha-crm", "vm: 100\n", "ongoing"), ("pvescheduler", "", "ongoing")],
+)
+def test_a_daemon_that_an_outage_left_down_keeps_it_open_only_if_it_is_used(unit, resources, status):
+    log = daemon_logs.killed("pve-cluster")
+    log.setup["ha/resources.cfg"] = resources
+    log.say(10, f"systemd[1]: {unit}.service: Failed with result 'exit-code'.")
+    case = case_of(log)
+    assert (leading_incident(case).status, case.summary.status) == (status, "ongoing")
+    assert unit in case.repairs[0].goal
+
+
+def test_a_stopped_daemon_is_not_blamed_for_a_reset():
+    log = daemon_logs.left_stopped("pve-ha-crm")
+    log.say(100, "watchdog-mux[40]: client watchdog expired - disable watchdog updates")
+    log.say(200, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC")
+    assert cause_rule(case_of(log)) != "inactive-daemon"
+
+
+def test_a_lost_storage_comes_before_its_stopped_poller():
+    log = daemon_logs.left_stopped("pvestatd")
+    log.setup["storage.cfg"] += "\nnfs: nas\n\tserver 192.0.2.9\n\texport /vms\n\tcontent images\n"
+    log.setup["nodes/oak/qemu-server/100.conf"] += "scsi0: nas:100/vm-100-disk-0.raw\n"
+    for second in range(-300, 0, 10):
+        log.say(second, "pvestatd[70]: storage 'nas' is not online")
+    case = case_of(log)
+    [storage] = (row for row in case.outages if row.kind == "storage")
+    assert storage.end_bound == "earliest"
+    assert [repair.procedure == "services-down" for repair in case.repairs] == [False, True]
+
+
+@pytest.mark.parametrize(("regained_s", "is_credited"), [(303, True), (900, False)])
+def test_the_start_of_corosync_on_a_peer_ends_a_loss_of_quorum_only_at_once(regained_s, is_credited):
+    peer = daemon_logs.stopped("corosync")
+    log = DaemonLog()
+    member = " node {\n  name: elm\n  nodeid: 2\n  ring0_addr: 192.0.2.2\n }\n"
+    log.setup["corosync.conf"] = log.setup["corosync.conf"].replace("nodelist {\n", f"nodelist {{\n{member}")
+    log.say(0, "pmxcfs[50]: [status] notice: node lost quorum")
+    log.say(regained_s, "pmxcfs[50]: [status] notice: node has quorum")
+    log.peers["elm"] = peer
+    credited = [step.text for step in leading_incident(case_of(log)).response if step.result == "ended"]
+    assert any("elm" in text for text in credited) is is_credited

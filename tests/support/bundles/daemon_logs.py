@@ -1,5 +1,7 @@
 """The log of a cluster node that boots at 09:00, and on which something happens to one daemon at 10:00."""
 
+from datetime import datetime
+
 from support.bundles.collected_state import DAY
 
 DESCRIPTIONS = {
@@ -19,7 +21,6 @@ _AT_START = {
     "corosync": [
         "corosync[60]:   [MAIN  ] Corosync Cluster Engine 3.1.9 starting up",
         "corosync[60]:   [QUORUM] This node is within the primary component and will provide service.",
-        "corosync[60]:   [QUORUM] Members[1]: 1",
     ],
 }
 _AT_STOP = {
@@ -53,6 +54,7 @@ class DaemonLog:
 
     def __init__(self, without=""):
         self.lines = []
+        self.peers = {}
         self.setup = dict(_SETUP)
         self.say(_BOOT_S, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC")
         for position, unit in enumerate(DESCRIPTIONS):
@@ -100,16 +102,27 @@ class DaemonLog:
         self.say(second, f"systemd[1]: {unit}.service: Main process exited, code=killed, status=9/KILL")
         self.say(second, f"systemd[1]: {unit}.service: Failed with result '{result}'.")
 
+    def task(self, first, last, kind, status="OK"):
+        """Add a task of VM 100."""
+        began = int(datetime.fromisoformat(f"{DAY}T10:00:00+00:00").timestamp()) + first
+        upid = f"UPID:oak:{len(self.lines):08X}:{100 * (first - _BOOT_S):08X}:{began:08X}:{kind}:100:ada@pve:"
+        self.say(first, f"pvedaemon[71]: <ada@pve> starting task {upid}")
+        self.say(last, f"pvedaemon[71]: <ada@pve> end task {upid} {status}")
+
     def miss(self, first, last, unit):
         """Add the errors of the clients of a daemon that is not running."""
         for second in range(first, last, 30):
             self.say(second, *_WHILE_ABSENT.get(unit, ()))
 
-    def files(self):
+    def _write(self, node):
         ordered = sorted(self.lines, key=lambda line: line[0])
         times = (f"{10 + second // 3600:02}:{second // 60 % 60:02}:{second % 60:02}" for second, _ in ordered)
         log = "".join(f"{DAY}T{time}+00:00 oak {text}\n" for time, (_, text) in zip(times, ordered, strict=True))
-        return {"oak/var/log/syslog": log, **{f"oak/etc/pve/{path}": text for path, text in self.setup.items()}}
+        return log.replace("oak", node)
+
+    def files(self):
+        logs = {f"{node}/var/log/syslog": log._write(node) for node, log in {"oak": self, **self.peers}.items()}
+        return logs | {f"oak/etc/pve/{path}": text for path, text in self.setup.items()}
 
 
 def stopped(unit):
