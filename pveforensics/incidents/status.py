@@ -40,9 +40,7 @@ def _is_of_idle_daemon(failure: Finding) -> bool:
 
 def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> bool:
     is_guest_missing = any(row.effect == "down" and row.end is None for row in impact)
-    # Without a sign of what became of a guest's newest data, a running guest is no reason for an all-clear.
-    losses = (finding for finding in view.findings if finding.impact.effect == "data_lost")
-    is_data_in_doubt = any(loss.ending is Ending.SILENCE and not is_likely_overwritten(loss) for loss in losses)
+    is_data_in_doubt = any(map(_leaves_data_in_doubt, view.findings))
     # A running guest does not show that its network was repaired.
     cuts = (fault for fault in view.problems if fault.course is Course.FAULT and fault.impact.effect == "unreachable")
     awaited = (*view.group, *_last_recurrences(view), *(cut for cut in cuts if cut.ending is Ending.SILENCE))
@@ -50,6 +48,12 @@ def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[Impact
     if is_guest_missing or is_data_in_doubt or not are_over:
         return False
     return not _may_have_detached_guests(index, view)
+
+
+def _leaves_data_in_doubt(finding: Finding) -> bool:
+    """Return whether nothing shows what became of a guest's newest data, so that its return is no all-clear."""
+    is_untraced_loss = finding.impact.effect == "data_lost" and finding.ending is Ending.SILENCE
+    return is_untraced_loss and not is_likely_overwritten(finding)
 
 
 def _last_recurrences(view: IncidentView) -> Iterable[Finding]:

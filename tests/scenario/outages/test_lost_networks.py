@@ -1,6 +1,5 @@
 """A node that lost its network is told as that, also from a plain bundle. A fault of the host spares its guests."""
 
-
 import pytest
 from pve import case, pack
 from support.bundles.edited_node import INTERFACES, STORAGES, EditedNode
@@ -166,3 +165,18 @@ def test_an_edit_of_the_network_explains_only_a_loss_that_ended_with_it(tmp_path
     findings = analyze([node.collect(tmp_path)], pack(), Options(jobs=1)).findings
     (loss,) = (finding for finding in findings if finding.rule == "storage-offline")
     assert bool(loss.headline.because) is is_cause
+
+
+@pytest.mark.parametrize(("address", "is_guest_out"), [("192.0.3.11", False), ("192.0.2.11", True)])
+def test_a_wrong_address_that_is_still_listed_spares_the_guests(address, is_guest_out):
+    polls = ((f"02:{minute}:55", "pvestatd[18]: storage 'nas' is not online") for minute in range(16, 40))
+    files = bundle([line for line in lost_peers(*polls) if "is up" not in line[1]])
+    files["alpha/commands/ip-address.txt"] = f"""\
+1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536
+    inet 127.0.0.1/8 scope host lo
+2: eno1: <UP,LOWER_UP> mtu 1500 master vmbr0 state UP
+3: vmbr0: <UP,LOWER_UP> mtu 1500 state UP
+    inet {address}/24 scope global vmbr0
+4: veth200i0@if2: <UP,LOWER_UP> mtu 1500 master vmbr0 state UP
+"""
+    assert cut_off(files) == ({"node:alpha", "ct:200"} if is_guest_out else {"node:alpha"})
