@@ -54,6 +54,8 @@ class OperationTraces:
             else:
                 request = command
             self._begun_scripts.add(command.evidence)
+        if request and trace.at < request.at:
+            trace = replace(trace, at=request.at)  # Some sources round the time of a task down to the second.
         self.traces.append(trace)
         self._requests[id(trace)] = request
         self._by_task[id(task)] = trace

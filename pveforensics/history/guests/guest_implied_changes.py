@@ -20,16 +20,12 @@ from pveforensics.history.guests.guest_changes import (
     guest_changes,
 )
 from pveforensics.history.guests.guest_listings import listed_as_stopped
-from pveforensics.history.guests.guest_requests import (
-    GuestRequest,
-    guest_requests,
-    is_stop_for_unlogged_reboot,
-    requests_between,
-)
+from pveforensics.history.guests.guest_requests import guest_requests, is_stop_for_unlogged_reboot, requests_between
 from pveforensics.history.guests.listed_changes import with_listed_changes
 from pveforensics.history.guests.starts import autostarts_after
 from pveforensics.history.guests.unlogged_starts import stops_in_broken_shutdowns
 from pveforensics.history.nodes.boot_ends import FINAL
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event

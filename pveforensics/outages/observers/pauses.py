@@ -89,7 +89,7 @@ def _of_task(task: GuestRequest, effect: Effect | None) -> Observation:
     unpaused = Capability(Aspect.UNPAUSED, task.guest)
     # Both tasks can be logged in one second, and their order is already known.
     until_us = task.at.us - task.at.error_us - 1
-    return Observation(unpaused, at, effect, task.evidence, until_us=until_us, node=task.node, actor=task.actor)
+    return Observation(unpaused, at, effect, task.evidence, until_us=until_us, node=task.node, actor=task.requester)
 
 
 def _on_full_storage(

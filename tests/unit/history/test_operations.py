@@ -182,6 +182,12 @@ def test_sudo_is_the_requester_only_with_the_tool_verb_and_guest_of_a_task(
     assert downs == steps[-1:] == [("stop", requester)]
 
 
+def test_a_task_with_a_rounded_time_still_follows_its_command(log):
+    log.sudo(300.4, "qm stop 100")
+    log.run(300, 302, "qmstop", "qm")
+    assert log.facts() == ([("stop", "kim")], [("stop", "kim")])
+
+
 @pytest.mark.parametrize("is_child", [True, False])
 def test_the_children_of_a_bulk_action_inherit_its_requester(log, is_child):
     log.sudo(299, "pvenode stopall")
