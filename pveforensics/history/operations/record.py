@@ -76,11 +76,6 @@ class GuestRequest(Struct, frozen=True):
     """The guest whose hook script likely ran it."""
 
     @property
-    def actor(self) -> str:
-        """Who requested the task, or an empty string."""
-        return self.requester
-
-    @property
     def definition(self) -> TaskType:
         """What a task of its type does."""
         return look_up_task(self.type)
