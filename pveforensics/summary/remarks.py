@@ -4,9 +4,11 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
+from pveforensics.incidents.failure_rows import SAME_SPAN_US
 from pveforensics.incidents.failures import (
     REQUIREMENT_RULE,
     is_failed_start,
+    nodes_of,
     role_of_requirement,
 )
 from pveforensics.incidents.impact.impact_level import find_threats_to_data
@@ -105,6 +107,7 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     yield from _explanations(view, incident.cause.reason, spare)
     if repeats:
         yield remark(f"This happened {repeats} in these logs.", strong=False)
+    yield from _others_without_quorum(incident)
     consequence = view.head.headline.consequence
     # A consequence that names one node would be read as that of the whole group.
     if consequence and all(other.headline.consequence == consequence for other in view.group):
@@ -125,6 +128,16 @@ def downtime_in_brief(incident: AssessedIncident) -> Iterator[HeadlinePart]:
         return
     if count > 1 and all(row.effect == "down" and row.end and not row.data_age_s for row in rows):
         yield remark_on_guests(f"{count:,} guests were down.")
+
+
+def _others_without_quorum(incident: AssessedIncident) -> Iterator[HeadlinePart]:
+    """Yield the nodes that lost quorum together with those of the headline. One whose corosync is stopped logs no loss."""
+    if incident.view.head.class_ != "quorum_loss":
+        return
+    losses = (row for row in incident.rows if row.kind == "quorum" and not row.planned)
+    together = (loss for loss in losses if abs(loss.start_us - incident.main.first.start_us) <= SAME_SPAN_US)
+    if others := {loss.subject.removeprefix("quorum:") for loss in together}.difference(nodes_of(incident.view.group)):
+        yield remark(f"{list_nodes(others)} also lost quorum.")
 
 
 def _guests_on_storage(incident: AssessedIncident) -> Iterator[HeadlinePart]:
