@@ -15,7 +15,6 @@ from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, 
 from pveforensics.incidents.tickets.needs import guest_behind, nodes_of_subject
 from pveforensics.model import ClosedBy, Facts, Finding, Interval, OutageRow
 from pveforensics.model.actions import HOOK_SCRIPT
-from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import LATE_US, Ticket
 from pveforensics.rulepack import RulePack
@@ -76,8 +75,9 @@ def _describe_defect(ticket: Ticket) -> dict[str, str]:
 
 
 def _purpose_of_pause(index: CaseIndex, row: OutageRow) -> str:
-    pause = index.outages.during(Capability(Aspect.UNPAUSED, row.subject), row.start_us)
-    return "backup_pause" if pause and pause.failures[0].condition == "backup" else "pause"
+    pauses = (pause for node in index.nodes for pause in index.intervals(f"guest:{row.subject}@{node}", "resumed"))
+    is_for_backup = any(pause.start == row.start and pause.fields["why"] == "backup" for pause in pauses)
+    return "backup_pause" if is_for_backup else "pause"
 
 
 def _describe_request(index: CaseIndex, row: OutageRow) -> dict[str, str]:
