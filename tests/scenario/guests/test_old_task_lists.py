@@ -2,6 +2,8 @@
 
 import pytest
 from support.bundles.task_logs import TaskLog, downtimes_of
+from support.checks.case_facts import leading_impact
+from support.shared_cases import recording_case
 
 from pveforensics.sources.logfiles import is_full_system_log
 
@@ -77,3 +79,8 @@ def test_the_error_of_a_listed_reboot_shows_whether_it_stopped_its_container(err
     log.list_task(200, 210, "vzreboot", 200, error)
     log.run(900, 902, "vzstart", 200)
     assert downtimes_of(log.analyze()) == expected
+
+
+def test_a_guest_that_was_migrated_before_the_journal_goes_down_with_its_new_node():
+    found = recording_case("crash-after-unlogged-migration")
+    assert set(leading_impact(found)) == {"vm:601", "ct:602", "vm:603", "ct:606", "vm:607"}

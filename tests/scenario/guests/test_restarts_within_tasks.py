@@ -1,6 +1,7 @@
 """Reboots, backups and migrations stop and start their guests without tasks for that."""
 
 import pytest
+from support.bundles.repair_logs import START
 from support.bundles.task_logs import TaskLog, downtimes_of
 from support.checks.case_facts import fields_of, guests_out, main_failure
 
@@ -129,3 +130,15 @@ def test_a_stop_after_a_reboot_has_timed_out_is_no_late_power_off():
     log = powered_off_late("qmreboot")
     log.run(499, 501, "qmstop", 100)
     assert not fields_of(log.analyze(), "powered_off_late")
+
+
+@pytest.mark.parametrize(("boot", "is_from_inside"), [(1020, False), (2000, True)])
+def test_the_boot_of_a_vm_for_its_backup_is_no_reboot_from_inside(boot, is_from_inside):
+    log = TaskLog()
+    log.back_up(1000, 2500, 100, "stop")
+    log.run(1001, 1010, "qmshutdown", 100, program="qm")
+    log.say(1012, "vzdump[8192]: VM 100 started with PID 77.")
+    kernel = "kernel: Linux version 6.1.0-18-amd64 (debian-kernel@lists.debian.org)"
+    lines = [(10, kernel), (boot - 15, "systemd-logind[390]: System is rebooting."), (boot, kernel)]
+    log.others["inside.log"] = "".join(f"{START.plus(second).iso()} web {text}\n" for second, text in lines)
+    assert bool(fields_of(log.analyze(), "rebooted_itself")) is is_from_inside
