@@ -106,10 +106,10 @@ def write_status(
     """
     known = stated or StatedFacts()
     bad, at_end = _describe_problems(index, leading, known)
-    at_end = _without_nodes(at_end, known.unconfirmed_nodes)
     if stated is not None:
+        at_end = _without_nodes(at_end, stated.unconfirmed_nodes)
         at_end = _without_bystanders(index, at_end, impact)
-    undecided = [row for row in impact if row.undecided and row.observed == "stopped"]
+    undecided = _find_undecided_stops(impact)
     good = _describe_good_news(index, at_end, status, leading, stated, has_undecided=bool(undecided))
     unknown = _describe_unknown(index, _with_guests_in_doubt(at_end, impact))
     if status is Status.ONGOING:
@@ -122,6 +122,10 @@ def write_status(
     parts = (bad, [*good, *_describe_leftovers(index, status, known)], unknown)
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
     return [" ".join(part) for part in filter(None, parts)] or [otherwise]
+
+
+def _find_undecided_stops(impact: Sequence[ImpactRow]) -> list[ImpactRow]:
+    return [row for row in impact if row.undecided and row.observed == "stopped"]
 
 
 def _without_heading(doubt: Sequence[str]) -> list[str]:
