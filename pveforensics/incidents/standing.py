@@ -82,7 +82,7 @@ def _with_tier(
     if standing.is_of_unknown_age and is_old and is_failed_start(incident.view.head):
         tier = Tier.OLDER_FAILURE if incident.long_standing else Tier.RECENT_FAILURE
         return standing._replace(tier=tier, is_news=not incident.long_standing)
-    if standing.is_of_unknown_age and not is_excerpt and _is_inherited(incident):
+    if standing.is_of_unknown_age and not is_excerpt and _is_inherited(index, incident):
         return standing._replace(tier=Tier.OLDER_FAILURE, is_inherited=True)
     tier = _tier_of_failure(index, incident, standing, now_us)
     if tier is Tier.HABIT or _was_only_retried(incident):
@@ -135,9 +135,12 @@ def _matters_at_any_age(failure: Finding) -> bool:
     return is_cut_off and failure.traits.harm is not FailureHarm.NONE
 
 
-def _is_inherited(incident: AssessedIncident) -> bool:
-    is_logged = incident.at is not None and incident.at.meaning is not Meaning.OUTPUT
-    return is_logged and not incident.long_standing and is_dispensable(incident)
+def _is_inherited(index: CaseIndex, incident: AssessedIncident) -> bool:
+    """Return whether a complete log has a harmless failure throughout. Lines that somebody selected are the complaint."""
+    if incident.long_standing or incident.at is None or incident.at.meaning is Meaning.OUTPUT:
+        return False
+    nodes = (index.nodes[name] for name in incident.view.head.nodes if name in index.nodes)
+    return any(log.whole for node in nodes for log in node.logs) and is_dispensable(incident)
 
 
 def is_dispensable(incident: AssessedIncident) -> bool:

@@ -38,8 +38,7 @@ def analyze(tmp_path):
     def analyze(*rows, more_files=None):
         routine = [(second, "CRON[21]: (root) CMD (true)") for second in range(300, END + 1, 300)]
         boot = [(0, KERNEL_START), (5, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")]
-        in_order = sorted((*boot, *routine, *rows), key=lambda row: row[0])
-        log = "".join(f"{(BEGIN + timedelta(seconds=second)).isoformat()} alpha {text}\n" for second, text in in_order)
+        log = log_of((*boot, *routine, *rows))
         files = {f"alpha/etc/pve/{path}": text for path, text in CONFIGURATION.items()}
         case = case_on_disk(tmp_path, {"alpha/var/log/syslog": log, **files, **(more_files or {})})
         assert find_false_statements(case) == []
@@ -47,6 +46,11 @@ def analyze(tmp_path):
         return case
 
     return analyze
+
+
+def log_of(rows):
+    in_order = sorted(rows, key=lambda row: row[0])
+    return "".join(f"{(BEGIN + timedelta(seconds=second)).isoformat()} alpha {text}\n" for second, text in in_order)
 
 
 def task(second, kind, vmid, result="OK", program="pvedaemon"):
@@ -234,3 +238,8 @@ def test_a_guest_that_does_not_return_from_a_crash_belongs_to_it(analyze):
     case = analyze(*start_at_boot(100), *crash, *task(2 * HOUR + 240, "qmstart", 100, NO_IMAGE, "pve-guests"))
     assert {row.incident for row in case.outages} == {case.summary.incident}
     assert guests_out(case) == {"vm:100"}
+
+
+def test_selected_lines_about_a_spare_storage_are_the_complaint(analyze):
+    excerpt = {"alpha/var/log/syslog": log_of(offline("vault", 20, 120))}
+    assert brief_of(analyze(more_files=excerpt)).status != "no_failure"
