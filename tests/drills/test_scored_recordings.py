@@ -5,7 +5,15 @@ import json
 import pytest
 from drill.scoring.verdicts import COMBINED, judge_reports
 from drill.truth import Truth, read_json
-from support.checks.case_facts import cause_rule, leading_incident, leading_rows, missing_from, rules_of, topics
+from support.checks.case_facts import (
+    cause_rule,
+    leading_incident,
+    leading_rows,
+    main_failure,
+    missing_from,
+    rules_of,
+    topics,
+)
 from support.checks.invariants import find_contradictions
 from support.recordings.index import names_with_check, recording_file
 from support.shared_cases import recording_case
@@ -157,9 +165,7 @@ def test_a_storage_is_back_only_after_the_poll_that_waited_for_it():
 def test_a_proxy_that_had_to_be_killed_had_hung():
     case = recording_case("pveproxy-hangs")
     assert leading_incident(case).cause.basis == "stated"
-    assert "daemon-reports-error" in rules_of(
-        case, {key for role in leading_incident(case).roles for key in role.findings}
-    )
+    assert any("send KILL" in line.text for line in main_failure(case).evidence)
 
 
 def test_nodes_that_lose_one_server_together_point_to_it():

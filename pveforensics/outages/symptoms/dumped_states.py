@@ -110,9 +110,7 @@ def expired_certificates(view: TimelineIndex, known: Configuration, _: Sequence[
 
 def failed_units(view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Return an open `down` state of `service:<unit>@<node>` for each failed unit that only status output shows."""
-    logged = {each.subject for each in intervals if each.state == "down" and each.is_about("service")}
-    # systemd also lists a unit as failed if it exited with an error when it was stopped.
-    logged.update(stop.subject for stop in intervals if stop.qualified_state == "service.inactive" and not stop.end)
+    logged = {state.subject for state in intervals if _explains_failed_unit(state)}
     dumps = [dump for node in view.nodes for dump in view.snapshots_of(node, "unit_status")]
     found: dict[str, Interval] = {}
     for dump in dumps:
@@ -125,6 +123,12 @@ def failed_units(view: TimelineIndex, _: Configuration, intervals: Sequence[Inte
             if known is None or (known.start is None and failure.start is not None):
                 found[failure.subject] = failure
     return iter(found.values())
+
+
+def _explains_failed_unit(state: Interval) -> bool:
+    """Return whether the log shows a failure, or a lasting stop at which the daemon may have exited with an error."""
+    is_lasting_stop = state.qualified_state == "service.inactive" and state.end is None
+    return is_lasting_stop or state.qualified_state == "service.down"
 
 
 def _unit_failure(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]) -> Interval | None:

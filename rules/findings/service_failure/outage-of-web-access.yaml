@@ -1,4 +1,5 @@
 id: outage-of-web-access
+split_from: [daemon-reports-error]
 class: service_failure
 title: "The web interface on {node} was unreachable"
 summary: "No request reached the web interface or the API on {node}[[ from {outage.start}]][[ until {outage.end}]]. Several clients poll them regularly, and all of them stopped and resumed together."
