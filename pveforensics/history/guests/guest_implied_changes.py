@@ -27,6 +27,7 @@ from pveforensics.history.guests.unlogged_starts import stops_in_broken_shutdown
 from pveforensics.history.nodes.boot_ends import FINAL
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import sort_times_by_name
+from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
@@ -292,8 +293,10 @@ def _killed_only_others(view: TimelineIndex, at: Instant, node: str) -> bool:
 
 def _started_with_pid(view: TimelineIndex, at: Instant, event: Event) -> str:
     """Return the VM that was started with the line's process ID in the same boot."""
+    # The kernel names the process in its message, but QEMU logs a failed assertion itself.
+    pid = event.fields.get("pid") or pid_of_line(event.text)
     for started_at, start in reversed(view.events_between(event.node, 0, at.us, "task.vm_started")):
-        if event.fields.get("pid") and start.fields.get("pid") == event.fields["pid"]:
+        if pid and start.fields.get("pid") == pid:
             has_rebooted = view.starts_of_boots(event.node).any_between(started_at.us + 1, at.us)
             return "" if has_rebooted else f"vm:{start.fields['vmid']}"
     return ""
