@@ -186,11 +186,7 @@ def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: Sta
     """Return the sentences on what is wrong and not yet stated, and the states that remain to be described."""
     members = tuple(node for node in index.case.at_end.nodes if _is_member(index, node))
     at_end = _without_unrelated_guests(index, replace(index.case.at_end, nodes=members), leading)
-    ongoing = [
-        failure for failure in index.look_up(at_end.ongoing) if not _is_shown_by_states(failure, index.case.at_end)
-    ]
-    explained = {failure.subject for failure in ongoing if failure.rule != _LISTED_UNIT}
-    ongoing = [failure for failure in ongoing if failure.rule != _LISTED_UNIT or failure.subject not in explained]
+    ongoing = _find_distinct_failures(index, stated)
     known = [failure for failure in ongoing if failure.id in stated.findings]
     units, others = _list_failed_units([failure for failure in ongoing if failure.id not in stated.findings])
     failures = _group_failures(_without_jobs_of(known, others), leading)
@@ -202,6 +198,20 @@ def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: Sta
     sentences += _node_sentences(news, _BAD_NODES, index.count_nodes())
     sentences += _guest_sentences(news, _BAD_GUESTS, dict(_qualified_states(index, news)))
     return sentences, _without_cut_off_nodes(at_end, described)
+
+
+def _find_distinct_failures(index: CaseIndex, stated: StatedFacts) -> list[Finding]:
+    """Return the ongoing failures, except those that only repeat a state, a downtime or another failure."""
+    at_end = index.case.at_end
+    unshown = (failure for failure in index.look_up(at_end.ongoing) if not _is_shown_by_states(failure, at_end))
+    ongoing = [failure for failure in unshown if not _repeats_downtime(failure, stated)]
+    explained = {failure.subject for failure in ongoing if failure.rule != _LISTED_UNIT}
+    return [failure for failure in ongoing if failure.rule != _LISTED_UNIT or failure.subject not in explained]
+
+
+def _repeats_downtime(failure: Finding, stated: StatedFacts) -> bool:
+    """Return whether a failure only says again that some of the guests of the headline are down."""
+    return failure.rule == "guest-not-running" and stated.guests.issuperset(failure.guests)
 
 
 def _describe_working(index: CaseIndex, at_end: AtEnd) -> list[str]:
