@@ -1,6 +1,7 @@
 """Orders the incidents by their tier, and then the newest first. People collect a bundle soon after a failure."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import starmap
 from operator import attrgetter, itemgetter
 from typing import NamedTuple
 
@@ -19,8 +20,8 @@ from pveforensics.incidents.standing import (
     is_ended_lesser_failure,
     is_mere_message,
 )
-from pveforensics.model import Criticality, FailureHarm
-from pveforensics.outages.known_problems import is_never_known
+from pveforensics.model import Course, Criticality, FailureHarm
+from pveforensics.outages.known_problems import is_never_known, is_spare_storage
 from pveforensics.timebase import DAY, HOUR, WEEK
 
 
@@ -89,12 +90,19 @@ class _Order:
         self._has_loss_of_last_week = bool(losses)
         self._has_outage_of_last_week = any(loss.is_outage for loss in losses)
         self._is_uneventful = all(_yields_to_risk(incident, standing) for incident, standing in standings.items())
-        vital = [(_span_of(outage), self._own_place(outage)) for outage in filter(has_vital_outage, dated)]
-        self._vital_outages = SpanIndex(vital, itemgetter(0))
+        self._has_new_dropout = any(starmap(_is_new_dropout, standings.items()))
+        self._is_guest_held_up = any(standing.holds_up_guest for standing in standings.values())
+        self._vital_outages = self._index_places(filter(has_vital_outage, dated))
+
+    def _index_places(self, outages: Iterable[AssessedIncident]) -> SpanIndex[tuple[Span, _PlaceInOrder]]:
+        return SpanIndex([(_span_of(outage), self._own_place(outage)) for outage in outages], itemgetter(0))
 
     def place_of(self, incident: AssessedIncident) -> _PlaceInOrder:
         """Return the sort key of an incident. An ended failure of a job or daemon follows the outages around it."""
         own = self._own_place(incident)
+        is_chronic = own.tier is Tier.OLDER_FAILURE and incident.long_standing and not self._standings[incident].is_news
+        if is_chronic and self._has_new_dropout:
+            return own._replace(tier=Tier.TRIFLE, gives_way=True)
         if own.tier is not Tier.RECENT_OUTAGE or not is_ended_lesser_failure(incident):
             return own
         first_us, last_us = _span_of(incident)
@@ -119,6 +127,8 @@ class _Order:
                 return key._replace(gives_way=self._has_outage_of_an_hour and not standing.is_long)
             case Tier.RECENT_FAILURE | Tier.TRIFLE if self._is_excerpt:
                 return key._replace(mildness_in_excerpt=mildness)
+            case Tier.RECENT_FAILURE if incident.is_stopped_daemon and self._is_guest_held_up:
+                return key._replace(gives_way=True)
             case Tier.RECENT_FAILURE:
                 return key._replace(lacks_date=_is_undated_message(incident), gives_way=standing.is_of_unknown_age)
             case Tier.REQUESTED:
@@ -136,6 +146,15 @@ class _Order:
 
 def _is_dated_outage(standing: IncidentStanding) -> bool:
     return standing.tier <= Tier.RECENT_OUTAGE and standing.age_us <= DAY and not standing.is_of_unknown_age
+
+
+def _is_new_dropout(incident: AssessedIncident, standing: IncidentStanding) -> bool:
+    """Return whether a storage for guests was briefly out on the last day, which says more than a known problem."""
+    if standing.tier is not Tier.TRIFLE or standing.age_us > DAY or incident.view.incident.is_familiar:
+        return False
+    head = incident.view.head
+    has_lost_storage = head.class_ == "storage_failure" and head.course is Course.OUTAGE
+    return has_lost_storage and not all(map(is_spare_storage, incident.view.problems))
 
 
 def _span_of(incident: AssessedIncident) -> Span:

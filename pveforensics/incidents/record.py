@@ -231,6 +231,11 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return is_lasting_stop(self.view.head)
 
     @property
+    def is_stopped_daemon(self) -> bool:
+        """Whether somebody stopped a daemon, and no outage has come of that."""
+        return self.view.head.rule == "inactive-daemon" and not self.is_outage
+
+    @property
     def is_undone_stop(self) -> bool:
         """Whether it is about such a guest that somebody has started again."""
         return is_undone_stop(self.view.head)

@@ -43,6 +43,8 @@ class IncidentStanding(NamedTuple):
     is_news: bool = False
     is_of_unknown_age: bool = False
     """Whether it can have gone unnoticed for weeks, because neither a log nor the metrics show its beginning."""
+    holds_up_guest: bool = False
+    """Whether a stopped guest is still waiting for one of its tasks."""
     is_inherited: bool = False
     """Whether something that no guest needs has failed throughout logs that are too short to show it as old."""
 
@@ -69,6 +71,7 @@ def find_standing(
     standing = standing._replace(
         had_worked=age is FailureAge.SEEN_WORKING and not is_mere_attempt,
         endangers_data=endangers_data,
+        holds_up_guest=_holds_up_guest(index, incident),
         is_of_unknown_age=age is not FailureAge.SEEN_WORKING and _can_go_unnoticed(index, incident),
     )
     return _with_tier(index, incident, standing, now_us, is_excerpt=is_excerpt)
@@ -289,6 +292,11 @@ def _is_trifle(incident: AssessedIncident, standing: IncidentStanding) -> bool:
 def _has_cost_a_copy(failure: Finding) -> bool:
     """Return whether a backup or a replication was missed. An offline backup server shows neither."""
     return failure.class_ in _OF_REPLICATION or (interrupts_backups(failure) and not failure.is_about("storage"))
+
+
+def _holds_up_guest(index: CaseIndex, incident: AssessedIncident) -> bool:
+    tasks = (failure for failure in incident.ongoing if failure.rule == "guest-task-unfinished")
+    return any(index.record_of(guest).open_downtime for task in tasks for guest in task.guests)
 
 
 def _has_left_guest_down(index: CaseIndex, incident: AssessedIncident) -> bool:

@@ -79,6 +79,7 @@ from pveforensics.summary.without_failure import (
     admit_accepted_failures,
     is_nothing_new,
     is_without_outage,
+    mention_removed_guest,
     open_with_known_problem,
     open_with_past_failure,
     open_with_undone_stop,
@@ -245,7 +246,8 @@ def _open_with_leader(
     if counting := count_outages_in_headline(index, times, lead, incidents):
         return replace(Opening.about(lead, counting), counted=[each for each in incidents if each.is_outage])
     repeats = "" if lead.has_relapsed else count_times(_repeats_of(lead, incidents))
-    return Opening.about(lead, write_headline(index, lead, times, repeats))
+    headline = write_headline(index, lead, times, repeats)
+    return Opening.about(lead, mention_removed_guest(index, times, headline) if lead.is_stopped_daemon else headline)
 
 
 def _repeats_of(lead: AssessedIncident, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
@@ -386,7 +388,8 @@ def _key_facts(
         yield describe_root_cause(index, lead)
         yield key_facts.describe_recurrence(lead.risks, count_times(_repeats_of(lead, incidents)))
         yield key_facts.describe_configuration_risk(index, view)
-        yield describe_recent_changes(index, lead)
+        is_all_clear = lead.long_standing and lead.is_of_unknown_age
+        yield describe_last_changes(index) if is_all_clear else describe_recent_changes(index, lead)
         yield key_facts.describe_later_shutdown(index, lead)
     yield key_facts.describe_confidence(index, lead.view if lead else None)
     yield key_facts.describe_missing_evidence(index, lead.view if lead else None, lead.cause.finding if lead else None)

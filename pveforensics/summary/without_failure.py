@@ -318,6 +318,16 @@ def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
     return Opening(headline, Status.UNKNOWN, timeline=(row,))
 
 
+def mention_removed_guest(index: CaseIndex, times: TimePhrases, headline: HeadlinePart) -> HeadlinePart:
+    """Add the recent removal of a guest that was in use, if that fits. No incident has it."""
+    stop = find_stop_before_removal(index)
+    if stop is None or stop.down_from is None:
+        return headline
+    clause = Phrase(f" {guest_label(stop.guest)} was stopped", strong=True)
+    removal = HeadlinePart((clause, *times.at("at", stop.down_from), Phrase(" and then removed.")))
+    return first_that_fits([headline + removal, headline], MOST_WORDS)
+
+
 def _removed_guest(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:
     """Return a headline about the removal of a guest that was in use, if nothing has happened since."""
     stop = find_stop_before_removal(index)

@@ -222,3 +222,11 @@ def test_a_restart_of_a_guest_beside_a_known_problem_is_nothing_new(tmp_path):
     case = case_on_disk(tmp_path, logs | {"alpha/etc/pve/nodes/alpha/qemu-server/150.conf": "memory: 512\nonboot: 1\n"})
     assert main_failure(case).guests == ("vm:150",)
     assert case.summary.headline.startswith("Nothing new was found.")
+
+
+@pytest.mark.parametrize(("hours_ago", "leads"), [(2, True), (40, False)])
+def test_a_dropout_of_a_storage_leads_over_a_known_problem_on_the_last_day(hours_ago, leads):
+    server = "kernel: nfs: server 192.0.2.20"
+    dropout = ((hours_ago, f"{server} not responding, still trying"), (hours_ago - 0.01, f"{server} OK"))
+    case = analyze(*failed_backups(range(10)), *dropout)
+    assert (main_failure(case).class_ == "storage_failure") == leads

@@ -243,3 +243,14 @@ def test_a_guest_that_does_not_return_from_a_crash_belongs_to_it(analyze):
 def test_selected_lines_about_a_spare_storage_are_the_complaint(analyze):
     excerpt = {"alpha/var/log/syslog": log_of(offline("vault", 20, 120))}
     assert brief_of(analyze(more_files=excerpt)).status != "no_failure"
+
+
+@pytest.mark.parametrize(
+    ("lines", "leader"), [(1, "guest:vm:101"), (2, "service:pvestatd@alpha")], ids=["hangs", "ends"]
+)
+def test_a_stopped_daemon_gives_way_to_a_start_that_hangs(analyze, lines, leader):
+    restart = [*start_at_boot(101), *task(END - 1900, "qmstop", 101), *task(END - 1880, "qmstart", 101)[:lines]]
+    stop = [
+        (END - 900, f"systemd[1]: {verb} pvestatd.service - PVE Status Daemon.") for verb in ("Stopping", "Stopped")
+    ]
+    assert main_failure(analyze(*restart, *stop)).subject == leader
