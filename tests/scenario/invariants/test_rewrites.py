@@ -120,7 +120,7 @@ def test_an_old_failure_does_not_hide_the_removal_of_a_guest():
     episode = unchanged("wrong-guest-destroyed").episode
     summary = analyze_episode(REWRITES["cut"].apply(episode, random.Random(LISTED_SEED))).summary
     assert "CT 251" in summary.headline
-    assert summary.status == "unknown"
+    assert summary.status == "ongoing"  # The rewrite leaves pvestatd stopped.
     assert [incident.status for incident in summary.incidents if incident.category == "outage"] == ["recovered"]
 
 

@@ -70,7 +70,7 @@ def test_a_time_selects_an_undone_stop_unless_something_failed_within_a_minute(s
 
 
 @pytest.mark.parametrize("was_collected", [False, True])
-def test_a_backup_that_somebody_repaired_precedes_an_older_outage_whether_or_not_that_was_collected(was_collected):
+def test_a_backup_that_somebody_repaired_follows_an_outage_of_its_hour_whether_or_not_that_was_collected(was_collected):
     log = failed_start()
     task_logs = with_failed_backup(log)
     log.task(2400, "vzdump", 100)
@@ -79,6 +79,6 @@ def test_a_backup_that_somebody_repaired_precedes_an_older_outage_whether_or_not
         log.say(1202, "systemd[1]: Started systemd-timedated.service - Time & Date Service.")
     summary = case(task_logs | log.files()).summary
     assert {incident.rank: incident.kind for incident in summary.incidents} == {
-        1: "backup-task-failed",
-        2: "guest-start-failed",
+        1: "guest-start-failed",
+        2: "backup-task-failed",
     }
