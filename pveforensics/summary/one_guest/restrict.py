@@ -220,16 +220,19 @@ def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory) -> Ca
     is_rated_by_ticket = any(ticket.incident == case.summary.incident for ticket in case.reported)
     if is_rated_by_ticket and not any(row.incident == case.summary.incident for row in case.impact):
         level, reason = case.summary.impact_level, case.summary.impact_reason
-    # The row of a failed service states its effect, although that is no downtime of the whole guest.
-    has_failed_service = any(finding.breaks(Aspect.GUEST_SERVICE) for finding in case.counted_findings)
-    summarized = [row for row in others if row.effect != "unknown" or not has_failed_service]
-    impact = _summarize_impact(focus.guest, rows, summarized)
+    impact = _summarize_impact(focus.guest, rows, _without_failed_services(case, others))
     return replace(
         case,
         summary=replace(case.summary, impact_level=level, impact_reason=reason, impact=impact),
         impact=tuple(sorted((*rows, *others), key=order_of_time)),
         guest_story=replace(focus, down=_list_downtimes(outages, others)),
     )
+
+
+def _without_failed_services(case: Case, rows: Sequence[ImpactRow]) -> list[ImpactRow]:
+    """Return the rows to summarize. That of a failed service has an effect, although it is no downtime of the guest."""
+    has_failed_service = any(finding.breaks(Aspect.GUEST_SERVICE) for finding in case.counted_findings)
+    return [row for row in rows if row.effect != "unknown" or not has_failed_service]
 
 
 def _list_downtimes(outages: Sequence[GuestOutage], others: Sequence[ImpactRow]) -> tuple[Downtime, ...]:
