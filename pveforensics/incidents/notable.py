@@ -116,11 +116,20 @@ def find_guest_stops_of_round(index: CaseIndex, shutdowns: Sequence[Finding]) ->
     last_us = max(map(end_us, shutdowns)) + HOUR
     # These may be mistakes, and have entries of their own.
     undone = {(guest, stop.end) for stop in filter(is_undone_stop, index.case.findings) for guest in stop.guests}
+    bystanders = _find_bystanders(index, ids)
     for down in index.case.guest_outages:
         is_unclaimed = not down.incident and (down.guest, down.interval.end) not in undone
         is_near = all(edge and first_us <= edge.us <= last_us for edge in (down.down_from, down.down_to))
-        if down.planned and ((is_unclaimed and is_near) or not ids.isdisjoint(down.ended_by)):
+        is_chore = is_unclaimed and is_near and down.guest not in bystanders
+        if down.planned and (is_chore or not ids.isdisjoint(down.ended_by)):
             yield down
+
+
+def _find_bystanders(index: CaseIndex, shutdowns: set[str]) -> set[str]:
+    """Return the other guests if a ticket names one that these shutdowns stopped. Their chores would date its recovery."""
+    reported = {ticket.guest for ticket in index.case.history.tickets if ticket.guest}
+    stops = (down for guest in reported for down in index.outages_of(guest))
+    return index.guests.keys() - reported if any(shutdowns.intersection(down.ended_by) for down in stops) else set()
 
 
 def sum_downtimes_of_round(index: CaseIndex, shutdowns: Sequence[Finding]) -> list[ImpactRow]:

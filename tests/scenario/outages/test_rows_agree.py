@@ -3,7 +3,8 @@
 import json
 
 import pytest
-from support.bundles.storage_logs import BOOT, CFG, NFS, NODE, THIN, analyzed, epoch, periods, polls, stamp, task
+from pve import case_on_disk
+from support.bundles.storage_logs import BOOT, CFG, FILES, NFS, NODE, THIN, analyzed, epoch, periods, polls, stamp, task
 from support.checks.case_facts import leading_rows, time_of_day
 from support.checks.laws_of_rows import LAWS_OF_ROWS
 from support.shared_cases import recording_case
@@ -123,6 +124,17 @@ def test_a_reboot_has_rows_in_the_brief_of_a_job_only_as_one_of_its_steps(errors
     restart = (*task(0, "vzstart", 200), *REBOOT, *stop_with_node(200), *by_node(task(1130, "vzstart", 200)))
     case = lawful(*restart, *((second, error) for second in errors_at), files=AT_BOOT)
     assert {row.subject for row in case.outages if row.step_of} == ({"ct:200", "node:alpha"} if is_shown else set())
+
+
+@pytest.mark.parametrize(("outages", "stops"), [((), 2), (("200",), 1), (("201",), 2)])
+def test_a_ticket_about_a_reboot_leaves_out_the_chores_of_other_guests(tmp_path, outages, stops):
+    starts = (*task(0, "vzstart", 200), *task(10, "vzstart", 201))
+    returns = by_node([*task(1130, "vzstart", 200), *task(1140, "vzstart", 201)])
+    chore = (*task(1500, "vzshutdown", 201), *task(1505, "vzstart", 201))
+    lines = sorted((*starts, *REBOOT, *stop_with_node(200), *stop_with_node(201), *returns, *chore))
+    files = {**FILES, "alpha/syslog": "".join(f"{stamp(second).isoformat()} alpha {text}\n" for second, text in lines)}
+    case = case_on_disk(tmp_path, files, outages=outages, at=stamp(1020).isoformat() if outages else None)
+    assert sum(row.subject == "ct:201" for row in leading_rows(case)) == stops
 
 
 def log_of_beta(*lines):
