@@ -5,7 +5,7 @@ answers: [emergency-mode, base-service-failed, unit-in-bad-state, pmxcfs-not-run
 subject: "{part.fields.needs}"
 starts: node_waits
 stage: quorum
-goal: Let {node} complete its boot. Use the console.
+goal: From the console, restore {part.fields.expected} or correct /etc/fstab, and let {node} complete its boot.
 tested:
   extent: repair
   version: Proxmox VE 9.1.7

@@ -27,6 +27,10 @@ _STAYS_DOWN = {
     reason: (f"{{}} stayed down because {singular}.", f"{{}} stayed down because {plural}.")
     for reason, (singular, plural) in REASONS_TO_STAY_DOWN.items()
 }
+_NEEDS_MANUAL_START = (
+    "{} is not set to start at boot, so it will need a manual start.",
+    "{} are not set to start at boot, so they will need a manual start.",
+)
 _STAYS_DOWN_WITHOUT_HA = {
     "no_onboot": (
         "{} is neither managed by HA nor set to start at boot.",
@@ -73,6 +77,8 @@ class GuestPart:
         known = [row for row in incident.impact if row.has_known_effect]
         self._restarted = sorted(filter(self._is_restarted, known), key=_end_us)
         self._others = [row for row in known if not self._is_restarted(row)]
+        due_to_start = [row for row in known if row.effect == "down" and row.stays_down != "no_onboot"]
+        self._has_no_guest_started = bool(due_to_start) and all(row.ongoing for row in due_to_start)
         self.failed_starts = _find_failed_starts(incident, self._restarted, covered)
         # The loss of a node does not explain a refused start. Any other fault has that reason in its own story.
         is_only_node_loss = incident.view.head.is_node_end and incident.later_fault is None
@@ -133,7 +139,8 @@ class GuestPart:
         if not row.ongoing or row.presumed:
             return None
         if not self._settings.managed or row.guest in self._settings.managed:
-            return _STAYS_DOWN.get(row.stays_down)
+            is_down_anyway = row.stays_down == "no_onboot" and self._has_no_guest_started
+            return _NEEDS_MANUAL_START if is_down_anyway else _STAYS_DOWN.get(row.stays_down)
         # What went wrong after the boot belongs to the paragraph about the second fault.
         is_told_later = row.stays_down == "start_at_boot_failed" and self._incident.later_fault is not None
         return _STAYS_DOWN_WITHOUT_HA.get("node_down" if is_told_later else row.stays_down)
