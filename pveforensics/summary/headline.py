@@ -17,7 +17,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_rows
+from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_by_subject, sum_rows
 from pveforensics.model import LIKELY, Phrase
 from pveforensics.model.outages import Depth
 from pveforensics.model.wording import (
@@ -195,7 +195,9 @@ def finish_headline(logs: LogContext, incident: AssessedIncident, headline: Sent
 def write_opening(logs: LogContext, incident: AssessedIncident, headline: HeadlinePart) -> str:
     """Return the headline for the brief, which has room to say who was out and for how long, if anybody was."""
     guests = sum_rows(list(map(as_estimate, incident.rows))).guests
-    if not guests or not _needs_opening(incident, headline):
+    if not guests:
+        return _with_guests_of_forced_shutdown(logs, incident, headline)
+    if not _needs_opening(incident, headline):
         return ""
     opening = [phrase for phrase in headline.sentence if phrase not in headline.on_guests]
     stated = frozenset() if headline.on_guests else headline.stated.guests | incident.guests_of_main_rows
@@ -207,6 +209,18 @@ def write_opening(logs: LogContext, incident: AssessedIncident, headline: Headli
         ending = _earlier_start(incident, alike) + _doubt_about_end(incident, alike)
         opening.append(Phrase(f" {describe_guests(alike, 3)}{qualifier}{ending}."))
     return plain_text(_insert_names(logs, incident, tuple(opening)))
+
+
+def _with_guests_of_forced_shutdown(logs: LogContext, incident: AssessedIncident, headline: HeadlinePart) -> str:
+    """Return the opening for a shutdown that a fault has prompted. Its stops were requested, but nobody planned them."""
+    is_forced = incident.has_failed and incident.view.head.class_ == "planned_shutdown"
+    if not is_forced or headline.on_guests:
+        return ""
+    guests = sum_by_subject(as_estimate(row) for row in incident.rows if row.kind == "guest")
+    if not guests or not all(guest.last.end for guest in guests):
+        return ""
+    opening = (*headline.sentence, Phrase(f" {describe_guests(guests, 3)}."))
+    return plain_text(_insert_names(logs, incident, opening))
 
 
 def _needs_opening(incident: AssessedIncident, headline: HeadlinePart) -> bool:

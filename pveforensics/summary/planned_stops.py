@@ -77,7 +77,9 @@ def describe_planned_stops(times: TimePhrases, stops: Sequence[PlannedStop]) -> 
     when = times.lasting(longest.start, longest.duration)
     statement = (Phrase(f" {longest.guest} was down"), *when, Phrase(f" because {longest.purpose}."))
     count = Phrase(f" The logs show {count_words(len(others), 'shorter planned stop')}.")
-    return [(*statement, count), statement] if others else [statement]
+    verb = "was" if len(others) == 1 else "were"
+    short_count = Phrase(f" {count_words(len(others), 'other stop')} {verb} shorter.")
+    return [(*statement, count), (*statement, short_count), statement] if others else [statement]
 
 
 def list_planned_stops(stops: Sequence[PlannedStop]) -> tuple[StoryRow, ...]:
