@@ -293,10 +293,14 @@ def _unconfirmed_uplink(index: CaseIndex) -> Opening | None:
     if has_just_restarted_network(index, uplink.node):
         return None  # That emptied the ARP table, so even a stale entry shows a recent reply.
     clause = Phrase(f"It is unknown whether {uplink.node} can be reached.", strong=True)
-    reason = f" Its uplink lost and regained its link, and no recent reply from gateway {uplink.gateway} is recorded."
-    expect = "replies. If there are none, check the cable, and whether the router or its subnet has changed."
+    reason = (
+        " Its uplink lost and regained its link at an unknown time,"
+        f" and no recent reply from gateway {uplink.gateway} is recorded."
+    )
+    expect = "replies. If there are none, check the cable, and whether the router has changed."
+    goal = f"Check that the gateway responds to {uplink.node}, and that its subnet has not changed"
     command = f"ping -c 3 {uplink.gateway}"
-    check = Remedy("Check that the gateway responds", "look", command, node=uplink.node, expect=expect)
+    check = Remedy(goal, "look", command, node=uplink.node, expect=expect)
     step = AdvisedStep(check, "doubtful", (), immediate=True, purpose=Purpose.NOW)
     return Opening(
         (clause, Phrase(reason)),

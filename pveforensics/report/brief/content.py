@@ -8,7 +8,7 @@ from pveforensics.case import schema
 from pveforensics.model import CauseBasis, IncidentCategory, Status, join_names
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import guest_label, sort_names
-from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups
+from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups, find_checks_of_status
 from pveforensics.report.brief.log_lines import find_proofs, label_line, select_lines
 from pveforensics.report.brief.other_matters import describe_other_matter
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
@@ -288,7 +288,8 @@ class Brief:
     def follow_ups(self) -> list[FollowUp]:
         """The few goals that follow from this incident."""
         if self._incident.category not in _FAILURES:
-            return []
+            checks = find_checks_of_status(self._report) if self._is_lead else []
+            return [FollowUp(text) for text in self._texts(checks)]
         cause = self._incident.cause
         is_open = bool(self.questions) or (cause.basis == CauseBasis.UNKNOWN and not cause.brief)
         goals = choose_follow_ups(

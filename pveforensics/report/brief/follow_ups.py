@@ -43,6 +43,14 @@ def choose_follow_ups(
     return [goal for goal in (*remaining, *tests, *prevention) if goal in in_turns[:_MOST_FOLLOW_UPS]]
 
 
+def find_checks_of_status(report: ReportContent) -> list[str]:
+    """Return the checks that would decide an unknown status. They belong to no finding, and thus to no incident."""
+    if report.summary.status != Status.UNKNOWN:
+        return []
+    checks = (action for action in report.immediate if action.is_check and not action.finding_ids)
+    return [check.text for check in checks if _is_goal(check)][:_MOST_FOLLOW_UPS]
+
+
 def _find_candidates(report: ReportContent, incident: schema.IncidentSummary) -> tuple[Iterator[FollowUp], ...]:
     """Return what is left, the prevention and the tests of one incident."""
     findings = {key for role in incident.roles for key in role.findings}
