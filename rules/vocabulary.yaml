@@ -235,7 +235,7 @@ states:
     killed_process: {fields: guest comm}
     rebooted_itself: {fields: guest manner}
     disk_full: {fields: guest option mount lacks on_node closed_by, shown_by: container_space}
-    share_missing: {fields: guest mount inside how unmounted closed_by}
+    share_missing: {fields: guest mount storage inside how unmounted closed_by}
     reconnected: {fields: guest how option bridge closed_by}
     silenced: {fields: guest how direction usual remaining changed address family bridge other since at_boot ended_by interface mtu guest_mtu closed_by, shown_by: metrics}
     halted: {fields: guest closed_by}

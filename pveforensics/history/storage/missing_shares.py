@@ -21,6 +21,7 @@ from pveforensics.sources.task_types import REBOOTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
 
 _ESCAPED = re.compile(r"\\x([0-9a-f]{2})")
+_STORAGE_ROOT = "/mnt/pve/"
 _STARTS_AT_BOOT = "pve-guests"
 _SAME_ATTEMPT_US = 2 * SECOND
 
@@ -91,7 +92,7 @@ def _signs_of_storages(offline: Sequence[Interval]) -> Iterator[tuple[str, _Moun
     """Yield the outages of the shares that Proxmox VE mounts itself."""
     for state in offline:
         has_recovered = ENDINGS.get(state.fields.get("closed_by", "")) in (Ending.RECOVERY, Ending.SILENCE)
-        for path in (f"/mnt/pve/{name}" for name in state.fields.get("ids", "").split()):
+        for path in (_STORAGE_ROOT + name for name in state.fields.get("ids", "").split()):
             if state.start:
                 yield path, _MountSign(state.start, False, state.evidence[:1])
             if state.end and has_recovered:
@@ -144,7 +145,7 @@ class _BindMount(NamedTuple):
     def _is_mounted_late(self, start: GuestRequest, after: Sequence[_MountSign]) -> bool:
         """Return whether the first attempt of a boot to mount ended only after a start. `nofail` lets the boot go on."""
         boot = self.view.boot_at(self.node, start.at)
-        if not after or boot is None or boot.start is None or self.mount.startswith("/mnt/pve/"):
+        if not after or boot is None or boot.start is None or self.mount.startswith(_STORAGE_ROOT):
             return False
         # systemd finishes its startup only when each mount of the boot has a result, so a later one is other work.
         earlier = self.view.events_between(
@@ -194,6 +195,7 @@ class _BindMount(NamedTuple):
         fields = {
             "guest": self.guest,
             "mount": self.mount,
+            "storage": self.mount.removeprefix(_STORAGE_ROOT) if self.mount.startswith(_STORAGE_ROOT) else "",
             "inside": self.disk.options.get("mp", ""),
             "how": "late" if sign.is_mounted else "failed",
             "unmounted": "yes" if self._is_in_mount_table(first) is False else "",

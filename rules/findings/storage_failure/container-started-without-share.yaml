@@ -24,6 +24,7 @@ per: node
 find:
   - {as: lack, state: guest.share_missing, on: same}
 guests: "{lack.fields.guest}"
+storages: "{lack.fields.storage}"
 diagnose:
   - text: "Check why {lack.fields.mount} was not mounted in time"
     on: "{node}"
