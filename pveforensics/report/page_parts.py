@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from markupsafe import Markup, escape
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock
@@ -26,6 +27,7 @@ if TYPE_CHECKING:
 
 # In a style sheet, a line that is indented by eight spaces continues the previous one. The page has them as one line.
 _CSS_CONTINUATION = "\n" + " " * 8
+_CSS_COMMENT = LazyPattern(r"(?ms)^ */\*.*?\*/\n?")
 
 
 def render_page(
@@ -90,7 +92,7 @@ def inline_asset(name: str) -> str:
     """Return a style sheet or script exactly as it appears between its tags, which is also the text that is hashed."""
     text = (templates_folder() / name).read_text(encoding="utf-8").strip()
     if name.endswith(".css"):
-        text = text.replace(_CSS_CONTINUATION, " ")
+        text = _CSS_COMMENT.sub("", text).replace(_CSS_CONTINUATION, " ")
     return f"\n{text}\n"
 
 
