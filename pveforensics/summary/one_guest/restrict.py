@@ -217,8 +217,7 @@ def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory) -> Ca
     if case.summary.status is Status.NO_FAILURE and not unplanned:
         stops = rows_of_planned_stops(index, case.counted_findings)
         reason = describe_planned_downtime([row for row in stops if row.guest == focus.guest]) or reason
-    is_rated_by_ticket = any(ticket.incident == case.summary.incident for ticket in case.reported)
-    if is_rated_by_ticket and not any(row.incident == case.summary.incident for row in case.impact):
+    if _is_rated_by_ticket(case):
         level, reason = case.summary.impact_level, case.summary.impact_reason
     impact = _summarize_impact(focus.guest, rows, _without_failed_services(case, others))
     return replace(
@@ -227,6 +226,12 @@ def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory) -> Ca
         impact=tuple(sorted((*rows, *others), key=order_of_time)),
         guest_story=replace(focus, down=_list_downtimes(outages, others)),
     )
+
+
+def _is_rated_by_ticket(case: Case) -> bool:
+    """Return whether the leading incident answers a ticket, and has no row of a guest that could rate it."""
+    answers_ticket = any(ticket.incident == case.summary.incident for ticket in case.reported)
+    return answers_ticket and not any(row.incident == case.summary.incident for row in case.impact)
 
 
 def _without_failed_services(case: Case, rows: Sequence[ImpactRow]) -> list[ImpactRow]:
