@@ -28,7 +28,7 @@ EXCEPTIONS = {
     """,
     "The administrator has already decided on the stop, and the advice only makes it clean.": """
         lock-holder leftover-pve-guests start-unblocked-units shutdown-hung shutdown-blocked-without-lock
-        storage-offline nas-not-responding
+        storage-offline nas-not-responding guest-powered-off-late
     """,
 }
 

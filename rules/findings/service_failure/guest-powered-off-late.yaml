@@ -13,8 +13,7 @@ headline:
   now: "is down"
   now_many: "are down"
   recovered: "started again"
-  because: "it finished shutting down only after its {off.fields.operation} {off.fields.outcome}"
-  because_many: "they finished shutting down only after their {off.fields.operation} {off.fields.outcome}"
+  because: "the shutdown finished only after the {off.fields.operation} {off.fields.outcome}"
   lead: "The shutdown took {off.fields.took}, and a {off.fields.operation} that has stopped waiting does not start the guest again."
 check: {name: "Guests that shut down too late for their restart", fallback: true}
 course: outage
