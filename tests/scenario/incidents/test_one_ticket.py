@@ -272,7 +272,7 @@ def test_what_fails_among_400_guests_joins_an_outage_only_through_a_dependency(a
 
 def test_the_row_of_a_job_lasts_while_its_state_file_shows_a_failure():
     case = recording_case("scheduler-stopped")
-    assert [row.subject for row in case.outages if row.ongoing] == ["replication:202-0"]
+    assert [row.subject for row in case.outages if row.ongoing] == ["replication:202-0", "service:pvescheduler@pve2"]
 
 
 @pytest.mark.parametrize(

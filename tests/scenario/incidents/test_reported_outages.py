@@ -93,7 +93,9 @@ def test_a_ticket_that_nothing_confirms_leads_as_a_report_and_not_as_a_measureme
     assert (outcome.subject, outcome.confirmed, outcome.incident) == ("ct:502", False, incident.incident)
     assert [(row.subject, row.basis, row.duration_s) for row in leading_rows(case)] == [("ct:502", "reported", 600)]
     assert (incident.status, incident.impact_level) == (Status.UNKNOWN, ImpactLevel.UNKNOWN)
-    assert missing_from(brief_of(case), "reported", "kept running", "dnsmasq", "17:23", "old-nas") == []
+    assert missing_from(brief_of(case), "reported", "kept running", "dnsmasq", "17:23") == []
+    assert "old-nas" not in brief_of(case)
+    assert any("old-nas" in problem.text for problem in case.summary.other_problems)
     assert find_contradictions(case) == []
 
 

@@ -164,7 +164,7 @@ def test_the_starts_of_400_guests_are_one_step():
         ("network-edit", ("CT 301", "moved", "pmx-b"), "prepared"),
         ("network-edit", ("jlee", "/etc/pve/nodes/pmx-b/pveproxy-ssl.key"), "prepared"),
         ("network-edit", ("jlee", "pve-firewall"), "unknown"),
-        ("network-edit", ("jlee", "VM 110", "VM 120"), "prepared"),
+        ("network-edit", ("jlee", "VM 110", "VM 120"), "ended"),
         ("idmap-not-delegated", ("/etc/subuid",), "unknown"),
         ("idmap-not-delegated", ("configuration", "CT 201"), "prepared"),
         ("shutdown-holds-lock", ("root@pam", "stopped", "VM 100"), "unknown"),

@@ -7,7 +7,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.records import guest_records
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bounded_duration
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.failures import is_failure, runs_twice
 from pveforensics.incidents.impact.downtime import is_restart
 from pveforensics.incidents.totals import as_estimate, sum_rows
 from pveforensics.model.actions import START_AT_BOOT, Verb
@@ -173,12 +173,15 @@ def _starts_from_storages(case):
 
 
 def an_ongoing_failure_has_an_open_row(case):
-    """A finding that is only a hazard, such as a diverged replica, can outlast all rows."""
+    """A finding that is only a hazard, such as a diverged replica, can outlast all rows.
+
+    So can a split-brain, which only begins when a forced quorum ends the row of its node.
+    """
     by_incident = group_by_key((row.incident, row) for row in case.outages)
     lasting = {finding.id: finding for finding in case.findings if finding.id in case.at_end.ongoing}
     for incident in case.summary.incidents:
         failure = lasting.get(incident.head)
-        kind = _KINDS_OF_FAILURES.get(failure.class_) if failure else None
+        kind = _KINDS_OF_FAILURES.get(failure.class_) if failure and not runs_twice(failure) else None
         rows = [row for row in by_incident[incident.incident] if row.kind == kind]
         if rows and not any(row.ongoing for row in rows):
             yield f"{failure.rule} is ongoing, but the row of {rows[-1].subject} has ended"
