@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 import pytest
-from support.recordings.drill_recordings import first_screen
+from support.recordings.drill_recordings import first_screen, verbose_summary
 
 
 class Wording(NamedTuple):
@@ -24,7 +24,6 @@ CAUSES = (
     Wording("new disks without snapshots", "restored-guest-replica-renamed"),
     Wording("had left the cluster as planned", "two-nodes-shut-down"),
     Wording("the whole corosync network failed", "corosync-switch-rebooted"),
-    Wording("was interrupted", "backup-lock-removed", ("busy-snapshot-unlocked",)),
     Wording("of a later failure", "perl-module-reinstalled", ("iso-ejected-after-startall",)),
     Wording("likely because", "failing-lxc-hook", ("corosync-nic-renamed",)),
     Wording("for a reason that is not in the logs", "damaged-disk-after-power-loss"),
@@ -36,8 +35,6 @@ EFFECTS = (
     Wording("Without pve-cluster, /etc/pve was unavailable", "pmxcfs-not-started-at-boot"),
     Wording("keeps the guest locked", "share-hangs-in-backup"),
     Wording("kept the guest locked", "share-hangs-until-reset"),
-    Wording("may be affected too", "new-router"),
-    Wording("last responded to a time request", "new-router"),
     Wording("regained its link once", "ipv6-only-with-few-services"),
     Wording("unknown whether pve1 can be reached", "lan-renumbered"),
     Wording("the management of the node", "nftables-without-web-port"),
@@ -52,6 +49,11 @@ RECOVERIES = (
     Wording("has been up again since", "reverse-proxy"),
     Wording("/etc/hosts now has a correct entry", "hosts-entry-restored"),
     Wording("had an uplink again by 21:08:44", "wrong-bridge-port-corrected"),
+)
+BEHIND_LONG_REPAIRS = (
+    Wording("was interrupted", "backup-lock-removed", ("busy-snapshot-unlocked",)),
+    Wording("may be affected too", "new-router"),
+    Wording("last responded to a time request", "new-router"),
 )
 ADVICE = (
     Wording("suspend mode interrupts running guests", "backup-without-acls"),
@@ -69,3 +71,10 @@ ADVICE = (
 def test_the_first_screen_says_it_where_it_is_true(wording):
     assert wording.phrase in first_screen(wording.drill)
     assert [name for name in wording.not_in if wording.phrase in first_screen(name)] == []
+
+
+@pytest.mark.parametrize("wording", BEHIND_LONG_REPAIRS, ids=lambda wording: wording.phrase)
+def test_a_story_that_yields_to_the_checks_before_a_restart_is_told_on_request(wording):
+    assert "Add -v for what happened" in first_screen(wording.drill)
+    assert wording.phrase in verbose_summary(wording.drill)
+    assert [name for name in wording.not_in if wording.phrase in verbose_summary(name)] == []
