@@ -292,6 +292,8 @@ def _turns_of_nodes(failures: Sequence[tuple[Interval, NodeDeath]]) -> Iterator[
 def _downtimes_with_node(downs: Iterable[Interval], deaths: NodeDeaths) -> Iterator[tuple[Interval, NodeDeath]]:
     """Yield each downtime of a guest that began with the failure of its node, together with that failure."""
     for down in downs:
+        if down.is_planned:
+            continue  # A guest can be stopped or migrated minutes after its node has returned.
         for death in deaths.holding(down.fields["node_before"], down.start) if down.start else ():
             yield down, death
 

@@ -27,6 +27,8 @@ def find_common_part(view: IncidentView, cause: RootCause, origin: Origin) -> Co
     head = view.head
     if cause.basis is not CauseBasis.UNKNOWN or origin.trigger or origin.correction or head.start is None:
         return None
+    if head.rule == "nodes-fall-with-guest":
+        return None  # This finding has several nodes, but the time of only the first.
     together = [failure for failure in view.group if abs(start_us(failure) - head.start.us) <= MINUTE]
     if len(nodes_of(together)) < 2:
         return None
