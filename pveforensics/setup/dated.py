@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.copies_of_etc_pve import written_files
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Cluster, Member
+from pveforensics.model import Cluster, Event, Member
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.setup.backup_scopes import BackupJob
 from pveforensics.setup.basis import Basis, Dated, date_by_file
@@ -25,7 +25,7 @@ from pveforensics.setup.earlier.guests import (
     option_at,
     possible_users,
 )
-from pveforensics.setup.earlier.ha import constraints_at, later_addition, resource_at
+from pveforensics.setup.earlier.ha import constraints_at, earlier_removal, later_addition, resource_at
 from pveforensics.setup.earlier.replication import ReplicaSearch, is_unsynced_since, jobs_at, successful_runs
 from pveforensics.setup.earlier.requirements import network_written_at, requirements_at
 from pveforensics.setup.earlier.storages import changes_of_storages, storages_at
@@ -137,6 +137,10 @@ class Setup:
     def was_added_to_ha_after(self, guest: str, at: Instant | None) -> bool:
         """Return whether the logs show that HA took on a guest only after a time."""
         return later_addition(self._view, guest, at) is not None
+
+    def removal_from_ha(self, guest: str, at: Instant | None) -> Event | None:
+        """Return the line which shows that HA no longer managed a guest at a time."""
+        return earlier_removal(self._view, guest, at)
 
     def ha_constraints(self, guest: str, at: Instant | None) -> Dated[HaConstraints]:
         """Return the HA group or rules of a guest."""

@@ -36,12 +36,28 @@ def find_ha_requests(view: TimelineIndex) -> Iterator[Action]:
     """Yield what HA was asked to do."""
     kinds = ("crm_service_state_changed", "ha_service_added", "ha_service_removed", "ha_service_location_updated")
     for at, event in view.events_of_all(*kinds):
-        yield from (_with_requester(view, request) for request in _request_for_guest(at, event))
+        for request in _request_for_guest(at, event):
+            yield _with_first_notice(view, request) if request.verb is Verb.REMOVE else _with_requester(view, request)
     for at, event in view.events_of_all("crm_command"):
         is_rebalancing = view.times_of(event.node, "ha_auto_rebalance").any_between(at.us - HA_ROUND_US, at.us)
         for command in _crm_command(at, event):
             yield replace(command, actor=HA) if is_rebalancing and command.verb is Verb.MIGRATE else command
     yield from find_maintenance(view)
+
+
+def _with_first_notice(view: TimelineIndex, removal: Action) -> Action:
+    """Date a removal from HA by the LRM that missed the resource. A change of members can delay the manager's round."""
+    notice = _missed_resources(view, removal.guest).first_from(removal.at.us - 3 * HA_ROUND_US)
+    if notice is None or notice.at is None or notice.at > removal.at:
+        return removal
+    return replace(removal, at=notice.at, evidence=notice.evidence[:1] + removal.evidence)
+
+
+@remembered
+def _missed_resources(view: TimelineIndex, guest: str) -> TimeSequence[Event]:
+    errors = sorted(view.events_of_all_with("sid", guest, "ha_resource_error"), key=lambda error: error[0].us)
+    notices = (event for _, event in errors if event.signature == "lrm.resource_undefined")
+    return TimeSequence(notices, lambda notice: notice.at)
 
 
 def _with_requester(view: TimelineIndex, action: Action) -> Action:

@@ -178,7 +178,10 @@ def _setup_during(view: TimelineIndex, guest: str, down: Interval) -> GuestSetup
     if down.end is None:
         booted = next((boot.start for boot in view.boots_of(node)[-1:]), None)
         at = booted if at and booted and booted > at else newest_time(view)
-    return GuestSetup(guest, starts_at_boot(view, guest, node, at), has_ha=_was_managed(view, guest, at))
+    # A removal from HA during the downtime is part of a repair, and the guest is still meant to run.
+    was_removed = all(setup_of(view).removal_from_ha(guest, moment) for moment in (down.start, at))
+    has_ha = _was_managed(view, guest, at) and not was_removed
+    return GuestSetup(guest, starts_at_boot(view, guest, node, at), has_ha=has_ha)
 
 
 def _was_managed(view: TimelineIndex, guest: str, at: Instant | None) -> bool:

@@ -1,6 +1,7 @@
 """The HA rules that applied to a guest at a time."""
 
 from pveforensics.index.by_node import remembered
+from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
 from pveforensics.setup.basis import Basis, Dated, date_by_file
@@ -36,6 +37,25 @@ def later_addition(view: TimelineIndex, sid: str, at: Instant | None) -> Event |
     if first is None or first.kind != "ha_service_added":
         return None
     return first if at and first.at and first.at > at else None
+
+
+@remembered
+def _decisions(view: TimelineIndex, sid: str) -> TimeSequence[Event]:
+    kinds = ("ha_service_added", "ha_service_removed", "ha_service_started", "crm_service_state_changed")
+    messages = sorted(view.events_of_all_with("sid", sid, *kinds), key=lambda message: message[0].us)
+    return TimeSequence((event for _, event in messages), lambda event: event.at)
+
+
+def earlier_removal(view: TimelineIndex, sid: str, at: Instant | None) -> Event | None:
+    """Return the line with which HA had given up a guest by a time, unless the logs miss its return to HA."""
+    if at is None:
+        return None
+    last = _decisions(view, sid).last_until(at.us)
+    if last is None or last.kind != "ha_service_removed":
+        return None
+    following = _decisions(view, sid).first_from(at.us + 1)
+    has_stayed_out = following.kind == "ha_service_added" if following else sid not in _resources(view)
+    return last if has_stayed_out else None
 
 
 def resource_at(view: TimelineIndex, sid: str, at: Instant | None) -> Dated[HaResource]:

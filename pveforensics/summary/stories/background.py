@@ -18,7 +18,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import LIKELY, Course, Finding, NarrativeRole, NarrativeTopic
+from pveforensics.model import LIKELY, Course, Event, Finding, NarrativeRole, NarrativeTopic
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action
 from pveforensics.model.changes import ChangeRole
@@ -173,6 +173,16 @@ def tell_holdup(logs: LogContext, incident: AssessedIncident, described: Collect
     text = f"Although {holdup.node} had booted {sentence_time(holdup.booted)}, {wait}{reason}."
     lines = lines_of([obstacle])
     yield Statement(NarrativeRole.MECHANISM, text, lines, "stayed down", holdup.until, topic=NarrativeTopic.EXPLANATION)
+
+
+def tell_removals_from_ha(removals: Mapping[str, Event]) -> Iterator[Statement]:
+    """Yield which guests HA did not recover, because it had stopped managing them."""
+    if not removals:
+        return
+    pronoun = "it" if len(removals) == 1 else "them"
+    text = f"{list_guests(removals)} had been removed from HA earlier, so HA did not restart {pronoun}."
+    lines = [line for removal in removals.values() for line in removal.evidence[:1]]
+    yield Statement(NarrativeRole.MECHANISM, text, lines, "removed from HA", topic=NarrativeTopic.EXPLANATION)
 
 
 def tell_left_out(incident: AssessedIncident) -> Iterator[Statement]:

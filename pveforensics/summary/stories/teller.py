@@ -15,7 +15,7 @@ from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
-from pveforensics.model import Finding, ImpactRow, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.model import Event, Finding, ImpactRow, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dated import Setup
@@ -87,6 +87,15 @@ class Storyteller:
         setup = Setup(self._view)
         manual = {row.guest for row in incident.impact if _needed_manual_start(setup, row)}
         return StartSettings(self._managed_guests, manual)
+
+    def find_removals_from_ha(self, incident: AssessedIncident) -> dict[str, Event]:
+        """Return the line of the removal for each guest that HA no longer managed when its node failed."""
+        if self._view is None:
+            return {}
+        setup = Setup(self._view)
+        with_node = (down for down in incident.guests if down.state == "node" and not down.planned)
+        removals = {down.guest: setup.removal_from_ha(down.guest, down.down_from) for down in with_node}
+        return {guest: removal for guest, removal in removals.items() if removal}
 
     @cached_property
     def _managed_guests(self) -> set[str]:
@@ -165,6 +174,7 @@ class _Narration:
         if SharedPart.SURVIVORS not in self._replaced:
             effects += map(Statement.as_detail, self._general.tell_survivors())
         restarts[:0] = background.tell_holdup(index, incident, guests.failed_starts)
+        restarts += background.tell_removals_from_ha(self._teller.find_removals_from_ha(incident))
         restarts += background.tell_left_out(incident)
         restarts += background.tell_old_replica(index, incident, self._covered)
         aggravations = group_by_key((each.role, each) for each in background.tell_aggravations(incident))
