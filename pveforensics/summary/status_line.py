@@ -117,11 +117,25 @@ def write_status(
     if at_end.at is None and not good and not bad:
         unknown = [_UNDATED]
     doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or known.guests or known.nodes))
+    bad += _describe_guests_of_absent_nodes(index, status)
     bad += describe_unproven_overwrites(leading)
     bad += doubt if stated is None else _without_heading(doubt)
     parts = (bad, [*good, *_describe_leftovers(index, status, known)], unknown)
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
     return [" ".join(part) for part in filter(None, parts)] or [otherwise]
+
+
+def _describe_guests_of_absent_nodes(index: CaseIndex, status: Status) -> Iterator[str]:
+    """Yield the guests that an all-clear does not cover, because their node has left the cluster."""
+    absent = {node.name for node in index.case.at_end.nodes if _label(node) == "absent"}
+    if status is not Status.NO_FAILURE or not absent or index.case.guest_story is not None:
+        return
+    hosted = (record for record in index.guests.values() if record.configured_on in absent and not record.is_template)
+    unseen = [record for record in hosted if find_state_of_guest(index, record.guest).state is not GuestState.RUNNING]
+    if unseen:
+        guests = list_guests((record.guest for record in unseen), _MOST_UNSEEN_GUESTS)
+        nodes = list_nodes({record.configured_on for record in unseen})
+        yield f"{guests} on {nodes} {'is' if len(unseen) == 1 else 'are'} presumably not running."
 
 
 def _find_undecided_stops(impact: Sequence[ImpactRow]) -> list[ImpactRow]:

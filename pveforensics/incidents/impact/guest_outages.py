@@ -11,6 +11,7 @@ from msgspec.structs import asdict, replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
+from pveforensics.history.nodes.states import WATCHDOG_S
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure, is_lasting_stop, withholds_quorum
 from pveforensics.incidents.impact.guest_surroundings import (
@@ -217,7 +218,7 @@ class _OutageFinder:
             incident=incident.id if incident else "",
             caused_by=cause.id if cause else None,
             ended_by=tuple(end.id for end in ends),
-            presumed=_is_presumed([*ends, *during], outage),
+            presumed=_is_presumed([*ends, *during], outage) or _is_collected_before_reset(self._index, outage),
         )
 
     def _incident_of(self, cause: Finding | None) -> Incident | None:
@@ -305,6 +306,16 @@ def _is_presumed(findings: Sequence[Finding], outage: GuestOutage) -> bool:
         return False
     start = f"running:{outage.guest}"
     return outage.state != "error" or not any(start in finding.needs_working for finding in findings)
+
+
+def _is_collected_before_reset(index: CaseIndex, outage: GuestOutage) -> bool:
+    """Return whether a guest's node was collected while its watchdog ran out, and all logs end before the reset."""
+    since = outage.interval.start
+    lag_s = int(outage.interval.fields.get("lag_s") or 0)
+    if since is None or index.end is None or outage.state != "node" or index.end.seconds_since(since) >= lag_s:
+        return False
+    output = index.working.get(f"service:watchdog-mux@{outage.node_before}")
+    return output is not None and output.start is not None and 0 <= since.seconds_since(output.start) <= WATCHDOG_S
 
 
 def _kept_down_by(outage: GuestOutage, during: Sequence[Finding]) -> Finding | None:
