@@ -28,4 +28,6 @@ def _describe_loss(row: schema.ImpactRow) -> str:
     guest = guest_label(row.guest, row.name)
     if row.newer_data_on:
         return f"{guest} was {extent[0].lower()}{extent[1:]}."
-    return f"{guest} lost {extent.lower()} of changes." if row.data_age_s else f"{guest} lost data."
+    if row.data_age_s:
+        return f"{guest} lost {extent.lower()} of changes."
+    return f"{guest} lost an unknown amount of data."
