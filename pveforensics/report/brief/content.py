@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
+from itertools import pairwise
 from typing import NamedTuple
 
 from pveforensics.case import schema
@@ -39,6 +40,7 @@ _MOST_NOTES = 20
 _MOST_STEPS = 12
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 _KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
+_DATA_LOSS = "Data loss"
 _NOT_CHECKED = "Applications inside the guests and the external network were not checked."
 _STATUS_NAMES = {**STATUSES, Status.UNKNOWN.value: "Recovery not confirmed"}
 
@@ -142,6 +144,7 @@ class Brief:
         self.causes = (
             repeats.add_new(map(self._private.prose, select_causes(self._incident.cause))) if needs_cause else []
         )
+        repeats.add_new(f"{alert.label}: {alert.text}" for alert in self.alerts if alert.label == _DATA_LOSS)
         self.headline = [title, *repeats.add_new(without_shorter_form(remarks, self.change))]
 
     def _select_change(self) -> list[str]:
@@ -210,7 +213,18 @@ class Brief:
         if not (self._is_failure or self._is_lead):
             return self._report.status_of_work(self._incident, self.clock)
         name = label_of(_STATUS_NAMES, self.status) if self._is_failure else self._report.status_name
+        if self._is_only_data_in_doubt:
+            name = "Running again, but with data at risk"
         return f"{name}{self._report.date_status(self.status, self._incident, self.clock)}."
+
+    @property
+    def _is_only_data_in_doubt(self) -> bool:
+        """Whether all guests, nodes and storages are shown to be back, while data still needs saving."""
+        if self.status != Status.UNKNOWN or self.next_step is None or not self.next_step.protects_data:
+            return False
+        outages = [row for row in self._report.rows_of(self._id) if row.kind != "replication"]
+        are_over = all(row.end is not None and row.end_bound != "earliest" for row in outages)
+        return are_over and any(row.kind == "guest" and row.effect == "down" for row in outages)
 
     @property
     def status_text(self) -> str:
@@ -240,7 +254,7 @@ class Brief:
         if lasting:
             yield LabeledText("Still affected", f"{_name_guests(lasting)}.")
         if loss := describe_data_loss(self._impact):
-            yield LabeledText("Data loss", loss)
+            yield LabeledText(_DATA_LOSS, loss)
         elif (
             self._incident.impact_level == "critical"
             and not (lasting or self._is_old_news)
@@ -273,8 +287,11 @@ class Brief:
         own = [step for step in response if self._concerns_reader(step.text, step.evidence)]
         # The story has the retries of HA and systemd, and the table has the starts that follow from a boot.
         deeds = [step for step in own if is_credited(step) or not step.automatic]
-        steps = select_steps([step for step in deeds if not step.routine or step is deeds[-1]], _MOST_STEPS)
-        return [BriefStep(step.at, self._private.prose(step.short or step.text), style_of(step)) for step in steps]
+        last_repair = next(filter(is_credited, reversed(deeds)), None)
+        notable = [step for step in deeds if not step.routine or step in (last_repair, deeds[-1])]
+        steps = select_steps(notable, _MOST_STEPS)
+        texts = _mark_repeats([self._private.prose(step.short or step.text) for step in steps])
+        return [BriefStep(step.at, text, style_of(step)) for step, text in zip(steps, texts, strict=True)]
 
     @property
     def notes(self) -> list[LabeledText]:
@@ -308,6 +325,16 @@ class Brief:
         claims = find_proofs(self._report, self._incident, self._recovery) if self._has_proof else []
         quoted = select_lines(claims, self._private)
         return [LabeledText(label_line(line), line.text) for line in quoted]
+
+
+def _mark_repeats(texts: Sequence[str]) -> Iterator[str]:
+    """Yield the texts of steps. One that equals the previous step would look like an error without "again"."""
+    for previous, text in pairwise(("", *texts)):
+        if text and text == previous:
+            deed, *results = split_sentences(text)
+            yield " ".join((f"{deed.removesuffix('.')} again.", *results))
+        else:
+            yield text
 
 
 def _name_guests(rows: Sequence[schema.ImpactRow]) -> str:

@@ -1,6 +1,7 @@
 """The top of a brief has the change that caused the outage, and its fix or else the next step."""
 
 import pytest
+from msgspec.structs import replace
 from support.bundles.repair_logs import TOO_MANY_CORES, RepairLog, failed_start
 from support.checks.brief_text import brief_text
 from support.shared_cases import recording_case
@@ -88,3 +89,31 @@ def test_a_statement_replaces_what_the_analysis_concluded(kind, counts):
     document = make_document(log.analyze())
     brief = brief_of(add_annotations(document, [Annotation(None, "A typo.", document.summary.incident, kind)]))
     assert (len(brief.change), len(brief.fix)) == counts
+
+
+def test_guests_that_run_again_keep_the_urgency_of_saving_their_data():
+    brief = brief_of(make_document(recording_case("ha-local-directory")))
+    assert (brief.status, brief.next_step.protects_data) == ("unknown", True)
+    assert "data at risk" in brief.status_heading
+    assert brief_of(make_document(recording_case("collected-before-fence"))).status_heading.startswith("Ongoing")
+
+
+def test_a_data_loss_is_stated_once_and_a_repeated_step_is_marked():
+    document = make_document(recording_case("both-copies-run-collected"))
+    brief = brief_of(document)
+    assert [alert.label for alert in brief.alerts] == ["Data loss"]
+    assert "lost data" not in " ".join(brief.headline)
+    assert ["again" in step.text for step in brief.steps if "704-0" in step.text] == [False, True]
+
+
+def test_a_later_restart_does_not_hide_the_starts_that_ended_the_outage():
+    document = make_document(recording_case("ha-local-directory"))
+    brief = brief_of(document)
+    response = read_report(document).lead.response
+    last = response[-1]
+    response[:] = [
+        replace(last, short="Earlier starts.", routine=True, result="ended"),
+        replace(last, short="Last starts.", routine=True, result="ended"),
+        replace(last, short="A restart.", result="unknown"),
+    ]
+    assert [step.text for step in brief.steps] == ["Last starts.", "A restart."]
