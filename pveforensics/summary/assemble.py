@@ -313,7 +313,7 @@ def _summarize(
         facts=tuple(filter(None, (describe_requested_time(index, lead), *scope, *_key_facts(index, lead, incidents)))),
         incidents=described,
         other_problems=list_other_problems(index, incidents, lead, by_id),
-        since_then=describe_time_since(index, incidents, lead),
+        since_then=describe_time_since(index, incidents, lead, index.case.findings),
         selection=_describe_selection(index, incidents, lead),
     )
     if lead is None:

@@ -1,9 +1,10 @@
 """The lines directly below the headline: which incident was selected, and what else is wrong now."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from operator import attrgetter
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.time_order import end_us
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.rank import sort_known_problems
@@ -12,7 +13,7 @@ from pveforensics.incidents.selection import distance_us
 from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.incidents.standing import counted_at_us
 from pveforensics.model import Finding, FindingKind, IncidentSummary, OtherProblem, Status
-from pveforensics.model.wording import count_words
+from pveforensics.model.wording import count_words, list_guests
 from pveforensics.summary.clauses import as_sentence, write_clause
 from pveforensics.timebase import DAY, SECOND, duration_words, parse_moment
 
@@ -92,7 +93,9 @@ def describe_selection(at: str | None, lead: AssessedIncident | None) -> str:
     return f"This report is about the incident nearest to {when}, which {relation}."
 
 
-def describe_time_since(logs: LogContext, incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> str:
+def describe_time_since(
+    logs: LogContext, incidents: Sequence[AssessedIncident], lead: AssessedIncident | None, findings: Iterable[Finding]
+) -> str:
     """Return how long ago the leading incident ended and what was found since, if that is more than a day."""
     if lead is None or logs.end is None or not lead.has_failed or lead.ongoing or lead.long_standing:
         return ""
@@ -107,6 +110,16 @@ def describe_time_since(logs: LogContext, incidents: Sequence[AssessedIncident],
     found = (
         f"The logs show {count_words(count, 'other failure')} since."
         if count
-        else "No unplanned outage was found since."
+        else _describe_quiet_time(findings, ended_us)
     )
     return f"This incident {verb} about {age} before the end of the logs. {found}"
+
+
+def _describe_quiet_time(findings: Iterable[Finding], since_us: int) -> str:
+    """Return that nothing has failed. A start that worked when it was repeated is no incident, but kept a guest down."""
+    errors = (error for error in findings if error.rule == "harmless-task-error")
+    tasks = (match.first.fields for error in errors if end_us(error) > since_us for match in error.facts)
+    guests = {task["guest"] for task in tasks if task.get("ordinary") == "repeated" and task.get("how") == "start"}
+    if guests:
+        return f"Since then, {list_guests(guests)} failed to start, but a later attempt succeeded."
+    return "No unplanned outage was found since."

@@ -152,3 +152,17 @@ def test_a_state_from_command_output_is_dated_by_the_log_that_shows_it_first():
     assert (time_of_day(case.summary.at), case.summary.status) == ("00:00:32", "ongoing")
     assert "01:00" in case.summary.headline
     assert any(row.at.utc_words() in each.text and "web interface" in each.text for each in case.summary.narrative)
+
+
+@pytest.mark.parametrize("status", ["OK", "MAX 2 vcpus allowed per VM on this node"])
+def test_the_time_since_an_old_outage_mentions_a_start_that_had_to_be_repeated(case_of, status):
+    later = 72 * HOUR_S
+    lines = [*failed_restart(700), *((second, CRON) for second in range(HOUR_S, later + 2 * HOUR_S, HOUR_S))]
+    lines += [
+        *task(later - 20, later - 10, "qmshutdown", "OK", "qm", 101),
+        *task(later, later + 2, "qmstart", status, "qm", 101),
+        *task(later + 30, later + 32, "qmstart", "OK", "qm", 101),
+    ]
+    since_then = case_of(lines).summary.since_then
+    assert "3 days" in since_then
+    assert ("VM 101 failed to start" in since_then) == (status != "OK")
