@@ -77,8 +77,7 @@ class GuestPart:
         known = [row for row in incident.impact if row.has_known_effect]
         self._restarted = sorted(filter(self._is_restarted, known), key=_end_us)
         self._others = [row for row in known if not self._is_restarted(row)]
-        due_to_start = [row for row in known if row.effect == "down" and row.stays_down != "no_onboot"]
-        self._has_no_guest_started = bool(due_to_start) and all(row.ongoing for row in due_to_start)
+        self._has_no_guest_started = _has_no_guest_started(known)
         self.failed_starts = _find_failed_starts(incident, self._restarted, covered)
         # The loss of a node does not explain a refused start. Any other fault has that reason in its own story.
         is_only_node_loss = incident.view.head.is_node_end and incident.later_fault is None
@@ -198,6 +197,12 @@ class GuestPart:
         outages = [self._outages[row.guest] for row in rows if row.guest in self._outages]
         nodes = [outage.node_after for outage in outages if outage.node_after not in ("", outage.node_before)]
         return f" on {list_nodes(nodes)}" if len(nodes) == len(rows) else ""
+
+
+def _has_no_guest_started(rows: _Rows) -> bool:
+    """Return whether even the guests that should have started by themselves are all still down."""
+    due_to_start = [row for row in rows if row.effect == "down" and row.stays_down != "no_onboot"]
+    return bool(due_to_start) and all(row.ongoing for row in due_to_start)
 
 
 def _find_failed_starts(incident: AssessedIncident, rows: _Rows, covered: Collection[str]) -> dict[str, list[Finding]]:
