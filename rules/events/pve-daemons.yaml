@@ -610,9 +610,24 @@
         reason: 'Connection refused'
   not:
     - 'Mar 14 02:13:07 alpha pve-firewall[1430]: status update error: unable to apply firewall changes'
+- id: firewall-logger-reload-failed
+  kind: service.firewall_logger_failed
+  guard: true
+  says: The firewall loaded its rules, but could not reload its logger.
+  program: [pve-firewall]
+  match: 'status update error: (?P<reason>command ''systemctl try-reload-or-restart pvefw-logger\.service'' failed.*)'
+  versions: PVE 9
+  source: 'proxmox/pve-firewall:src/PVE/Firewall.pm'
+  severity: warning
+  samples:
+    - line: "Mar 14 02:13:07 alpha pve-firewall[1430]: status update error: command 'systemctl try-reload-or-restart pvefw-logger.service' failed: exit code 1"
+      fields:
+        reason: "command 'systemctl try-reload-or-restart pvefw-logger.service' failed: exit code 1"
+  not:
+    - "Mar 14 02:13:07 alpha pve-firewall[1430]: status update error: command 'iptables-restore -n' failed: exit code 2"
 - id: firewall-change-failed
   kind: service.firewall_not_applied
-  says: The new firewall rules could not be applied, so the previous rules remain in effect.
+  says: The new firewall rules could not all be applied, so previous rules may remain in effect.
   program: [pve-firewall]
   match: 'status update error: (?P<reason>.+)'
   versions: PVE 4-9

@@ -88,7 +88,7 @@
     An isolated message is harmless, for example while pve-cluster restarts. If it continues, changes to the firewall
     rules are delayed.
   diagnose: [firewall, cluster-services]
-- kinds: [service.firewall_not_applied]
+- kinds: [service.firewall_not_applied, service.firewall_logger_failed]
   verdict: trouble
   diagnose: [firewall]
 - kinds: [service.module_broken]

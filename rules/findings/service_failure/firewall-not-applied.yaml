@@ -9,7 +9,7 @@ headline:
   says: "could not load its rules"
   since: "has been unable to load its rules"
   now: "cannot load its rules"
-  consequence: "Rule changes do not take effect until the rules load."
+  consequence: "Rule changes may be only partly in effect, or not at all."
 criticality: medium
 severity_reason: "the active firewall rules can differ from the configured ones"
 confidence: 0.9
@@ -24,7 +24,8 @@ diagnose:
 avoid: []
 fix: []
 why: |
-  Rule changes do not take effect while the firewall cannot load them, and new guests may have no network access.
+  The firewall loads its tables one by one, so a failure can leave a change partly applied.
+  New guests may have no network access.
 not_to_confuse:
   - "A firewall update that was only slow, or that ran while /etc/pve was unavailable."
 references:

@@ -249,6 +249,12 @@ def test_rules_that_cannot_be_loaded_cut_off_no_guest(tmp_path):
     assert not is_firewall_blamed(tmp_path, "", 600, "", syslog=error)
 
 
+def test_rules_take_effect_although_the_logger_cannot_be_reloaded(tmp_path):
+    reason = "command 'systemctl try-reload-or-restart pvefw-logger.service' failed: exit code 1"
+    error = f"2026-03-14T10:29:55+00:00 alpha pve-firewall[313]: status update error: {reason}\n"
+    assert is_firewall_blamed(tmp_path, "IN DROP\nIN HTTP(ACCEPT)", 600, "", syslog=error)
+
+
 def test_a_copy_with_the_address_of_a_running_guest_stays_isolated(tmp_path):
     states = (
         {"vmid": vmid, "type": "ct", "node": "alpha", "status": "running", "time": COLLECTED_S} for vmid in (200, 201)
