@@ -95,10 +95,20 @@ def _of_unplanned_periods(node: str, periods: Sequence[NodePeriod]) -> Iterator[
         has_ended_in_reset = following is not None and following.state is NodeState.DOWN
         if period.state is NodeState.DOWN:
             yield from _of_period(present, Effect.DOWN, period)
-        elif period.state is NodeState.UNKNOWN and period.absent and not period.planned:
+        elif _is_lost(period, following):
             yield from _of_period(present, Effect.UNREACHABLE, period)
         elif period.state is NodeState.CLUSTER_STOPPED and (has_ended_in_reset or not period.planned):
             yield from _of_period(Capability(Aspect.QUORUM, node=node), Effect.DOWN, period)
+
+
+def _is_lost(period: NodePeriod, following: NodePeriod | None) -> bool:
+    """Return whether a node had vanished. One that runs without quorum has not, even if its log is the first to end."""
+    if period.state is not NodeState.UNKNOWN or not period.absent or period.planned:
+        return False
+    if following is None or following.since is None or period.start is None:
+        return True
+    ends_without_quorum = following.state is NodeState.NO_QUORUM and following.end is None
+    return not (ends_without_quorum and following.since < period.start)
 
 
 def _of_period(capability: Capability, effect: Effect, period: NodePeriod) -> Iterator[Observation]:

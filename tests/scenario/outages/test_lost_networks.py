@@ -180,3 +180,33 @@ def test_a_wrong_address_that_is_still_listed_spares_the_guests(address, is_gues
 4: veth200i0@if2: <UP,LOWER_UP> mtu 1500 master vmbr0 state UP
 """
     assert cut_off(files) == ({"node:alpha", "ct:200"} if is_guest_out else {"node:alpha"})
+
+
+@pytest.mark.parametrize(("own_log_end", "is_running"), [("02:39:55", True), ("02:40:00", True), ("02:13:00", False)])
+def test_a_node_that_is_still_cut_off_has_not_vanished_when_its_log_ends(own_log_end, is_running):
+    def left(nodes, members):
+        return [
+            (
+                "02:13:12",
+                f"corosync[15]:   [TOTEM ] A new membership ({members[0]}.16) was formed. Members left: {nodes}",
+            ),
+            ("02:13:12", f"corosync[15]:   [TOTEM ] Failed to receive the leave message. failed: {nodes}"),
+            ("02:13:13", f"corosync[15]:   [QUORUM] Members[{len(members.split())}]: {members}"),
+        ]
+
+    routine = [(f"02:{minute:02}:00", "CRON[22]: (root) CMD (true)") for minute in range(41)]
+    polls = ((f"02:{minute}:55", "pvestatd[18]: storage 'nas' is not online") for minute in range(16, 40))
+    own = lost_peers(*polls, *routine, *left("2 3", "1"), ("02:13:13", "pmxcfs[14]: [status] notice: node lost quorum"))
+    own.append(("02:00:05", RESOLVED.format(ADDRESSES["alpha"])))
+    logs = {
+        "alpha": [(at, text) for at, text in own if at <= own_log_end and "is up" not in text],
+        "beta": [*routine, *left("1", "2 3")],
+    }
+    files = bundle([])
+    for node, lines in logs.items():
+        files[f"{node}/var/log/syslog"] = "".join(
+            f"2026-03-14T{at}+00:00 {node} {text}\n" for at, text in sorted(lines)
+        )
+    report = case(files)
+    assert any(finding.rule == "outage-of-uplink" for finding in report.findings) is is_running
+    assert [row.ongoing for row in report.outages if row.subject == "node:alpha"] == [True]
