@@ -23,6 +23,7 @@ from pveforensics.model.dependencies import Dependencies
 from pveforensics.outages.known_problems import is_spare_storage
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
+from pveforensics.setup.service_table import PMXCFS
 from pveforensics.timebase import HOUR, SECOND, Instant
 
 CLASSES: dict[str, dict[str, Any]] = read_table(__file__, "classes.toml")
@@ -55,10 +56,18 @@ def find_links(
     The downtimes in the history show which guests the loss of a node did not affect.
     """
     links = _links(findings, [leads for leads in paths if not leads.only_related], periods, history.dependencies)
-    plausible = without_disproved(links, findings, history)
+    plausible = _without_unread_storages(without_disproved(links, findings, history), findings)
     plausible += _links_from_full_datastores(findings, history.intervals)
     plausible += _links_from_blocked_storage(findings, paths, plausible)
     return plausible
+
+
+def _without_unread_storages(links: Sequence[Link], findings: Sequence[Finding]) -> list[Link]:
+    """Drop the links from offline storages to the services that lacked pmxcfs, and so could not even read storage.cfg."""
+    services = {finding.id: finding.subject_name for finding in findings if finding.is_about("service")}
+    offline = {finding.id for finding in findings if finding.rule == "storage-offline"}
+    without_pmxcfs = {link.effect for link in links if services.get(link.cause) == PMXCFS and link.effect in services}
+    return [link for link in links if not (link.cause in offline and link.effect in without_pmxcfs)]
 
 
 class _Downtimes:

@@ -254,3 +254,20 @@ def test_a_stopped_daemon_gives_way_to_a_start_that_hangs(analyze, lines, leader
         (END - 900, f"systemd[1]: {verb} pvestatd.service - PVE Status Daemon.") for verb in ("Stopping", "Stopped")
     ]
     assert main_failure(analyze(*restart, *stop)).subject == leader
+
+
+def failed_unit(second, unit):
+    return [
+        (second, f"systemd[1]: {unit}.service: Control process exited, code=exited, status=111/n/a"),
+        (second, f"systemd[1]: {unit}.service: Failed with result 'exit-code'."),
+        (second + 300, f"systemd[1]: Started {unit}.service."),
+    ]
+
+
+@pytest.mark.parametrize("has_pmxcfs", [True, False])
+def test_a_daemon_without_pmxcfs_has_not_waited_for_a_storage(analyze, has_pmxcfs):
+    pmxcfs = [] if has_pmxcfs else failed_unit(HOUR, "pve-cluster")
+    case = analyze(*offline("vault", HOUR - 120), *pmxcfs, *failed_unit(HOUR + 5, "pvescheduler"))
+    subjects = {finding.id: finding.subject for finding in case.findings}
+    causes = {subjects[link.cause] for incident in case.incidents for link in incident.links}
+    assert causes == {"storage:vault@alpha" if has_pmxcfs else "service:pve-cluster@alpha"}
