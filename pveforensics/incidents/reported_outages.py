@@ -181,7 +181,14 @@ def _find_outages(failure: Finding, outages: Outages) -> list[Outage]:
     if failure.end is None and (at is None or at.meaning is Meaning.OUTPUT):
         # Collected state shows that the last outage is not over.
         found += map(outages.unrecovered, named)
-    return [outage for outage in dict.fromkeys(filter(None, found)) if depth_of(outage.capability) is not None]
+    return [outage for outage in dict.fromkeys(filter(None, found)) if _can_report(failure, outage)]
+
+
+def _can_report(failure: Finding, outage: Outage) -> bool:
+    """Return whether an outage has a depth, unless the failure is a lock that was gone when it began."""
+    unlocked = failure.recovered_by
+    was_unlocked = failure.class_ == "stuck_lock" and unlocked is not None and unlocked.us < outage.start_us
+    return depth_of(outage.capability) is not None and not was_unlocked
 
 
 def _is_certain(outage: Outage) -> bool:

@@ -105,7 +105,7 @@ REPLACING_TASKS = _with_effect(TaskEffect.REPLACES)
 _SNAPSHOT_TASKS = frozenset(
     f"{tool}{verb}" for tool in ("qm", "vz") for verb in ("snapshot", "delsnapshot", "rollback")
 )
-LOCK_CHECKING_TASKS = STARTING_TASKS | MOVING_TASKS | _SNAPSHOT_TASKS | {"vzdump"}
+LOCK_CHECKING_TASKS = STARTING_TASKS | MOVING_TASKS | _SNAPSHOT_TASKS | {"qmreboot", "vzdump"}
 """These are refused for a locked guest, and remove any lock of their own when they succeed."""
 
 REMOVING_TASKS = _with_effect(TaskEffect.REMOVES)

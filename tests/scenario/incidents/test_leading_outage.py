@@ -271,3 +271,13 @@ def test_a_daemon_without_pmxcfs_has_not_waited_for_a_storage(analyze, has_pmxcf
     subjects = {finding.id: finding.subject for finding in case.findings}
     causes = {subjects[link.cause] for incident in case.incidents for link in incident.links}
     assert causes == {"storage:vault@alpha" if has_pmxcfs else "service:pve-cluster@alpha"}
+
+
+@pytest.mark.parametrize(("kind", "is_unlocked"), [("qmreboot", True), ("qmstop", False)])
+def test_a_lock_that_was_gone_does_not_explain_a_failed_start(analyze, kind, is_unlocked):
+    locked = "VM is locked (migrate)"
+    refusal = [*start_at_boot(101), *task(HOUR, "qmreboot", 101, locked), (HOUR + 1, f"pvedaemon[3701]: {locked}")]
+    restart = [*task(HOUR + 20, kind, 101), *task(HOUR + 23, "qmstart", 101, NO_IMAGE if is_unlocked else locked)]
+    qemu_exit = (HOUR + 21, "qmeventd[3800]: Starting cleanup for 101")
+    case = analyze(*refusal, *restart, qemu_exit, *task(HOUR + 200, "qmstart", 101))
+    assert (main_failure(case).class_ == "stuck_lock") is not is_unlocked
