@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from itertools import filterfalse
 from operator import attrgetter
+from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
@@ -17,11 +18,43 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import sum_impact
 from pveforensics.index.by_node import group_neighbours
 from pveforensics.model import Criticality, Finding, FindingKind, GuestOutage, ImpactLevel, ImpactRow, Status
+from pveforensics.model.actions import Action, Verb
+from pveforensics.setup.service_table import PROXY, SERVICES
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import DAY, HOUR, WEEK
 
 _MAINTENANCE_ROUND_US = 4 * HOUR
 """Planned shutdowns this close together are reported as one round."""
+
+
+class WebEdit(NamedTuple):
+    """An edit of a file that only browsers run, so that no node would log an error in it."""
+
+    path: str
+    action: Action
+    restarts: Sequence[Action]
+
+
+def find_doubtful_web_edit(index: CaseIndex) -> WebEdit | None:
+    """Return such an edit of the last day if it remains, and somebody has repeatedly restarted pveproxy since.
+
+    Many nodes have a modified script that works, and one restart is part of such an edit.
+    """
+    history = index.case.history
+    scripts = set(history.scope.modified_files).intersection(SERVICES[PROXY].scripts)
+    if not scripts or index.end is None:
+        return None
+    recent = [action for action in history.actions if index.end.us - action.at.us <= DAY]
+    named = [(action.resource.name, action) for action in recent if action.resource]
+    last_edits = {edit.node: WebEdit(name, edit, ()) for name, edit in named if name in scripts}
+    restarts = [action for name, action in named if (name, action.verb) == (PROXY, Verb.RESTART)]
+    return next(filter(None, (_with_repeated_restarts(edit, restarts) for edit in last_edits.values())), None)
+
+
+def _with_repeated_restarts(edit: WebEdit, restarts: Sequence[Action]) -> WebEdit | None:
+    manual = (restart for restart in restarts if restart.actor and not restart.is_automatic)
+    later = [restart for restart in manual if restart.node == edit.action.node and restart.at.us >= edit.action.at.us]
+    return edit._replace(restarts=later) if len(later) > 1 else None
 
 
 def view_requested_stops(index: CaseIndex) -> list[IncidentView]:

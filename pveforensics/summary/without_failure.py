@@ -14,7 +14,7 @@ from pveforensics.incidents.causes.change_search import find_network_work
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.network_restarts import find_network_restart, has_just_restarted_network
-from pveforensics.incidents.notable import find_stop_before_removal, last_round
+from pveforensics.incidents.notable import find_doubtful_web_edit, find_stop_before_removal, last_round
 from pveforensics.incidents.rank import first_ranked, sort_known_problems
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.selection import is_new_at_requested_time
@@ -65,6 +65,7 @@ from pveforensics.summary.planned_stops import (
 )
 from pveforensics.summary.quotes import quote_within
 from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.summary.total_words import times_words
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, Instant, duration_words, parse_moment
 
 _SHORTEST_QUOTE = 5
@@ -124,6 +125,7 @@ def _most_notable(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
         _failed_check(index)
         or _network_restart(index, times)
         or _unconfirmed_uplink(index)
+        or _unconfirmed_web_interface(index, times)
         or _worst_risk(index, times, incidents)
         or _unrecognized_error(index, times, index.case.unresolved_errors)
         or _removed_guest(index, times, incidents)
@@ -139,7 +141,7 @@ def open_with_known_problem(
     index: CaseIndex, times: TimePhrases, problem: AssessedIncident, incidents: Sequence[AssessedIncident]
 ) -> Opening:
     """Return that nothing new has failed, if that is so, with the newest known problem."""
-    doubt = _network_restart(index, times) or _unconfirmed_uplink(index)
+    doubt = _network_restart(index, times) or _unconfirmed_uplink(index) or _unconfirmed_web_interface(index, times)
     if doubt := doubt or (None if problem.absent_nodes else _unreachable_nodes(index)):
         return doubt
     statements = list(state_known_problem(index, problem))
@@ -308,6 +310,24 @@ def _unconfirmed_uplink(index: CaseIndex) -> Opening | None:
         steps=(step,),
         stated=StatedFacts(unconfirmed_nodes=frozenset({uplink.node})),
     )
+
+
+def _unconfirmed_web_interface(index: CaseIndex, times: TimePhrases) -> Opening | None:
+    """Return a headline about an edit that may have left the web interface blank, although pveproxy still serves it."""
+    edit = find_doubtful_web_edit(index)
+    if edit is None or index.case.options.until or index.case.guest_story is not None:
+        return None
+    node, at = edit.action.node, edit.action.at
+    clause = f"The file {edit.path.rpartition('/')[2]} was modified"
+    doubt = Phrase(f"It is unknown whether the web interface of {node} works.", strong=True)
+    restarts = Phrase(f", and pveproxy was then restarted {times_words(len(edit.restarts))}.")
+    expect = f"the login dialog. If the page stays blank, undo the edit of {edit.path}."
+    check = Remedy(f"Open the web interface of {node} in a private browser window", "look", expect=expect)
+    step = AdvisedStep(check, "doubtful", (), immediate=True, purpose=Purpose.NOW)
+    told = [(edit.action, f"{clause}."), *((restart, "pveproxy was restarted.") for restart in edit.restarts)]
+    rows = (StoryRow(action.at, "", "", text, (node,), evidence=action.evidence[:1]) for action, text in told)
+    headline = (doubt, Phrase(f" {clause}"), *times.at("at", at), restarts)
+    return Opening(headline, Status.UNKNOWN, timeline=tuple(rows), steps=(step,))
 
 
 def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:

@@ -3,7 +3,7 @@
 import pytest
 from pve import case
 from support.bundles.repair_logs import GUEST, START, TOO_MANY_CORES, RepairLog, failed_start
-from support.checks.case_facts import headline_rules, leading_incident
+from support.checks.case_facts import leading_incident
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
@@ -214,5 +214,5 @@ def test_the_stop_of_another_guest_is_a_step_only_if_it_can_have_held_what_was_n
 
 def test_restarts_of_the_web_interface_are_no_attempts_to_reach_a_metric_server():
     recorded = recording_case("sensor-addon-blank-ui")
-    assert headline_rules(recorded) == {"metric-server-unreachable"}
-    assert not leading_incident(recorded).response
+    assert "metric-server-unreachable" in {finding.rule for finding in recorded.findings}
+    assert not any(incident.response for incident in recorded.summary.incidents)
