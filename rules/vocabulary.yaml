@@ -245,7 +245,7 @@ states:
     idle: {fields: node, seen_by: any}
     not_started: {fields: node, seen_by: any}
     already_running: {fields: node, seen_by: any}
-    exited: {fields: guest type managed closed_by}
+    exited: {fields: guest type managed signal sender closed_by}
     erased: {fields: guest type outcome}
     powered_off_late: {fields: guest operation outcome took closed_by}
     stayed_off: {fields: why}
@@ -359,6 +359,7 @@ states:
     breaks_off: {}
     summed_up: {}
     unfinished: {fields: guest operation}
+    partial: {fields: guest error}
     left_guest_off: {fields: left_stopped restart_reason guest reason error}
     failed: {fields: type how guest error reason further_reason volume lacks lacked_name started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
 
@@ -417,7 +418,7 @@ states:
     job: {fields: capability aspect effect basis name unit guests closed_by}
 
   ticket:  # An outage of --outage that no incident answers. These states are derived after the incidents.
-    stated: {fields: needs_ticket confirmed open kind name label guests has_log day_before since until request actor how other family interface mtu closed_by}
+    stated: {fields: needs_ticket confirmed open kind name label guests has_log is_template day_before since until request actor how other family interface mtu closed_by}
 
   recorded:  # What pveforensics-recorder measured.
     path: {fields: fault only_pings link nic via roles targets hosts loss size uplink guests shared closed_by}

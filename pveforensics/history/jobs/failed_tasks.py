@@ -52,6 +52,7 @@ from pveforensics.sources.task_types import (
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning, TimeBasis
 
 _ATTEMPTS = STARTING_TASKS | REBOOTING_TASKS
+_COMMAND_OF_RESUME = LazyPattern(r"qmp command '(?:query-status|cont|system_wakeup)' failed")
 _EXCERPT_S = 30 * 60
 """A complete log that extends this far before or after an error was not cut out for that error."""
 _START_RETRY_US = 15 * MINUTE
@@ -62,8 +63,8 @@ _RESTART_RETRY_US = MINUTE
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return the intervals `task:<type>:<id>@<n>` failed, breaks_off and left_guest_off, and `lock:<guest>@<n>` met."""
-    finders = (_failed_tasks, _logs_without_end, _backups_without_restart, blocking_locks)
+    """Return the intervals `task:<type>:<id>@<n>` of what failed in whole or in part, and `lock:<guest>@<n>` met."""
+    finders = (_failed_tasks, _logs_without_end, _backups_without_restart, _partial_resizes, blocking_locks)
     return tuple(interval for find in finders for interval in find(view, node))
 
 
@@ -74,6 +75,16 @@ def _backups_without_restart(view: TimelineIndex, node: str) -> Iterator[Interva
             fields = fields_of_failed_restart(task.details["left_stopped"], task.details.get("restart_reason", ""))
             subject = f"task:{task.type}:{task.tid}@{node}"
             yield Interval(subject, "left_guest_off", task.start, task.end, fields, task.evidence)
+
+
+def _partial_resizes(view: TimelineIndex, node: str) -> Iterator[Interval]:
+    """Yield each resize that enlarged a volume but not its file system, unless it has been repeated. It ends with OK."""
+    resizes = (task for task in tasks_of_node(view, node) if task.type == "resize" and task.has_succeeded)
+    newest = {task.tid: task for task in sorted(resizes, key=lambda task: task.start or Instant(0))}
+    for task in newest.values():
+        if "resize_error" in task.details and not is_outside_window(view, task):
+            fields = {"guest": f"ct:{task.tid}", "error": task.details["resize_error"]}
+            yield Interval(f"task:resize:{task.tid}@{node}", "partial", task.start, task.end, fields, task.evidence)
 
 
 def fields_of_failed_restart(guest: str, reason: str = "") -> dict[str, str]:
@@ -369,6 +380,13 @@ def _quotable_error(task: NodeTask, reason: str) -> str:
     return reason or task.details.get("hook_error", "")
 
 
+def _purpose_of(task: NodeTask, error: str) -> str:
+    """Return what a failed task was for. A resume starts a hibernated VM, but sends only commands to one that runs."""
+    if task.type == "qmresume" and _COMMAND_OF_RESUME.search(error):
+        return "other"
+    return PURPOSES.get(task.type, "start" if error.startswith("start failed") else "other")
+
+
 def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -> Interval:
     """Return the state of a failed task. Its `reason` is the original error, without the lines that passed it on."""
     error = shorten_command(task.status)[:300]
@@ -377,7 +395,7 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
     fields = {
         **task.details,
         "type": task.type,
-        "how": PURPOSES.get(task.type, "start" if error.startswith("start failed") else "other"),
+        "how": _purpose_of(task, error),
         "guest": task.guest,
         "tid": task.tid,
         "error": error,

@@ -29,6 +29,7 @@ _DETAILS = (
     "restart_reason",
     "stopped_for_s",
     "guest_stopped",
+    "resize_error",
     "resume_failed",
     "left_paused",
     "undated_end",

@@ -70,6 +70,7 @@ phrases:
     wipedisk: A disk wipe
     auth-realm-sync: The realm sync
     qmpause: The pause
+    qmresume: The resume
     hashutdown: The HA shutdown
     vzmount: The mount
     vzumount: The unmount

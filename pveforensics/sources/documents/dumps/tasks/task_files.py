@@ -21,7 +21,11 @@ from pveforensics.sources.documents.dumps.command_output import (
     score_by_most_lines,
 )
 from pveforensics.sources.documents.dumps.json_state import as_texts, entries_of
-from pveforensics.sources.documents.dumps.tasks.task_steps import read_backup_pauses, stage_of_restore
+from pveforensics.sources.documents.dumps.tasks.task_steps import (
+    details_of_resize,
+    read_backup_pauses,
+    stage_of_restore,
+)
 from pveforensics.sources.documents.dumps.tasks.task_text import (
     TaskText,
     details_of_failed_start,
@@ -245,7 +249,7 @@ def _details_of_log(lines: Sequence[str], fields: dict[str, str], began: str) ->
     that it could not start again. A failed task has `failed_after_s`, the seconds from its start to its last error, if
     the log dates both. A restore has the ID of the guest whose backup it read in `restored_from`.
     """
-    details = {}
+    details = details_of_resize(lines) if fields["type"] == "resize" else {}
     if fields["type"] == "vzdump" and (names := names_of_guests(lines, fields["tid"])):
         details["names"] = " ".join(f"{guest}={name}" for guest, name in names.items())
     if fields["type"] == "vzdump":

@@ -1,4 +1,4 @@
-"""Reads from the log of a backup or a restore what its steps did to the guest."""
+"""Reads from the log of a backup, a restore or a resize what its steps did to the guest."""
 
 from collections.abc import Iterator, Sequence
 
@@ -15,6 +15,7 @@ _BACKUP_STEP = LazyPattern(
     r"|(?:resuming VM|guest is online) again after (?P<paused_s>\d{1,9}) seconds)"
 )
 _WRITING_DISKS = LazyPattern(r"new volume ID is '|restoring '.*' now\.\.")
+_NOT_ENLARGED = "Failed to update the container's filesystem: "
 _RESTORED = ("error after data was restored", "rescan volumes...")
 
 
@@ -40,6 +41,15 @@ def read_backup_pauses(lines: Sequence[str], node: str) -> Iterator[UndatedSnaps
             rows.append({name: row.get(name, "0") for name in ("vmid", "at", "after_s", "paused_s", "line", "text")})
     if rows:
         yield DumpDraft(node=node, rows=rows).finish("backup_pauses")
+
+
+def details_of_resize(lines: Sequence[str]) -> dict[str, str]:
+    """Return `resize_error` and its line if a file system was not enlarged (pve-container:src/PVE/API2/LXC.pm)."""
+    for number, line in enumerate(lines, 1):
+        if line.startswith(_NOT_ENLARGED):
+            text = line.strip()[:300]
+            return {"resize_error": text.removeprefix(_NOT_ENLARGED), "line": str(number), "text": text}
+    return {}
 
 
 def stage_of_restore(lines: Sequence[str]) -> str:
