@@ -38,7 +38,7 @@ def _resumed(outage: Outage, resume: Observation) -> Interval:
         "guest": guest,
         "actor": resume.actor,
         "why": "full" if full else pause.condition or "request",
-        "paused_by": "" if full else pause.actor or "A task",
+        "paused_by": "" if full else pause.actor,
         "storage": full.actual if full else "",
         "closed_by": ClosedBy.BACK.value,
     }

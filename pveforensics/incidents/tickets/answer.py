@@ -23,7 +23,7 @@ from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, 
 from pveforensics.incidents.tickets.needs import find_needed_incident, guest_behind
 from pveforensics.incidents.tickets.steps import find_steps
 from pveforensics.incidents.totals import Totals, join_restarts, sum_by_subject
-from pveforensics.model import Case, Finding, GuestState, ImpactLevel, IncidentCategory, OutageRow, Status
+from pveforensics.model import AtEnd, Case, Finding, GuestState, ImpactLevel, IncidentCategory, OutageRow, Status
 from pveforensics.model.outages import Effect
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import Ticket, TicketOutcome
@@ -44,9 +44,14 @@ def answer_tickets(case: Case, assessment: Assessment, word: WordTickets) -> tup
         case,
         findings=(*case.findings, *(finding for view in own for finding in view.findings)),
         incidents=(*case.incidents, *(view.incident for view in own)),
+        at_end=_with_ongoing(case.at_end, answers.own_ongoing),
         reported=outcomes,
     )
     return case, answers.finish(owners, outcomes)
+
+
+def _with_ongoing(at_end: AtEnd, finding_ids: Sequence[str]) -> AtEnd:
+    return replace(at_end, ongoing=tuple(dict.fromkeys((*at_end.ongoing, *finding_ids))))
 
 
 def _outcome_of(match: TicketMatch, incident: str) -> TicketOutcome:
@@ -61,6 +66,7 @@ class _Answers:
         self._index, incidents, self._table = assessment
         self._incidents = {incident.id: incident for incident in incidents}
         self._word = word
+        self.own_ongoing: list[str] = []
         self.own_views: list[IncidentView] = []
 
     def answer(self, tickets: Sequence[Ticket]) -> dict[TicketMatch, str]:
@@ -119,7 +125,9 @@ class _Answers:
         incident = make_incident(findings[:1], findings[1:], ())
         view = IncidentView(incident, findings)
         self.own_views.append(view)
-        case = self._index.case
+        if matches[0].verdict is TicketVerdict.CONFIRMED and matches[0].rows[-1].ongoing:
+            self.own_ongoing.append(view.head.id)
+        case = replace(self._index.case, at_end=_with_ongoing(self._index.case.at_end, self.own_ongoing))
         self._index = CaseIndex(
             replace(case, findings=(*case.findings, *findings), incidents=(*case.incidents, incident))
         )

@@ -13,7 +13,7 @@ from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
 from pveforensics.incidents.tickets.needs import guest_behind, nodes_of_subject
-from pveforensics.model import ClosedBy, Facts, Finding, Interval, OutageRow
+from pveforensics.model import ClosedBy, Facts, Finding, GuestOutage, Interval, OutageRow
 from pveforensics.model.actions import HOOK_SCRIPT
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import LATE_US, Ticket
@@ -56,17 +56,25 @@ def _describe(index: CaseIndex, match: TicketMatch) -> Interval:
         "kind": ticket.kind,
         "name": ticket.name,
         "label": start_with_label(label_subject(ticket.subject, index.name_of_guest(guest))),
-        "guests": ticket.guest,
-        "has_log": "yes" if ticket.guest in index.case.history.logged_guests else "",
+        **_describe_guest(index, ticket.guest, end),
         "day_before": Instant(start.us - DAY).utc_words() if start else "",
         "since": Instant(start.us - LATE_US).utc_words() if start else "",
         "until": max(until, start or until).plus(60).utc_words() if until else "",
         "closed_by": ClosedBy.BACK if end else ClosedBy.NOTHING,
-        **(_describe_request(index, rows[0]) if is_measured else _describe_defect(ticket)),
+        **(_describe_reason(index, rows[0]) if is_measured else _describe_defect(ticket)),
     }
     subject = f"{_SUBJECT}:{ticket.name}@{nodes[0] if len(nodes) == 1 else ''}"
     lines = tuple(dict.fromkeys(line for row in rows for line in row.evidence))
     return Interval(subject, "stated", start, end, fields, lines)
+
+
+def _describe_guest(index: CaseIndex, guest: str, end: Instant | None) -> dict[str, str]:
+    history = index.case.history
+    return {
+        "guests": guest,
+        "has_log": "yes" if guest in history.logged_guests else "",
+        "is_template": "yes" if end is None and guest in history.templates else "",
+    }
 
 
 def _describe_defect(ticket: Ticket) -> dict[str, str]:
@@ -74,23 +82,32 @@ def _describe_defect(ticket: Ticket) -> dict[str, str]:
     return {key: fields[key] for key in ("how", "other", "family", "interface", "mtu") if key in fields}
 
 
-def _purpose_of_pause(index: CaseIndex, row: OutageRow) -> str:
+def _describe_pause(index: CaseIndex, row: OutageRow) -> dict[str, str]:
     pauses = (pause for node in index.nodes for pause in index.intervals(f"guest:{row.subject}@{node}", "resumed"))
-    is_for_backup = any(pause.start == row.start and pause.fields["why"] == "backup" for pause in pauses)
-    return "backup_pause" if is_for_backup else "pause"
+    pause = next((pause for pause in pauses if pause.start == row.start), None)
+    if pause and pause.fields["why"] == "backup":
+        return {"request": "backup_pause", "actor": ""}
+    actor = pause.fields["paused_by"] if pause else ""
+    return {"request": "pause" if actor else "anonymous_pause", "actor": actor}
 
 
-def _describe_request(index: CaseIndex, row: OutageRow) -> dict[str, str]:
+def _describe_reason(index: CaseIndex, row: OutageRow) -> dict[str, str]:
+    """Return why a guest was stopped or paused, as far as the logs show it."""
+    if not row.planned or row.start is None:
+        return {"request": "", "actor": ""}
+    if stops := index.downtimes_of(row.subject).around(row.start):
+        return _describe_request(stops[-1])
+    return _describe_pause(index, row) if row.effect == "paused" else {"request": "", "actor": ""}
+
+
+def _describe_request(stop: GuestOutage) -> dict[str, str]:
     """Return who or what asked for the stop of a guest, as far as a line says so."""
-    stops = index.downtimes_of(row.subject).around(row.start) if row.start and row.planned else []
-    if not stops:
-        return {"request": _purpose_of_pause(index, row) if row.planned and row.effect == "paused" else "", "actor": ""}
-    request, actor = stops[-1].kind_of_stop, stops[-1].actor or ""
+    request, actor = stop.kind_of_stop, stop.actor or ""
     if request == "reboot" and not actor:
         return {"request": "anonymous_reboot", "actor": ""}
     if actor == HOOK_SCRIPT:
         request = "hook"
-    elif stops[-1].removed_by == actor:
+    elif stop.removed_by == actor:
         request = "removal"
     elif request not in ("backup", "hibernation", "migration", "reboot", "rollback"):
         request = "stop"

@@ -4,6 +4,7 @@ title: "{ticket.fields.label} {ticket.fields.confirmed}"
 summary: "{ticket.fields.label} {ticket.fields.confirmed}[[ from {ticket.start}]][[ until {ticket.end}]]."
 phrases:
   ticket.fields.confirmed: {"no": "was reported unavailable", "yes": "was unavailable"}
+  ticket.fields.is_template: {"yes": "It is now a template, which cannot be started."}
   ticket.fields.request:
     stop: "{ticket.fields.actor} stopped it"
     reboot: "{ticket.fields.actor} rebooted it"
@@ -12,7 +13,8 @@ phrases:
     hook: "a hook script likely stopped it"
     backup: "a backup stopped it"
     migration: "it was stopped for a migration"
-    pause: "it was paused on request"
+    pause: "{ticket.fields.actor} paused it"
+    anonymous_pause: "it was paused on request"
     backup_pause: "a backup in suspend mode paused it"
     removal: "{ticket.fields.actor} stopped and removed it"
     anonymous_reboot: "it was rebooted"
@@ -26,6 +28,7 @@ headline:
   now: "is unavailable"
   recovered: "was available again"
   because: "[[{ticket.fields.request}]]"
+  consequence: "[[{ticket.fields.is_template}]]"
 criticality: low
 severity_reason: "no line shows a failure"
 confidence: 0.95
@@ -66,6 +69,10 @@ diagnose:
     where: {open: cause}
     on: "{node}"
     command: "journalctl --since {ticket.fields.since} --until {ticket.fields.until} --no-pager"
+fix:
+  - text: "If {guests} is still needed and no clone has replaced it, create a full clone of this template and start the clone. It gets new MAC addresses"
+    aim: restore
+    where: {is_template: "yes"}
 why: |
   An administrator stated this outage with --outage, and no other finding accounts for it. A fault inside a guest, in a
   browser or in the network beyond the node leaves no line in the logs of Proxmox VE.
