@@ -7,6 +7,9 @@ sentences:
   - role: trigger
     text: "{stopped.at}, the QEMU process of {guests} on {nodes} ended."
     link: QEMU process
+  - text: "QEMU logged that it had received signal {exit.fields.signal} from the process `{exit.fields.sender}`."
+    when: exit.fields.sender
+    cite: exit
   - text: "Proxmox VE logs a task for every stop or shutdown that it performs, and there is none for this one."
   - role: effect
     text: "HA does not manage the VM, so nothing restarted it."
@@ -14,6 +17,11 @@ sentences:
   - role: unknown
     text: "Whether the guest powered itself off, QEMU crashed or another process killed it. The system log inside the VM would show a power-off."
     when: is_first
+    unless: exit.fields.sender
+    replaces: [unknown]
+  - role: unknown
+    text: "Who sent the signal, and why."
+    when: [is_first, exit.fields.sender]
     replaces: [unknown]
 examples:
   - name: the cleanup is late, and HA manages only another guest

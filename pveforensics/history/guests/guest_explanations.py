@@ -43,6 +43,7 @@ from pveforensics.sources.task_types import (
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _OTHER_CAUSES = ("guest.vcpu_stopped", "oom_kill", "host.oom_detail", "service.oom_killed")
+_LEAVE_PROCESS_ALONE = ("qmclone", "qmresume")
 _REBOOT_TAKES_S = 30
 """A guest that is back this soon without HA was rebooted from inside."""
 _MISSED_WITHIN_US = 7 * DAY
@@ -246,6 +247,8 @@ def _may_be_at_work(view: TimelineIndex, task: GuestRequest, at: Instant) -> boo
         return False  # Only a rollback takes its lock again after it has stopped its guest.
     if _is_finished_backup(view, task, at) or (task.type in STARTING_TASKS and not task.status):
         return False
+    if task.type in _LEAVE_PROCESS_ALONE and task.has_succeeded and not task.was_running_at(at):
+        return False
     end_us = task.end.us if task.end else task.at.us + ORDER_HOLDS_US["stop"]
     return end_us + SAME_END_US >= at.us
 
@@ -339,7 +342,7 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     fields = {"guest": setup.guest, "managed": "yes" if setup.has_ha else "no"}
     if down.fields.get("unrequested"):
         fields |= {"type": setup.guest.partition(":")[0], "closed_by": down.fields["closed_by"]}
-        yield replace(down, subject=subject, state="exited", fields=fields)
+        yield _with_signal(view, replace(down, subject=subject, state="exited", fields=fields))
         return
     if missed := _as_missed(view, down, setup):
         yield replace(missed, subject=subject, state="missed", fields=fields | dict(missed.fields))
@@ -358,6 +361,21 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         fields |= {"actor": actor, "why": why, "closed_by": ClosedBy.BACK.value}
         fields |= {"requester": actor} if why == "request" else {"requester": "", "operation": ""}
         yield replace(down, subject=subject, state="started_again", fields=fields)
+
+
+def _with_signal(view: TimelineIndex, exited: Interval) -> Interval:
+    """Return an exit with the signal that QEMU logged. That line names no VM, so no other one may have ended then."""
+    if exited.start is None:
+        return exited
+    node, ended_us = exited.node, exited.start.us
+    signals = view.events_between(node, ended_us - SAME_END_US, ended_us + SECOND, "guest.process_ended")
+    cleanups = view.events_between(node, ended_us - SAME_END_US, ended_us + SAME_END_US, "guest.cleanup")
+    ended_vms = {f"vm:{cleanup.fields['vmid']}" for _, cleanup in cleanups}
+    if len(signals) != 1 or ended_vms != {exited.guest}:
+        return exited
+    _, signal = signals[0]
+    cited = replace(exited, evidence=distinct_lines(*signal.evidence[:1], *exited.evidence))
+    return _with_fields(cited, signal=signal.fields.get("signal", ""), sender=signal.fields.get("by", ""))
 
 
 def _is_by_account(down: Interval) -> bool:

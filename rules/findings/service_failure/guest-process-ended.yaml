@@ -30,6 +30,7 @@ diagnose:
     command: "journalctl --until {exit.start} -n 100 --no-pager"
     urgency: cause
   - text: "Check the system log inside {guests} for a shutdown or a crash at that time"
+    where: {sender: ""}
     urgency: cause
 why: |
   Proxmox VE logs a task for every stop that it performs. A power-off from inside the guest and a signal from another
