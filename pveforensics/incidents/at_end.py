@@ -1,6 +1,6 @@
 """The cluster at the end of the logs: its nodes, its guests, and the failures that persist."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -65,7 +65,7 @@ def _time_of_states(index: CaseIndex, nodes: Iterable[NodeAtEnd]) -> Instant | N
 
 
 def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> list[Finding]:
-    """Return the last failure that took down each node and guest that is still down, and blocked migrations."""
+    """Return the last failure that took down each node and guest that is still down, and blocked actions."""
     failures = [finding for finding in index.case.findings if is_failure(finding) and finding.start is not None]
     lasting = []
     for node in at_end.nodes:
@@ -77,7 +77,16 @@ def _events_with_lasting_effect(index: CaseIndex, at_end: AtEnd) -> list[Finding
         if guest.state is GuestState.DOWN:
             lasting += _last_end_of_guest(index, guest.guest, open_incidents)
             lasting += _last_failed_start(index, guest.guest)
-    return [*lasting, *_blocked_migrations(index)]
+    return [*lasting, *_blocked_migrations(index), *_refusals_by_mounts(index)]
+
+
+def _refusals_by_mounts(index: CaseIndex) -> Iterator[Finding]:
+    """Yield the refusals by a lock of `pct mount` that is still set. It has no task, so no rule can call it stale."""
+    for refusal in index.findings_of_rules(("guest-locked",)):
+        met = (match.first for match in refusal.facts if match.first.fields.get("lock") == "mounted")
+        configured = (lock for state in met for lock in index.intervals(state.subject, "set"))
+        if refusal.recovered_by is None and any(lock.fields["lock"] == "mounted" for lock in configured):
+            yield refusal
 
 
 def _blocked_migrations(index: CaseIndex) -> list[Finding]:

@@ -26,6 +26,9 @@ from pveforensics.sources.documents.dumps.tasks.task_files import upid_of_file
 from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS, is_task_success
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
+_LOCKS_OF_COMMANDS = ("mounted", "fstrim")
+"""`pct` sets these without a task."""
+
 
 def blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the times when an action failed because its guest was locked.
@@ -159,6 +162,8 @@ class _TaskStep(NamedTuple):
 @remembered
 def _steps_of_lock_holders(view: TimelineIndex, node: str, lock: str) -> Mapping[str, list[_TaskStep]]:
     """Return the starts and ends of the tasks that set a kind of lock, by VMID. An unknown lock matches every task."""
+    if lock in _LOCKS_OF_COMMANDS:
+        return {}
     types = SETTERS.get(lock)
     logs_each_guest = bool(view.events_of(node, "backup.guest_start"))
     kinds = ("task.start", "task.end", "backup.guest_start", "backup.guest_end", "backup.guest_failed")
