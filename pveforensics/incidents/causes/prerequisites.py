@@ -220,6 +220,7 @@ def prerequisites_of_fault(fault: Finding, history: History) -> Prerequisites:
     direct = own if any(subject.startswith("guest:") for subject in own) else [*own, *below]
     parts = parts_of(direct, fault.class_ if not own or fault.class_ == "ha_failure" else "")
     parts += tuple(part for part in PARTS.values() if fault.rule in part.rules)
+    parts += parts_of(_types_of_storages(fault))
     things = _with_files([*own, *below])
     if PARTS["firewall"] in parts:
         things |= {f"firewall:{node}" for node in fault.nodes}
@@ -227,6 +228,11 @@ def prerequisites_of_fault(fault: Finding, history: History) -> Prerequisites:
     prerequisites = Prerequisites(things, parts, frozenset(fault.nodes), terms)
     prerequisites = replace(prerequisites, suspect_software=_suspect_software(parts, fault))
     return _with_host_key(_with_refusal(prerequisites, fault), fault)
+
+
+def _types_of_storages(fault: Finding) -> list[str]:
+    failed = (match.first for match in fault.facts if match.first.subject.startswith("storage:"))
+    return [f"storage_type:{state.fields.get('kind', '')}" for state in failed]
 
 
 def _suspect_software(parts: Iterable[ConfiguredPart], fault: Finding) -> tuple[str, ...]:
