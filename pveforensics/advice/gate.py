@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import fill_shell
-from pveforensics.incidents.failures import is_likely_overwritten
+from pveforensics.incidents.failures import is_failed_container_migration, is_likely_overwritten
 from pveforensics.incidents.health import is_shown_working
 from pveforensics.model import (
     AdvisedStep,
@@ -89,6 +89,8 @@ class RepairGate:
         """Return whether a finding is part of a recovered outage. That does not make up for a backup that it cost."""
         if is_likely_overwritten(finding):
             return False  # Only proof ends the attempt to save the data.
+        if is_failed_container_migration(finding):
+            return False  # Its container comes back although the obstacle remains.
         lacks_backup = any(seen.capability.aspect in (Aspect.BACKUP, Aspect.BACKUPS) for seen in finding.observations)
         return finding.id in self._recovered and finding.end is not None and not lacks_backup
 

@@ -77,6 +77,12 @@ def is_only_observed(finding: Finding) -> bool:
     return any(match.first.subject.startswith("outage:") for match in finding.facts)
 
 
+def is_failed_container_migration(finding: Finding) -> bool:
+    """Return whether a migration of containers failed. It stops those that run, and starts them again after an error."""
+    are_containers = bool(finding.guests) and all(guest.startswith("ct:") for guest in finding.guests)
+    return finding.rule == "migration-failed" and are_containers
+
+
 def is_only_ticket(finding: Finding) -> bool:
     """Return whether a finding only words a ticket that no other finding answers."""
     return any(match.first.subject.startswith("ticket:") for match in finding.facts)

@@ -4,7 +4,13 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import HARMLESS_CLASSES, is_failure, is_likely_overwritten, is_orderly_shutdown
+from pveforensics.incidents.failures import (
+    HARMLESS_CLASSES,
+    is_failed_container_migration,
+    is_failure,
+    is_likely_overwritten,
+    is_orderly_shutdown,
+)
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_restarts import guests_running_through
@@ -39,15 +45,26 @@ def _is_of_idle_daemon(failure: Finding) -> bool:
 
 
 def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> bool:
-    is_guest_missing = any(row.effect == "down" and row.end is None for row in impact)
+    downtimes = [row for row in impact if row.effect == "down"]
+    is_guest_missing = any(row.end is None for row in downtimes)
     is_data_in_doubt = any(map(_leaves_data_in_doubt, view.findings))
     # A running guest does not show that its network was repaired.
     cuts = (fault for fault in view.problems if fault.course is Course.FAULT and fault.impact.effect == "unreachable")
     awaited = (*view.group, *_last_recurrences(view), *(cut for cut in cuts if cut.ending is Ending.SILENCE))
-    are_over = all(has_recovered(index, failure) or is_likely_overwritten(failure) for failure in awaited)
+    are_over = all(_is_over(index, failure, downtimes) for failure in awaited)
     if is_guest_missing or is_data_in_doubt or not are_over:
         return False
     return not _may_have_detached_guests(index, view)
+
+
+def _is_over(index: CaseIndex, failure: Finding, downtimes: Sequence[ImpactRow]) -> bool:
+    """Return whether a failure is over. A migration that stopped its container need not be repeated to end that outage."""
+    if has_recovered(index, failure) or is_likely_overwritten(failure):
+        return True
+    if not is_failed_container_migration(failure):
+        return False
+    returns = (row for row in downtimes if row.end and row.end.us >= start_us(failure))
+    return {row.guest for row in returns}.issuperset(failure.guests)
 
 
 def _leaves_data_in_doubt(finding: Finding) -> bool:
