@@ -65,6 +65,7 @@ def after_removal(kind, name, storage=THIN_POOL, status="OK"):
         ("lvmthinremove", "ssd-data", THIN_POOL, NO_POOL),
         ("lvmremove", "ssd", THIN_POOL, NO_POOL),
         ("lvmthinremove", "fast-fast", "dir: local\n\tpath /var/lib/vz\n", "storage 'fast' does not exist"),
+        ("cephdestroyfs", "shared", "cephfs: fast\n\tfs-name shared\n", "storage 'fast' is not online"),
         ("cephdestroypool", "fast", "dir: local\n\tpath /var/lib/vz\n", "storage 'fast' does not exist"),
     ],
 )

@@ -1,0 +1,127 @@
+"""What an operation leaves behind, and how a ticket for its guest is answered."""
+
+import pytest
+from pve import case_on_disk, words_of
+from support.bundles.repair_logs import GUEST
+from support.bundles.task_logs import CONTAINER_FILE, TaskLog
+from support.checks.case_facts import fields_of, main_failure, topics
+
+VM_FILE = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
+NOT_ENLARGED = "Failed to update the container's filesystem: command 'resize2fs /dev/loop0' failed: exit code 1"
+
+
+def running_vm():
+    log = TaskLog()
+    log.run(10, 12, "qmstart", 100)
+    return log
+
+
+def with_ticket(folder, log):
+    return case_on_disk(folder, log.files(), outages=("100",), at="2026-03-14T02:05Z")
+
+
+def ticket_fields(found):
+    return main_failure(found).facts[0].first.fields
+
+
+@pytest.mark.parametrize(
+    ("error", "rule"),
+    [
+        ("VM 100 qmp command 'query-status' failed - got timeout", "task-failed"),
+        ("start failed: QEMU exited with code 1", "guest-start-failed"),
+    ],
+)
+def test_a_failed_resume_is_a_failed_start_only_without_a_process(error, rule):
+    log = TaskLog()
+    log.run(200, 260, "qmresume", 100, error)
+    assert main_failure(log.analyze()).rule == rule
+
+
+def test_a_ticket_names_who_paused_its_vm(tmp_path):
+    log = running_vm()
+    log.run(280, 281, "qmpause", 100)
+    log.run(900, 901, "qmresume", 100)
+    assert ticket_fields(with_ticket(tmp_path, log))["actor"] == "ada@pve"
+
+
+@pytest.mark.parametrize(("kind", "configuration"), [("qmtemplate", f"{GUEST}template: 1\n"), ("qmdestroy", "")])
+def test_the_reported_outage_of_a_guest_that_cannot_return_is_ongoing(tmp_path, kind, configuration):
+    log = running_vm()
+    log.run(100, 110, "qmshutdown", 100)
+    log.vm_ends(109)
+    log.run(200, 202, kind, 100)
+    log.others[VM_FILE] = configuration
+    found = with_ticket(tmp_path, log)
+    assert found.at_end.ongoing == (main_failure(found).id,)
+    assert any("full clone" in step.remedy.text for step in found.steps) is (kind == "qmtemplate")
+    assert "qm start" not in words_of(found)
+
+
+@pytest.mark.parametrize(
+    ("kind", "end", "is_unrequested"), [("qmclone", 270, True), ("qmresume", 270, True), ("qmclone", 290, False)]
+)
+def test_a_finished_clone_or_resume_explains_no_exit(kind, end, is_unrequested):
+    log = running_vm()
+    log.run(260, end, kind, 100)
+    log.vm_ends(280)
+    assert bool(fields_of(log.analyze(), "exited")) is is_unrequested
+
+
+@pytest.mark.parametrize(("sent", "other_end", "senders"), [(279, 900, {"bash"}), (279, 281, set()), (100, 900, set())])
+def test_a_signal_belongs_to_the_only_vm_that_ends_with_it(sent, other_end, senders):
+    log = running_vm()
+    log.say(sent, "QEMU[4711]: kvm: terminating on signal 15 from pid 870 (bash)")
+    log.vm_ends(280)
+    log.say(other_end, "qmeventd[999]: Starting cleanup for 101")
+    assert {fields["sender"] for fields in fields_of(log.analyze(), "exited") if "sender" in fields} == senders
+
+
+@pytest.mark.parametrize("is_repeated", [False, True])
+def test_a_resize_with_a_warning_is_incomplete_until_it_is_repeated(is_repeated):
+    log = TaskLog()
+    log.run(200, 201, "resize", 200, output=[NOT_ENLARGED])
+    if is_repeated:
+        log.run(400, 401, "resize", 200)
+    assert bool(fields_of(log.analyze(), "partial")) is not is_repeated
+
+
+@pytest.mark.parametrize("lock", ["lock: mounted\n", ""])
+def test_a_mount_blocks_its_container_while_the_lock_is_set(lock):
+    log = TaskLog()
+    log.run(200, 201, "vzshutdown", 200, "CT is locked (mounted)")
+    log.say(200, "pvedaemon[8192]: CT is locked (mounted)")
+    log.others[CONTAINER_FILE] += lock
+    assert (log.analyze().summary.status == "ongoing") is bool(lock)
+
+
+@pytest.mark.parametrize(("stops", "returns"), [(True, True), (True, False), (False, False)])
+def test_the_outage_of_a_failed_migration_ends_with_the_return_of_its_container(stops, returns):
+    log = TaskLog()
+    log.run(200, 1100, "vzmigrate", 200, "migration aborted")
+    if stops:
+        log.container_ends(205)
+    if returns:
+        log.container_starts(1098)
+    found = log.analyze()
+    assert (found.summary.status == "recovered") is returns
+    assert any("retry the migration" in step.remedy.text for step in found.steps)
+
+
+@pytest.mark.parametrize(
+    ("kind", "storage", "first_error", "is_candidate"),
+    [
+        ("cephdestroymon", "cephfs", 210, True),
+        ("cephcreatemon", "cephfs", 210, True),
+        ("cephdestroymds", "cephfs", 210, True),
+        ("cephdestroymon", "cephfs", 2000, False),
+        ("cephdestroymds", "nfs", 210, False),
+    ],
+)
+def test_a_change_of_ceph_daemons_can_explain_only_a_prompt_loss_of_ceph(kind, storage, first_error, is_candidate):
+    log = TaskLog()
+    log.others["alpha/etc/pve/storage.cfg"] = f"{storage}: iso\n\tpath /mnt/pve/iso\n\tcontent iso\n"
+    log.run(200, 201, kind, "alpha")
+    error = "unable to activate storage 'iso' - directory '/mnt/pve/iso' does not exist or is unreachable"
+    for second in range(first_error, 3000, 30):
+        log.say(second, f"pvestatd[900]: {error}")
+    assert ("changes" in topics(log.analyze())) is is_candidate
