@@ -64,7 +64,9 @@ class TaskError(Struct, frozen=True):
     def own_problem(self) -> str:
         """The ID of a known error that cannot explain why other guests fail differently, or an empty string."""
         known = look_up_error(self.reason)
-        return known.meaning.id if known and known.meaning.id in _HINTS["errors_of_one_guest"] else ""
+        error_id = known.meaning.id if known else ""
+        lacks_iso_image = error_id == "volume-missing" and ":iso/" in self.reason
+        return error_id if lacks_iso_image or error_id in _HINTS["errors_of_one_guest"] else ""
 
     def is_one_of(self, group: str) -> bool:
         """Return whether the error is in a list of `error_hints.toml`."""

@@ -114,6 +114,14 @@ def test_the_crash_takes_down_no_other_guest(power_cut, vmid):
     assert f"vm:{vmid}" not in {row.subject for row in leading_rows(power_cut)}
 
 
+@pytest.mark.parametrize(("error", "is_merged"), [("start failed: QEMU exited with code 1", False), (NO_ISO, True)])
+def test_a_missing_iso_image_explains_no_other_error(tmp_path, error, is_merged):
+    starts = autostart("09:41", {101: error, 102: NO_ISO})
+    case = analyze(tmp_path, [*CRASH, *starts], vm(101) | vm(102))
+    failures = [finding for finding in case.findings if finding.rule == "guest-start-failed"]
+    assert len(failures) == (1 if is_merged else 2)
+
+
 def test_a_dead_backup_storage_is_no_part_of_a_crash(power_cut):
     assert main_failure(power_cut).class_ == "unclean_boot"
     assert rows_of(power_cut, "storage:attic@oak")
@@ -133,7 +141,8 @@ def test_a_storage_that_is_dead_when_the_log_begins_is_no_effect_of_a_lost_uplin
     case = analyze(tmp_path, lines, vm(100, storage="nas"))
     owners = {row.subject: row.incident for row in case.outages}
     assert (owners["storage:attic@oak"] == owners["storage:nas@oak"]) is is_part
-    assert not any(incident.long_standing for incident in case.summary.incidents)
+    known = [incident.incident for incident in case.summary.incidents if incident.long_standing]
+    assert known == ([] if is_part else [owners["storage:attic@oak"]])
 
 
 def test_a_lost_storage_of_guests_still_belongs_to_the_reset(tmp_path):

@@ -162,6 +162,6 @@ def test_a_long_kernel_log_shows_how_long_a_guest_was_off_its_bridge(tmp_path):
 def test_guests_that_were_likely_cut_off_have_the_time_of_their_return():
     case = recorded_case("network-edit")
     (row,) = (row for row in case.impact if row.guest == "vm:110" and row.incident == case.summary.incident)
-    assert (row.effect, row.bound) == ("unknown", "at_least")
+    assert (row.effect, row.bound) == ("unreachable", "at_least")
     assert row.end.iso().startswith("2026-12-29T01:47:16")
     assert not list(find_contradictions(case))
