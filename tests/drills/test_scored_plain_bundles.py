@@ -16,14 +16,14 @@ from pveforensics.timebase import SECOND
 NAMES = names_with_check("score")
 
 UNMET_CHECKS = {
-    # The journal has no line about the packet filter, or about the restart that failed.
+    # The journal has no line about the packet filter.
     "bridged-traffic-filtered": {"lead"},
-    "hook-blocks-restart-after-backup": {"lead"},
+    # The outage is over, and the only repair, that of an old backup job, belongs to no incident.
+    "hook-blocks-restart-after-backup": {"background"},
     # The shutdown was orderly, so its guests have rows of requested stops, and their starts are no steps.
     "ups-self-test-shuts-down": {"guests", "response"},
-    # A newer outage leads, and on a healthy day a trifle from the installation does.
+    # A newer outage leads.
     "proxy-listens-on-foreign-address": {"lead"},
-    "busy-day": {"lead"},
     # A plain bundle shows no successful replication and no web request.
     "ha-local-directory": {"over", "trigger"},
     "shell-banner-breaks-replication": {"over"},

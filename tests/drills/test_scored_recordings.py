@@ -30,8 +30,8 @@ UNMET_CHECKS = {
     "address-edit-reverted": {"outages"},
     # The storages of the unreachable node have no rows.
     "networking-disabled": {"outages"},
-    # The disk move, which prepared the fault, is labelled as routine. No refused task shows the lock.
-    "rollback-fails": {"bystanders", "outages"},
+    # No refused task shows the lock.
+    "rollback-fails": {"outages"},
 }
 
 

@@ -52,7 +52,9 @@ RECOVERIES = (
 )
 BEHIND_LONG_REPAIRS = (
     Wording("was interrupted", "backup-lock-removed", ("busy-snapshot-unlocked",)),
+    Wording("VM 100", "new-router"),
     Wording("may be affected too", "new-router"),
+    Wording("/etc/resolv.conf", "new-router"),
     Wording("last responded to a time request", "new-router"),
 )
 ADVICE = (

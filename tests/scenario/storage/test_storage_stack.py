@@ -46,7 +46,11 @@ REPAIRED = {
         },
         {"leftover-low-space"},
     ),
-    "nfs-hang-in-backup": ("backup-task-aborted", {("backup:ct:201", "hung", "01:30:01", "04:16:12")}, set()),
+    "nfs-hang-in-backup": (
+        "backup-task-aborted",
+        {("backup:ct:201", "hung", "01:30:01", "03:53:17"), ("backup:ct:201", "failing", "03:53:17", "04:16:12")},
+        set(),
+    ),
     "oom-in-container": ("guest-out-of-memory", {("ct:201", "failing", "21:00:36", "22:10:16")}, set()),
 }
 """For each recording, a rule of its incident, some of its rows, and all that is left to do."""
