@@ -1,5 +1,9 @@
 # On a new machine, start with `make demo`. To change rules or code, start with `make dev`.
-PYTHON  ?= python3
+
+# Proxmox VE runs Debian's Python, which can lack features of later patch releases. It is also an optimized build.
+DEBIAN_PYTHON := $(shell /usr/bin/python3 -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo /usr/bin/python3)
+
+PYTHON  ?= $(or $(DEBIAN_PYTHON),python3)
 VENV    := .venv
 BIN     := $(VENV)/bin
 STAMP   := $(VENV)/.installed
@@ -9,15 +13,17 @@ WHEEL   := $(VENV)/.wheel
 BUILDER := build/venv
 SHIPPED := $(shell find pveforensics rules reports -type f -not -name '*.pyc')
 
-INSTALL := PIP_CONSTRAINT=$(CURDIR)/constraints.txt PIP_BUILD_CONSTRAINT=$(CURDIR)/constraints.txt \
-           $(BIN)/python -m pip install -q --disable-pip-version-check
+# Compiling every installed module takes over a minute, and most are never imported. Python compiles the rest on first use.
+unexport PYTHONDONTWRITEBYTECODE
+PIP     := $(BIN)/python -m pip install -q --disable-pip-version-check --no-compile
+INSTALL := PIP_CONSTRAINT=$(CURDIR)/constraints.txt PIP_BUILD_CONSTRAINT=$(CURDIR)/constraints.txt $(PIP)
 
 # `make dev` creates this marker, so that the other targets keep the editable install instead of installing a copy.
 EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-all test-fast golden timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-all golden timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -36,20 +42,24 @@ dev: $(VENV)/bin/python
 serve: $(SERVE)
 	@$(BIN)/pveforensics serve $(OPTIONS)
 
-# The tests use the wheel. An editable install is restored afterward, even if they fail.
 # With work stealing, a worker runs whole files, so that their fixtures are not computed in each worker.
-test: system wheel
-	@status=0; $(BIN)/python -P -m pytest -n auto --dist worksteal || status=$$?; \
-	if [ -e $(EDITABLE) ]; then $(INSTALL) --no-deps --editable . && rm -f $(WHEEL); fi; \
-	exit $$status
+PYTEST := $(BIN)/python -P -m pytest -n auto --dist worksteal
 
-# Also run the variations of which `make test` takes an eighth. VARIATIONS=10 takes ten times as many random ones.
-test-all:
-	@$(MAKE) test VARIATIONS=$(or $(VARIATIONS),1)
+# These tests use the wheel. An editable install is restored afterward, even if they fail.
+define test_wheel
+status=0; $(1) || status=$$?; \
+if [ -e $(EDITABLE) ]; then $(INSTALL) --no-deps --editable . && rm -f $(WHEEL); fi; \
+exit $$status
+endef
 
-# Run the unit tests that are not marked as slow, and list those that need the mark. This uses the checkout.
-test-fast: $(DEV)
-	@PYTHONPATH=$(CURDIR) $(BIN)/python -P -m pytest -q -n auto --dist worksteal -m 'not slow' --durations=10 --durations-min=1.5 tests/unit
+# Run the short suite, which installs nothing outside of $(VENV). SUITE=rest runs the other tests, as CI does.
+SUITE := short
+test: wheel
+	@$(call test_wheel,$(PYTEST) --suite=$(SUITE))
+
+# Run every test with all its variations. VARIATIONS=10 takes ten times as many random ones.
+test-all: system wheel
+	@$(call test_wheel,VARIATIONS=$(or $(VARIATIONS),1) $(PYTEST))
 
 # Update the golden files from the checkout, list those that changed, and count the known faults. Read the diff.
 GOLDEN := tests/golden/test_briefs.py tests/unit/case/test_document.py tests/unit/advice/test_repair_trials.py
@@ -60,15 +70,14 @@ golden: $(DEV)
 
 check: lint types contracts rules
 
-# Run the linters, the golden files, the rule examples, the fast tests, and all tests of what changed since this branch
-# left BASE. This uses the checkout.
+# Run the linters, the short suite, and all tests of what changed since this branch left BASE. This uses the checkout.
 BASE ?= main
 quick: lint types contracts
 	@PYTHONPATH=$(CURDIR) $(BIN)/python .ci/quick.py $(BASE)
 
-# Run all tests, and list those that are too slow for `make quick`. Use an idle machine.
+# Measure the tests, and list those that are too slow for `make test` in .ci/slow-tests.txt.
 timings: system $(DEV)
-	@PYTHONPATH=$(CURDIR) $(BIN)/python -P -m pytest -q -n auto --dist worksteal -p timings --store-timings
+	@PYTHONPATH=$(CURDIR) $(PYTEST) -q -p timings
 
 lint: $(DEV)
 	$(BIN)/ruff check .
@@ -85,7 +94,7 @@ rules: $(PROGRAM)
 	$(BIN)/pveforensics rules lint
 	$(BIN)/pveforensics rules test
 
-# The tests need three system packages: a browser for the report, a journal writer for the readers, and sqlite3 for the collector.
+# Install the Debian and npm packages that `make test-all` needs, such as a browser and a journal writer.
 system:
 	@PYTHON=$(PYTHON) sh .ci/system-packages
 	@sh tests/browser/install
@@ -104,7 +113,7 @@ $(SERVE): $(STAMP) $(SHIPPED)
 	@touch $@
 
 $(DEV): $(STAMP) requirements-dev.txt
-	@$(BIN)/python -m pip install -q --disable-pip-version-check -c constraints.txt -r requirements-dev.txt
+	@$(PIP) -c constraints.txt -r requirements-dev.txt
 	@touch $@
 
 # Tests run against the built wheel instead of the checkout, because the wheel is what users install.
@@ -116,7 +125,7 @@ wheel:
 $(WHEEL): $(DEV) $(SHIPPED)
 	@rm -rf dist
 	@$(BIN)/python -m build --no-isolation --outdir dist . >/dev/null
-	@$(BIN)/python -m pip install -q --disable-pip-version-check --no-deps --force-reinstall dist/*.whl
+	@$(PIP) --no-deps --force-reinstall dist/*.whl
 	@touch $@
 
 # Build the wheel, and a single file and a .deb for each Debian release, in dist/. This does not use or change $(VENV).
@@ -133,12 +142,12 @@ $(BUILDER)/.installed: constraints.txt pyproject.toml
 FUZZ_SECONDS ?= 600
 FUZZ_SEED    ?= 2
 fuzz: $(PROGRAM)
-	@$(BIN)/python -m pip install -q --disable-pip-version-check -r requirements-fuzz.txt
+	@$(PIP) -r requirements-fuzz.txt
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2)) --seed $(FUZZ_SEED)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
 
 # List the results of the commit OLD that the checkout, or the commit NEW, no longer gives. ONLY selects runs by name.
-OLD ?= e45cc055
+OLD ?= 1074e394
 compare-release: $(DEV)
 	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)' --batches $(BATCHES)
 

@@ -1,4 +1,4 @@
-"""Runs the golden files, the rule examples, the fast tests and the tests of what changed, for `make quick`.
+"""Runs the short suite and all tests of what changed, for `make quick`.
 
 usage: python .ci/quick.py [BASE]
 """
@@ -12,9 +12,6 @@ from pathlib import Path
 
 CHECKOUT = Path(__file__).resolve().parents[1]
 SCENARIOS = "tests/scenario/test_scenarios.py"
-ALWAYS = ("tests/golden", "tests/rules/test_catalogue.py", "tests/rules/test_examples.py")
-WITH_PROCESSES = ("tests/browser", "tests/collector", "tests/fuzz", "tests/releases", "tests/serve")
-"""Even a fast test in these directories needs a slow fixture, such as a browser or a server."""
 CODE_CHECKS = ("tests/unit/test_complexity.py", "tests/unit/test_names.py", "tests/unit/test_field_names.py")
 RECONSTRUCTION_PACKAGES = ("index", "setup", "outages", "outlook", "stages")
 
@@ -103,13 +100,7 @@ def _test_files(pattern: str) -> Iterator[str]:
 
 def choose_options(changed: Collection[str]) -> list[str]:
     """Return the options of pytest that select the tests."""
-    whole = [*ALWAYS, *choose_tests(changed)]
-    unaffected = (folder for folder in WITH_PROCESSES if not any(_overlap(folder, path) for path in whole))
-    return [*(f"--slow-only-in={path}" for path in whole), *(f"--ignore={folder}" for folder in unaffected)]
-
-
-def _overlap(one: str, other: str) -> bool:
-    return one.startswith(other) or other.startswith(one)
+    return ["--suite=short", *(f"--also={path}" for path in choose_tests(changed))]
 
 
 def main(base: str = "main") -> int:
@@ -118,7 +109,7 @@ def main(base: str = "main") -> int:
         changed = changed_files(base)
     except (OSError, subprocess.CalledProcessError):
         sys.exit(f"Git cannot list the changes since {base}. Name another commit with: make quick BASE=COMMIT")
-    arguments = ["-m", "pytest", "-q", "-n", "auto", "--dist", "worksteal", "-p", "timings", *choose_options(changed)]
+    arguments = ["-m", "pytest", "-q", "-n", "auto", "--dist", "worksteal", *choose_options(changed)]
     print(f"Files changed since {base}: {len(changed)}\npython {shlex.join(arguments)}", flush=True)
     return subprocess.call([sys.executable, *arguments], cwd=CHECKOUT)
 

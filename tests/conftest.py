@@ -7,7 +7,8 @@ import tempfile
 
 import pytest
 from hypothesis import HealthCheck, settings
-from support.shared_cases import FOLDER_VARIABLE, shared_case, shared_folder
+from support import shared_cases
+from support.shared_cases import FOLDER_VARIABLE, shared_folder
 from support.shared_work import keeping_memory, sharing_work
 from support.simulations import compose
 from support.variations import RUNS_ALL
@@ -50,9 +51,10 @@ def pytest_configure(config):
 
 
 @pytest.hookimpl(wrapper=True, optionalhook=True)
-def pytest_xdist_auto_num_workers():
-    """Start one more worker than there are cores, because many tests wait for a browser, a server or a timeout."""
-    return (yield) + 1
+def pytest_xdist_auto_num_workers(config):
+    """Start one more worker than there are cores for the tests that wait for a browser, a server or a timeout."""
+    cores = yield
+    return cores if config.getoption("suite") == "short" else cores + 1
 
 
 @pytest.hookimpl(wrapper=True)
@@ -78,11 +80,6 @@ def pytest_runtest_protocol(item):
         return (yield)
 
 
-def pytest_itemcollected(item):
-    if not item.nodeid.startswith("tests/unit/"):
-        item.add_marker(pytest.mark.slow)
-
-
 def pytest_runtest_logstart():
     """Free the garbage of earlier tests, and exempt what remains from later searches for cycles.
 
@@ -95,8 +92,10 @@ def pytest_runtest_logstart():
         gc.freeze()
 
 
-def pytest_terminal_summary(terminalreporter):
-    if not RUNS_ALL:
+def pytest_terminal_summary(terminalreporter, config):
+    if config.getoption("suite") == "short":
+        terminalreporter.write_line("This was the short suite. `make test-all` runs all tests.")
+    elif not RUNS_ALL:
         terminalreporter.write_line("Tests with variations ran about an eighth of them. `make test-all` runs all.")
 
 
@@ -109,4 +108,4 @@ def scenarios():
 @pytest.fixture(scope="session")
 def scenario_case(scenarios):
     """Return a function that gives the case of a scenario by its name. Each scenario is analyzed only once."""
-    return lambda name: shared_case(scenarios / name / "bundle")
+    return lambda name: shared_cases.shared_case(scenarios / name / "bundle")

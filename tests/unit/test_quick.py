@@ -1,10 +1,9 @@
-"""`make quick` selects the fast tests, and all that belong to the changed files."""
+"""`make quick` selects the short suite, and all that belong to the changed files."""
 
 import subprocess
 
 import pytest
 import quick
-import timings
 
 
 @pytest.mark.parametrize(
@@ -39,8 +38,6 @@ def test_every_package_has_its_own_test_directory():
 
 def test_every_listed_test_exists():
     listed = [
-        *quick.ALWAYS,
-        *quick.WITH_PROCESSES,
         *quick.CODE_CHECKS,
         *(test for tests in quick.TESTS_BY_PREFIX.values() for test in tests),
     ]
@@ -69,12 +66,7 @@ def test_committed_edited_and_new_files_count_but_later_work_on_the_base_does_no
 
 
 @pytest.mark.parametrize(("changed", "has_server"), [("README.md", False), ("pveforensics/serve/server.py", True)])
-def test_the_golden_files_always_run_and_a_server_only_for_its_own_changes(changed, has_server):
+def test_the_short_suite_always_runs_and_a_server_only_for_its_own_changes(changed, has_server):
     options = quick.choose_options([changed])
-    assert "--slow-only-in=tests/golden" in options
-    assert ("--slow-only-in=tests/serve" in options, "--ignore=tests/serve" in options) == (has_server, not has_server)
-
-
-def test_a_function_is_slow_by_the_mean_of_its_cases():
-    durations_s = {"a.py::many[1]": 0.15, "a.py::many[2]": 0.01, "a.py::one": 0.2}
-    assert timings.find_slow_functions(durations_s) == ["a.py::one"]
+    assert "--suite=short" in options
+    assert ("--also=tests/serve" in options) == has_server

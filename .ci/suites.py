@@ -1,0 +1,83 @@
+"""A pytest plugin that splits the tests into the short suite of `make test` and the rest.
+
+The short suite has what `short-suite.toml` requires, and every other test that `slow-tests.txt` does not list. A new
+test is therefore in it until the next measurement. Each test is in exactly one suite.
+"""
+
+import tomllib
+from collections.abc import Iterable
+from pathlib import Path
+
+import pytest
+from support.recordings.index import RECORDINGS, names_with_check
+
+SLOW_TESTS = Path(__file__).with_name("slow-tests.txt")
+
+_CHOICE = tomllib.loads(Path(__file__).with_name("short-suite.toml").read_text("utf-8"))
+REQUIRED = tuple(test for tests in _CHOICE["required"].values() for test in tests)
+FOR_EACH_RECORDING = tuple(_CHOICE["for_each_recording"])
+LEFT_OUT = tuple(_CHOICE["left_out"])
+
+_SLOW_FUNCTIONS = frozenset(SLOW_TESTS.read_text("utf-8").split())
+_OTHER_RECORDINGS = RECORDINGS.keys() - names_with_check("short")
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    """Add the options that select a suite."""
+    parser.addoption("--suite", choices=("short", "rest"), help="Run only the tests of `make test`, or all others.")
+    parser.addoption("--also", action="append", default=[], metavar="PATH", help="Add these tests to the short suite.")
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Save the imports of files and directories that have no test of the short suite."""
+    if config.getoption("suite") != "short" or not collection_path.is_relative_to(config.rootpath):
+        return None
+    path = collection_path.relative_to(config.rootpath).as_posix()
+    is_wanted = any(path.startswith(test) or test.startswith(path) for test in (*REQUIRED, *config.getoption("also")))
+    return True if path.startswith(LEFT_OUT) and not is_wanted else None
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]) -> None:
+    """Deselect the tests of the other suite."""
+    chosen = config.getoption("suite")
+    if chosen is None:
+        return
+    added = tuple(config.getoption("also"))
+    by_suite = {"short": [], "rest": []}
+    for item in items:
+        is_in_short = item.nodeid.startswith(added) or is_short(item.nodeid, parameters_of(item))
+        by_suite["short" if is_in_short else "rest"].append(item)
+    items[:] = by_suite.pop(chosen)
+    (others,) = by_suite.values()
+    config.hook.pytest_deselected(items=others)
+
+
+def is_short(test: str, parameters: Iterable[object] = ()) -> bool:
+    """Return whether `make test` runs the test with this ID."""
+    choice = fixed_choice(test, parameters)
+    return function_of(test) not in _SLOW_FUNCTIONS if choice is None else choice
+
+
+def fixed_choice(test: str, parameters: Iterable[object]) -> bool | None:
+    """Return whether `short-suite.toml` puts a test in the short suite, or None if its cost decides."""
+    if test.startswith(REQUIRED):
+        return True
+    if test.startswith(LEFT_OUT):
+        return False
+    if any(word in function_of(test) for word in _CHOICE["guard_words"]):
+        return True
+    # The golden briefs put the directory before the name of a recording.
+    names = (value.rpartition(".")[2] for value in parameters if isinstance(value, str))
+    if not _OTHER_RECORDINGS.isdisjoint(names):
+        return False
+    return True if test.startswith(FOR_EACH_RECORDING) else None
+
+
+def parameters_of(item: pytest.Function) -> Iterable[object]:
+    """Return the values with which a test is parametrized."""
+    return item.callspec.params.values() if hasattr(item, "callspec") else ()
+
+
+def function_of(test: str) -> str:
+    """Return the ID of a test without its parameters."""
+    return test.partition("[")[0]
