@@ -324,8 +324,8 @@ def _unconfirmed_web_interface(index: CaseIndex, times: TimePhrases) -> Opening 
     expect = f"the login dialog. If the page stays blank, undo the edit of {edit.path}."
     check = Remedy(f"Open the web interface of {node} in a private browser window", "look", expect=expect)
     step = AdvisedStep(check, "doubtful", (), immediate=True, purpose=Purpose.NOW)
-    told = [(edit.action, f"{clause}."), *((restart, "pveproxy was restarted.") for restart in edit.restarts)]
-    rows = (StoryRow(action.at, "", "", text, (node,), evidence=action.evidence[:1]) for action, text in told)
+    events = [(edit.action, f"{clause}."), *((restart, "pveproxy was restarted.") for restart in edit.restarts)]
+    rows = (StoryRow(action.at, "", "", text, (node,), evidence=action.evidence[:1]) for action, text in events)
     headline = (doubt, Phrase(f" {clause}"), *times.at("at", at), restarts)
     return Opening(headline, Status.UNKNOWN, timeline=tuple(rows), steps=(step,))
 
