@@ -15,7 +15,6 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.remedies import extend_until
 from pveforensics.findings.same_steps import split_nodes
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.history.nodes.versions import major_versions
 from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.model import (
     LIKELY,
@@ -85,7 +84,7 @@ class _Adviser:
         self._is_standalone = history.is_standalone
         self._boots = history.boots
         self._journal_starts = history.journal_starts
-        self._versions = major_versions(history)
+        self._versions = history.major_versions()
         self._gate = RepairGate(at_end, outages_of(history))
         self._prohibitions = find_prohibitions(findings, self._gate)
         self._preconditions = PreconditionEvidence(history, at_end)

@@ -424,6 +424,11 @@ class History(Struct, frozen=True):
                 return storages or None
         return self.guest_storages.get(guest)
 
+    def major_versions(self) -> dict[str, str]:
+        """Return the major version of Proxmox VE on each node whose packages are known."""
+        packages = (state for state in self.intervals if state.subject.startswith("package:pve-manager@"))
+        return {package.node: package.fields.get("version", "").partition(".")[0] for package in packages}
+
     def cluster_at(self, at: Instant | None) -> Cluster:
         """Return the cluster at a time. Its votes are None if a later edit has made them unknown."""
         return next((cluster for until, cluster in self.earlier_clusters if at and at.us < until.us), self.cluster)

@@ -12,7 +12,6 @@ from pveforensics.advice.states.restart_obstacles import RestartObstacles
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.findings.same_steps import ANY_NODE
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.history.nodes.versions import major_versions
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
@@ -36,7 +35,7 @@ class StateContext:
         self.incidents = incidents
         self.view = view
         self.nodes = {node.name: node for node in self.case.at_end.nodes}
-        self._versions = major_versions(self.case.history)
+        self._versions = self.case.history.major_versions()
         self._incidents = {finding.id: incident for incident in incidents for finding in incident.view.findings}
         recovered = {key for key, incident in self._incidents.items() if incident.status is Status.RECOVERED}
         self.gate = RepairGate(self.case.at_end, index.outages, recovered)

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ComponentVersion, Event, History, Snapshot, SourceInfo
+from pveforensics.model import ComponentVersion, Event, Snapshot, SourceInfo
 from pveforensics.sources.host_names import JOURNAL_DIRECTORY
 from pveforensics.timebase import MINUTE
 
@@ -170,9 +170,3 @@ def _ids_of_newest_journal(sources: list[SourceInfo]) -> set[str]:
     ]
     newest_us = max((last_us for last_us, _ in journals), default=None)
     return {machine_id for last_us, machine_id in journals if last_us == newest_us}
-
-
-def major_versions(history: History) -> dict[str, str]:
-    """Return the major version of Proxmox VE on each node whose packages are known."""
-    packages = (each for each in history.intervals if each.subject.startswith("package:pve-manager@"))
-    return {each.node: each.fields.get("version", "").partition(".")[0] for each in packages}

@@ -7,7 +7,6 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.records import GuestRecord
-from pveforensics.history.nodes.versions import major_versions
 from pveforensics.index.evidence import distinct_lines, whole_number
 from pveforensics.index.recorded import recorded_periods
 from pveforensics.index.timeline_index import TimelineIndex
@@ -41,7 +40,7 @@ def find_small_mtus(view: TimelineIndex, records: Mapping[str, GuestRecord], his
     """Yield a defect of each guest behind an interface whose MTU was lowered. A guest keeps the MTU of its start."""
     found: dict[tuple[str, int], HeldDefect] = {}
     logged = group_by_key((*_recorded(view), *_typed(history.actions)))
-    versions = major_versions(history) if logged else {}
+    versions = history.major_versions() if logged else {}
     for (node, interface), values in logged.items():
         course = _MtuCourse(view, node, interface, values, whole_number(versions.get(node)))
         for lowered in course.find_reductions():
