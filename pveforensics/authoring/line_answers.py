@@ -18,7 +18,15 @@ from pveforensics.findings.sentences import OPTIONAL, SentenceWords
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import RulePack, load_pack, rule_folders
 from pveforensics.rulepack.alarms import TROUBLE
-from pveforensics.rulepack.clauses import BenignRule, ErrorMeaning, Where, tests_of_kind
+from pveforensics.rulepack.clauses import (
+    AbsenceClause,
+    BenignRule,
+    ErrorMeaning,
+    StateClause,
+    Where,
+    all_clauses,
+    tests_of_kind,
+)
 from pveforensics.rulepack.errors import KnownError, look_up_error, using_errors
 from pveforensics.rulepack.routine import routine_messages
 from pveforensics.rulepack.signatures import Signature
@@ -167,7 +175,7 @@ def _choose_entry(signature: Signature, fields: Mapping[str, str], parts: _Signa
 
     rules = [rule_id for rule_id, where in parts.findings if passes(where)]
     entry = next((each for each in parts.entries if passes(each.where)), None)
-    benign = next((rule for rule, where in parts.benign if passes(where)), None)
+    benign = _find_benign_rule((rule for rule, where in parts.benign if passes(where)), entry)
     if entry is None:
         # A benign rule exists only for a line that looks like trouble.
         looks_like_trouble = any((signature.is_alarming, rules, benign))
@@ -177,6 +185,16 @@ def _choose_entry(signature: Signature, fields: Mapping[str, str], parts: _Signa
     if entry.verdict is LineVerdict.HARMLESS:
         return entry
     return replace(entry, rules=tuple(dict.fromkeys((*entry.rules, *rules))))
+
+
+def _find_benign_rule(rules: Iterable[BenignRule], entry: VerdictEntry | None) -> BenignRule | None:
+    """Return the rule that can change a verdict. One that holds only during some state leaves a written one as it is."""
+    return next((rule for rule in rules if entry is None or not _needs_state(rule)), None)
+
+
+def _needs_state(benign: BenignRule) -> bool:
+    required = (clause.inner for clause in all_clauses(benign.unless) if isinstance(clause, AbsenceClause))
+    return any(isinstance(clause, StateClause) for clause in required)
 
 
 def _apply_benign_rule(benign: BenignRule, entry: VerdictEntry) -> VerdictEntry:
