@@ -5,9 +5,9 @@ title: "{guests} had to be attached to bridge {port.fields.bridge}[[ on {node}]]
 summary: "Bridge {port.fields.bridge}[[ on {node}]] was missing {port.when}, and a user attached {guests} to it[[ at {port.end}]]. No kernel line shows when the connection was lost."
 headline:
   subject: "{guests}"
-  says: "likely lost the connection to bridge {port.fields.bridge}"
-  since: "has likely had no connection to bridge {port.fields.bridge}"
-  now: "likely has no connection to bridge {port.fields.bridge}"
+  says: "likely lost the connection to bridge {port.fields.bridge}[[ on {node}]]"
+  since: "has likely had no connection to bridge {port.fields.bridge}[[ on {node}]]"
+  now: "likely has no connection to bridge {port.fields.bridge}[[ on {node}]]"
   recovered: "had been attached to {port.fields.bridge} again"
   because: "that bridge had been removed or renamed"
   weight: -40  # The failed start is a logged fact, and this is an inference.
