@@ -82,7 +82,6 @@ def test_a_notice_stays_private_and_a_finding_still_fails(analyze, tmp_path):
     assert "kestrel" not in done.stdout + (tmp_path / "r.json").read_text()
 
 
-@pytest.mark.slow
 def test_the_warning_about_newer_data_stays(analyze, monkeypatch):
     monkeypatch.setattr(DECIDE, fail)
     done, report = analyze(bundle=RECOVERY_FROM_REPLICA)
@@ -117,7 +116,6 @@ def test_a_comparison_shows_nothing_as_repaired(analyze, tmp_path, monkeypatch):
     assert '"status": "repaired"' not in (tmp_path / "c.json").read_text()
 
 
-@pytest.mark.slow
 def test_a_fleet_lists_the_case_as_partial(analyze, tmp_path, monkeypatch):
     monkeypatch.setattr(DECIDE, fail)
     analyze()

@@ -5,7 +5,6 @@ Ruff's C901 is no substitute, because it ignores `and`, `or` and conditional exp
 
 import ast
 
-import pytest
 from radon.visitors import ComplexityVisitor
 from support.package_sources import syntax_trees
 
@@ -33,7 +32,6 @@ def complexities():
     return measured
 
 
-@pytest.mark.slow
 def test_no_function_is_more_complex_than_allowed():
     above_limit = {name: value for name, value in complexities().items() if value > LIMIT}
     assert above_limit.keys() == FLAT_CASES

@@ -131,7 +131,6 @@ def test_the_readme_shows_the_headline_and_status_of_the_demo(demo_report):
     assert terminal_answer(demo_report).startswith(sample)
 
 
-@pytest.mark.slow
 def test_the_readme_shows_the_headline_status_and_repair_of_the_recording_that_it_names():
     (recording,) = re.findall(r"pveforensics analyze (tests/\S+)", (ROOT / "README.md").read_text(encoding="utf-8"))
     report = json.loads(pveforensics.analyze(ROOT / recording).to_json())

@@ -15,8 +15,6 @@ from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.unknown_names import SYNTHETIC
 from pveforensics.rulepack.vocabulary import vocabulary
 
-pytestmark = pytest.mark.slow
-
 NAMED_GROUP = re.compile(r"\(\?P<(\w+)>")
 
 # Readers copy these keys from their input or pass them through a variable, so no statement shows that they are written.

@@ -3,7 +3,6 @@
 import ast
 from collections import Counter
 
-import pytest
 from support.package_sources import syntax_nodes
 
 VAGUE = {"told", "said", "kept", "held", "left", "made", "of", "some", "ground", "scene", "room", "place", "words"}
@@ -18,7 +17,6 @@ def name_given_by(node):
     return ""
 
 
-@pytest.mark.slow
 def test_no_vague_word_is_a_name():
     nodes = ((path, node) for path, module in syntax_nodes().items() for node in module)
     assert [

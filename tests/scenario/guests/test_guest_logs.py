@@ -232,7 +232,6 @@ def test_a_unit_that_never_worked_is_told_with_a_ticket_but_does_not_confirm_it(
     assert "Address already in use" in brief_text(report.to_brief())
 
 
-@pytest.mark.slow
 def test_the_journal_of_a_recorded_container_confirms_and_explains_its_ticket():
     journal = recording_file("typo-inside-container", ".ct502-journal.txt")
     ticket = {"outage": "502", "at": "17:16", "ended": "17:26", "logs": False}

@@ -167,7 +167,6 @@ def test_an_upgrade_is_the_likely_cause_if_the_error_points_to_it(package, error
     assert ("likely" in origin and package in origin) is is_blamed
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("node", "old", "new", "is_blamed"),
     [

@@ -8,7 +8,6 @@ from pveforensics.advice.answered_checks import without_answered_checks
 from pveforensics.model import AdvisedStep, Evidence, Purpose, Remedy
 
 
-@pytest.mark.slow
 def test_the_named_holder_of_a_lock_is_stopped_instead_of_searched_for():
     case = recorded_case("shutdown-holds-lock", "during")
     commands = " ".join(step.remedy.command for step in case.steps)
@@ -27,7 +26,6 @@ def test_the_named_holder_of_a_lock_is_stopped_instead_of_searched_for():
         ("zpool status", "pve1", Purpose.NOW, True),
     ],
 )
-@pytest.mark.slow
 def test_a_command_whose_output_is_cited_is_not_advised_for_the_diagnosis(command, node, purpose, stays):
     case = recorded_case("shutdown-holds-lock", "during")
     finding = replace(case.findings[0], evidence=(Evidence("pve1/commands/zpool-status.txt", 3, "pve1", "DEGRADED"),))

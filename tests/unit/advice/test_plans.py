@@ -146,7 +146,6 @@ def typed(*commands):
 
 
 @pytest.mark.parametrize("seed", range(24))
-@pytest.mark.slow
 def test_a_plan_for_several_states_passes_the_checker_and_starts_every_guest(seed):
     chance = random.Random(seed)
     cluster = BrokenCluster(is_back=chance.random() < 0.5, rebalances=chance.random() < 0.5)

@@ -129,7 +129,6 @@ def test_the_first_screen_has_the_leading_repair_what_it_requires_and_what_prote
     assert [repair.id for repair in select_repairs(list(planned.values()), {leading}) if repair.immediate] == expected
 
 
-@pytest.mark.slow
 def test_only_the_start_of_a_killed_guest_is_left_to_do_now():
     shown = [step for step in recording_case("qemu-process-killed").steps if step.immediate]
     assert [step.remedy.command for step in shown if step.purpose == "now"] == ["qm start 103", "qm status 103"]

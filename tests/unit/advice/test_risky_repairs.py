@@ -190,7 +190,6 @@ def test_a_mount_that_blocks_the_boot_can_have_any_source(entry, command):
     assert [step.command for step in repair.steps[:2]] == ["sed -n 3p /etc/fstab", command]
 
 
-@pytest.mark.slow
 def test_a_guest_is_given_its_new_bridge_only_once():
     case = recorded_case("network-edit", "during")
     (repair,) = (repair for repair in case.repairs if "vm:110" in repair.guests)
@@ -277,7 +276,6 @@ SYSTEM_PATH = f"{os.environ['PATH']}:/usr/sbin"
 
 
 @pytest.mark.skipif(not shutil.which("e2fsck", path=SYSTEM_PATH), reason="e2fsprogs is not installed")
-@pytest.mark.slow
 def test_the_printed_commands_repair_a_volume_that_was_formatted_as_by_proxmox(tmp_path):
     def run(command):
         return subprocess.run(
@@ -302,7 +300,6 @@ def test_the_printed_commands_repair_a_volume_that_was_formatted_as_by_proxmox(t
     assert (tmp_path / "damaged/ct-200-rootfs.raw").read_bytes() == damaged
 
 
-@pytest.mark.slow
 def test_a_guest_that_starts_with_its_node_is_only_verified():
     case = recording_case("power-loss-and-missing-bridge")
     (repair,) = (repair for repair in case.repairs if repair.procedure == "node-down")

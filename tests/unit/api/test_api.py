@@ -16,8 +16,6 @@ import pveforensics as pf
 from pveforensics.report.notebook import MOST_BYTES
 from pveforensics.resources import demo_bundle
 
-pytestmark = pytest.mark.slow
-
 ROOT = Path(__file__).parents[3]
 LOG = "".join(
     f"2026-03-14T0{hour}:00:00+00:00 pve1 corosync[1201]:   [KNET  ] link: host: 2 link: 0 is down\n"

@@ -3,8 +3,6 @@
 import functools
 import re
 
-import pytest
-
 from pveforensics.authoring.line_answers import LineExplainer
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
@@ -71,7 +69,6 @@ def test_no_routine_message_covers_its_counterexamples_or_a_known_failure():
         assert routine is None or not routine.is_harmless, parts[0]
 
 
-@pytest.mark.slow
 def test_analyze_lists_no_line_that_explain_calls_harmless(tmp_path):
     lines = samples_of((*ROUTINE.signatures, *PACK.signatures))
     harmless = [line for line in lines if answer_to(line).entry.verdict == "harmless"]

@@ -82,7 +82,6 @@ def test_every_signature_has_a_verdict_for_all_of_its_lines():
     assert [each.id for each in load_pack().signatures if not any(entry.covers(each) for entry in general)] == []
 
 
-@pytest.mark.slow
 def test_every_sample_is_answered_with_and_without_timestamp_host_and_program():
     for signature, line in samples():
         answer = answer_to(line)
@@ -97,7 +96,6 @@ def test_every_sample_is_answered_with_and_without_timestamp_host_and_program():
 
 
 @pytest.mark.parametrize("stamp", ["Mar 14 02:14:06", "02:14:06", "[Thu Mar 14 02:14:06 2024]"])
-@pytest.mark.slow
 def test_a_timestamp_before_a_bare_message_does_not_hide_it(stamp):
     messages = [form for _, line in samples()[::5] for form in shorter_forms(line)[-1:]]
     assert [each for each in messages if not answer_to(f"{stamp} {each}").signature] == []

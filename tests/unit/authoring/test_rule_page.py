@@ -15,7 +15,6 @@ ONLY_OF_THE_PAST = ("guest-missed-boot", "guest-started-again")
 
 
 @pytest.mark.parametrize("rule", PACK.rules[::15], ids=lambda rule: rule.id)
-@pytest.mark.slow
 def test_a_rule_is_shown_in_words_and_as_it_is_written(rule):
     text = show_entry(rule.id)
     assert text.startswith(f"# {rule.path}:{rule.line}\n")

@@ -12,7 +12,6 @@ def warnings_of(pack, kind, text):
     return [(each.line, each.message) for each in lint_wording([pack])]
 
 
-@pytest.mark.slow
 def test_the_shipped_pack_has_no_warning():
     assert list(map(str, lint_wording([rules_folder()]))) == []
 

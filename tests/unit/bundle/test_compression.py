@@ -74,7 +74,6 @@ def test_damage_in_an_xz_loses_only_the_data_after_it(tmp_path):
     assert taken.damage == ["syslog.xz"]
 
 
-@pytest.mark.slow
 def test_memory_that_xz_may_take_is_bounded(tmp_path):
     packed = lzma.compress(LOG, filters=[{"id": lzma.FILTER_LZMA2, "dict_size": 1 << 30}])
     taken = take_bytes(tmp_path, packed, "syslog.xz")

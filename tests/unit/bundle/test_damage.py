@@ -36,7 +36,6 @@ def survives(path, data):
 @pytest.mark.parametrize("kind", KINDS)
 @EASY
 @given(data=st.data())
-@pytest.mark.slow
 def test_any_cut(tmp_path, kind, data):
     whole = KINDS[kind]
     cut = data.draw(st.integers(0, len(whole) - 1))
@@ -49,7 +48,6 @@ def test_any_cut(tmp_path, kind, data):
 @pytest.mark.parametrize("kind", KINDS)
 @EASY
 @given(data=st.data())
-@pytest.mark.slow
 def test_any_flipped_bits_and_lost_bytes(tmp_path, kind, data):
     broken = bytearray(KINDS[kind])
     for at, bit in data.draw(

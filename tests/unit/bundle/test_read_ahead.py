@@ -80,7 +80,6 @@ def noisy_archive():
 
 @pytest.mark.parametrize("damage", DAMAGES)
 @pytest.mark.parametrize("total", [1 << 40, 3 << 20])
-@pytest.mark.slow
 def test_an_archive_gives_the_same_with_and_without_the_thread(tmp_path, noisy_archive, damage, total):
     path = tmp_path / "b.tgz"
     path.write_bytes(DAMAGES[damage](noisy_archive))

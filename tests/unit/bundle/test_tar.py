@@ -119,7 +119,6 @@ def test_a_tar_truncated_between_members_is_reported(tmp_path):
 
 
 @pytest.mark.parametrize("kind", COMPRESS)
-@pytest.mark.slow
 def test_a_cut_compressed_tar_gives_what_is_before_the_cut(tmp_path, kind):
     text = random.Random(1).randbytes(4_000_000)  # not to be packed, so that the cut is amid the data
     packed = COMPRESS[kind](tar_of({"a": b"a\n", "syslog": text}))

@@ -112,7 +112,6 @@ def test_the_golden_document_of_a_fenced_node():
 
 
 @pytest.mark.parametrize("name", cases.ALL)
-@pytest.mark.slow
 def test_a_document_read_back_draws_the_same_bytes(name):
     whole = document.case_document(cases.ALL[name]())
     again = document.load_document(document.document_json(whole))
@@ -123,7 +122,6 @@ def test_a_document_read_back_draws_the_same_bytes(name):
 
 
 @pytest.mark.parametrize("name", cases.ALL)
-@pytest.mark.slow
 def test_a_summary_that_was_made_once_gives_every_output(name):
     whole = document.case_document(cases.ALL[name]())
     summary = ReportContent(whole)
@@ -140,7 +138,6 @@ def test_a_summary_that_was_made_once_gives_every_output(name):
         *(k for k, payload in enumerate(cases.PAYLOADS) if "\ud83d" not in payload),
     ],
 )
-@pytest.mark.slow
 def test_a_document_with_types_is_the_plain_one(name):
     case = cases.ALL[name]() if name in cases.ALL else cases.hostile(cases.PAYLOADS[name])
     typed, plain = document.make_document(case), document.case_document(case)
@@ -282,7 +279,6 @@ _FENCED = document.document_json(document.case_document(cases.fenced()))
 
 @settings(max_examples=rounds(150))
 @given(st.sampled_from(sorted(json.loads(_FENCED))), st.integers(0, 9), _VALUES, st.text(max_size=6))
-@pytest.mark.slow
 def test_a_document_with_one_damaged_value_draws_or_is_refused(part, place, value, key):
     whole = json.loads(_FENCED)
     target = whole[part]

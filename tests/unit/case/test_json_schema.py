@@ -9,8 +9,6 @@ from typer.testing import CliRunner
 
 from pveforensics.cli import app
 
-pytestmark = pytest.mark.slow
-
 LATER_KEYS = ("summary", "at_end", "impact", "story", "steps", "unexplained", "redaction")
 
 

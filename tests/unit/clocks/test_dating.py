@@ -318,7 +318,6 @@ HINTS = st.lists(
     )
 )
 @settings(max_examples=rounds(150))
-@pytest.mark.slow
 def test_whatever_the_readers_leave_is_dated_or_left_undated(files):
     scans = [
         log(f"alpha/{name}", *sorted(records, key=lambda record: record.line), hints=hints, whole=whole)

@@ -83,7 +83,6 @@ def test_a_window_is_not_refused_before_the_logs_can_settle_its_order(since, unt
 
 
 @pytest.mark.parametrize("zone", ZONES.split())
-@pytest.mark.slow
 def test_every_printed_time_is_read_back(zone):
     chance = random.Random(zone)
     in_repeated_hour = [utc("10-25T00:30"), utc("10-25T01:30")]

@@ -149,7 +149,6 @@ def test_logs_put_together_in_another_order_are_of_one_year(below):
 
 @given(st.integers(0, 2**32), st.integers(0, 720), st.integers(1, 3))
 @settings(max_examples=rounds(25))
-@pytest.mark.slow
 def test_two_years_of_lines_of_which_some_are_late_give_no_wrong_year(seed, age, files):
     import random
 

@@ -305,7 +305,6 @@ unless: {state: node.inquorate, where: {opened_by: lost}, between: [line.at - 10
     assert not verdicts([], facts(), benign=[benign(text)]).benign
 
 
-@pytest.mark.slow
 def test_a_hundred_thousand_events_take_seconds(rule, verdicts):
     text = "merge: 10m\nfind:\n  - {as: x, event: a}\n  - {as: y, event: b, between: [x.at - 5s, x.at + 5s]}\n"
     events = [event("ab"[second % 2], second=second) for second in range(100_000)]

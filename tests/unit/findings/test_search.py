@@ -88,7 +88,6 @@ def looked_at_all(facts_of_nodes, window, passing, *, backwards, limit):
     st.booleans(),
     st.sampled_from([2, 50]),
 )
-@pytest.mark.slow
 def test_matches_are_those_of_every_match(facts_of_nodes, primaries, between, where, backwards, doubtful, limit):
     window = resolve_window(between, {"x": primaries[0]}) if primaries else EVERYTHING
     assume(window.low.us <= window.high.us)
@@ -144,7 +143,6 @@ PIECES = st.lists(
 
 @settings(max_examples=500)
 @given(PIECES, st.booleans(), st.sampled_from(["sda", "a  b", "[[x]]", "{node}"]))
-@pytest.mark.slow
 def test_a_sentence_is_what_substitution_makes_of_its_template(template, dated, dev):
     sentence_words = SentenceWords(
         {"x": FactMatch("alpha", at(5), None, {"dev": dev})}, {"node": "alpha", "nodes": ""}, dated=dated

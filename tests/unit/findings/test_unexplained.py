@@ -71,7 +71,6 @@ def test_harmless_phrases_stay_calm(told, line):
     assert first_sentence(document).startswith("No failure was found")
 
 
-@pytest.mark.slow
 def test_a_long_log_gives_the_same_result_as_a_short_one(told):
     line = "Mar 14 06:02:11 alpha frobd[{}]: CRITICAL: frobnicator stuck\n"
     few = told(QUIET + line.format(1) + line.format(22)).unexplained

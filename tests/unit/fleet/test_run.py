@@ -28,8 +28,6 @@ from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 
-pytestmark = pytest.mark.slow
-
 NOW = "2026-06-10T00:00:00.000Z"
 SMALL = Visit(hours=3, faults=(Fault("disk-errors", "beta"),))
 VISITS = {

@@ -75,7 +75,6 @@ def document(written, monkeypatch):
 
 @pytest.mark.parametrize("title", [title for title, text in SECTIONS.items() if "```sql" in text])
 @pytest.mark.usefixtures("document")
-@pytest.mark.slow
 def test_each_documented_query_gives_the_right_answer(title):
     assert query(code_of(title, "sql")) == ANSWERS[title]
 

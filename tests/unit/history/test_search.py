@@ -1,6 +1,5 @@
 """The indices of the views give the same result as a scan of every event."""
 
-import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from lives import at, view_of_logs
@@ -56,7 +55,6 @@ def view_from(rows):
 
 @settings(max_examples=200)
 @given(LOGS, st.sets(st.sampled_from(KINDS), max_size=3), st.sets(st.sampled_from(PROGRAMS).map(str.lower), max_size=2))
-@pytest.mark.slow
 def test_events_by_kind_and_program(rows, kinds, programs):
     view = view_from(rows)
     every = view.events_of("alpha")

@@ -116,7 +116,6 @@ def test_the_time_of_storage_cfg_does_not_explain_a_storage_that_stopped_respond
     assert ChangeIndex(History(Cluster(), changes=(edit,)), faults).candidates_for(faults) == []
 
 
-@pytest.mark.slow
 def test_a_crash_and_the_units_that_failed_in_the_next_boot_are_one_incident():
     case = recording_case("hosts-entry-half-repaired")
     (crash,) = (found for found in case.findings if found.rule == "boot-without-shutdown")
@@ -127,7 +126,6 @@ def test_a_crash_and_the_units_that_failed_in_the_next_boot_are_one_incident():
     assert links == {("pve-cluster", unit) for unit in dependents}
 
 
-@pytest.mark.slow
 def test_each_unit_recovers_with_its_own_start_and_the_cluster_setup_explains_nothing():
     case = recording_case("qemu-process-killed")
     (pvestatd,) = (found for found in case.findings if found.subject == "service:pvestatd@hv01")

@@ -4,7 +4,6 @@ from bisect import bisect_right
 from collections import defaultdict
 from unittest import mock
 
-import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from support.variations import rounds
@@ -84,7 +83,6 @@ def every_pair(findings, most):
 
 @settings(max_examples=rounds(300))
 @given(FINDINGS, st.sampled_from([2, 64]))
-@pytest.mark.slow
 def test_links_are_those_of_every_pair(findings, most):
     with mock.patch.object(links, "LOOKED_BACK", most):
         assert links._links(findings, PATHS, CausePeriods(), Dependencies()) == every_pair(findings, most)

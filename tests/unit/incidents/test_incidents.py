@@ -2,7 +2,6 @@
 
 import random
 
-import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from support.variations import rounds
@@ -228,7 +227,6 @@ SOME = st.builds(
 
 @settings(max_examples=rounds(150))
 @given(st.lists(SOME, max_size=12, unique_by=lambda each: each.id))
-@pytest.mark.slow
 def test_no_effect_before_its_cause_and_no_circle(findings):
     by_id = {each.id: each for each in findings}
     incidents = order_incidents(findings, NOTHING_HAPPENED)

@@ -126,14 +126,12 @@ def test_outages_that_a_limit_left_out_are_counted():
     assert summary.overview.rows[0].title.endswith("at least 2 times")
 
 
-@pytest.mark.slow
 def test_a_second_fault_that_keeps_a_guest_down_is_named_with_its_reason():
     summary = recording_case("hosts-entry-half-repaired").summary
     assert missing_from(summary.headline, "CT 200 (dns01)", "pve-cluster", "hv01") == []
     assert any("could not resolve the node name" in sentence.text for sentence in summary.narrative)
 
 
-@pytest.mark.slow
 def test_a_risk_that_only_delayed_a_restart_is_not_why_there_was_an_outage():
     summary = recording_case("power-loss-and-missing-bridge").summary
     assert "contributing" not in {sentence.role for sentence in summary.narrative}

@@ -53,7 +53,6 @@ def fetch(path, function, step, start, end):
 
 
 @pytest.mark.parametrize("series", SERIES.split())
-@pytest.mark.slow
 def test_values_equal_those_of_rrdtool_fetch(series, tmp_path):
     path = tmp_path / "series"
     updated = record(path, series)

@@ -63,7 +63,6 @@ def false_alarms(folder, day):
     return [state for state in history.intervals if state.state in ("silenced", "stalled", "reconnected")]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("day", variations.seeds(7))
 def test_an_ordinary_day_has_no_false_alarm(tmp_path, day):
     assert false_alarms(tmp_path, day) == []

@@ -261,7 +261,6 @@ def test_the_table_contains_every_row():
 
 
 @pytest.mark.parametrize("number", TABLE)
-@pytest.mark.slow
 def test_a_row_fires(number):
     row = TABLE[number]
     if row.verdict:
@@ -271,7 +270,6 @@ def test_a_row_fires(number):
 
 
 @pytest.mark.parametrize("number", TABLE)
-@pytest.mark.slow
 def test_a_similar_fixture_does_not_trigger_the_row(number):
     row = TABLE[number]
     assert number not in {found for found, _ in rows(row.neighbour)} or row.verdict not in {

@@ -151,7 +151,6 @@ ROWS = {
 
 
 @pytest.mark.parametrize("row", ROWS, ids=str)
-@pytest.mark.slow
 def test_row(row):
     files, expected = ROWS[row]
     found = placed(files)

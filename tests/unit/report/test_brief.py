@@ -160,7 +160,6 @@ def test_a_notice_quotes_no_line_about_another_guest():
     assert list(filter(None, map(Anonymizer(NOTICE).log_line, lines))) == ["starting service vm:100"]
 
 
-@pytest.mark.slow
 def test_the_brief_of_a_recording_is_static_and_has_no_account_or_client():
     document = make_document(recording_case("access-log-owned-by-root-after"))
     assert "root was logged in from 10.170.0.1" in report_html(document)
@@ -170,7 +169,6 @@ def test_the_brief_of_a_recording_is_static_and_has_no_account_or_client():
     assert re.findall(r"<script|script-src|href=|src=", page) == []
 
 
-@pytest.mark.slow
 def test_the_notice_of_a_recording_has_no_other_guest_in_its_source():
     whole = make_document(recording_case("power-cut"))
     own, *others = dict.fromkeys(row.guest for row in whole.impact if row.incident == whole.summary.incident)
@@ -217,7 +215,6 @@ def test_notes_and_the_cause_are_marked_and_those_of_other_incidents_are_left_ou
     assert [words for words in ("Earlier work", "Still unknown", "To determine") if words in text] == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", cases.ALL)
 def test_every_kind_of_report_has_a_brief(name):
     page = brief_html(case_document(cases.ALL[name]()))
@@ -243,7 +240,6 @@ def test_only_an_incomplete_log_casts_doubt_on_the_events(path, is_warned):
     assert ("events may be missing" in brief_html(document)) is is_warned
 
 
-@pytest.mark.slow
 def test_the_limit_on_findings_is_no_unread_log(monkeypatch):
     monkeypatch.setattr("pveforensics.findings.detect.FINDINGS_PER_RULE", 0)
     document = pveforensics.analyze(recording_path("power-cut"), jobs=1).document

@@ -204,7 +204,6 @@ def test_all_checks_are_named_and_their_reason_is_stated_once(fenced):
     assert all(re.search(rf"{check.name}\b", text) for check in checks)
 
 
-@pytest.mark.slow
 def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
     document = completed(cases.many(incidents=400))
     kinds = incidents.other_incidents(ReportContent(document), ())

@@ -64,7 +64,6 @@ def test_the_policy_allows_the_style_and_the_script_of_the_file_and_nothing_else
 
 
 @pytest.mark.parametrize("name", EVERY)
-@pytest.mark.slow
 def test_nothing_is_fetched_and_nothing_needs_an_unsafe_policy(name):
     parsed = page(name)
     for tag, attrs in parsed.tags:
@@ -91,7 +90,6 @@ def test_the_script_has_no_dangerous_sink():
 
 
 @pytest.mark.parametrize("name", EVERY)
-@pytest.mark.slow
 def test_markup_is_balanced_ids_are_unique_and_links_have_targets(name):
     parsed = page(name)
     assert parsed.unbalanced == []
@@ -117,7 +115,6 @@ def test_every_finding_and_every_line_it_rests_on_is_in_the_text(name):
 
 
 @pytest.mark.parametrize("payload", cases.PAYLOADS, ids=range(len(cases.PAYLOADS)))
-@pytest.mark.slow
 def test_hostile_text_is_text(payload):
     html = report_html(document.case_document(cases.hostile(payload)))
     html.encode("utf-8")

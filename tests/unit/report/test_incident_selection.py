@@ -36,7 +36,6 @@ def past_outages(report):
     return outages
 
 
-@pytest.mark.slow
 def test_every_outage_can_be_read_on_the_page(report, past_outages):
     page = report_html(report)
     for outage in past_outages:
@@ -54,14 +53,12 @@ def test_every_outage_can_be_read_on_the_page(report, past_outages):
             assert element in part
 
 
-@pytest.mark.slow
 def test_every_other_outage_has_its_impact_in_the_postmortem(report, past_outages):
     others = postmortem_markdown(report).partition("### Other outages")[2].partition("## Impact")[0]
     for outage in past_outages:
         assert MARKDOWN.prose(outage.impact, report.clock, time_us(outage.start)) in others
 
 
-@pytest.mark.slow
 def test_many_outages_share_the_log_lines_and_repeats_come_last():
     ids = [f"i{rank}" for rank in range(1, 101)]
     incidents = [IncidentSummary(key, "", "", category=IncidentCategory.OUTAGE, rank=int(key[1:])) for key in ids]
@@ -75,7 +72,6 @@ def test_many_outages_share_the_log_lines_and_repeats_come_last():
 
 
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary, report_html])
-@pytest.mark.slow
 def test_other_problems_precede_the_status_at_the_end(report, write):
     problems = [schema.OtherProblem(text=f"Pool tank{number} is full.") for number in range(9)]
     text = write(replace(report.doc, summary=replace(report.summary, other_problems=problems)))
@@ -83,7 +79,6 @@ def test_other_problems_precede_the_status_at_the_end(report, write):
     assert tuple(sorted(parts, key=text.index)) == parts
 
 
-@pytest.mark.slow
 def test_the_actor_is_the_last_column_of_the_downtimes(report):
     row = replace(report.doc.downtimes[0], actor="helpdesk@pve")
     header, line = downtime_csv(ReportContent(replace(report.doc, downtimes=[row]))).splitlines()
@@ -91,7 +86,6 @@ def test_the_actor_is_the_last_column_of_the_downtimes(report):
     assert line.endswith('"helpdesk@pve"')
 
 
-@pytest.mark.slow
 def test_a_comparison_ranks_the_main_failure_of_the_report_first(report):
     empty = replace(report.doc, findings=[], incidents=[])
     # The released `head` of an incident can be another finding.
@@ -104,7 +98,6 @@ def test_a_comparison_ranks_the_main_failure_of_the_report_first(report):
     assert first.rule == report.findings[report.lead.head].rule
 
 
-@pytest.mark.slow
 def test_the_subject_of_the_boot_mail_has_guests_and_cause(report):
     (fence,) = (incident for incident in report.summary.incidents if incident.kind == "self-fence")
     guests, cause = describe_outcome(report, [fence]).split(" Cause: ")
@@ -112,7 +105,6 @@ def test_the_subject_of_the_boot_mail_has_guests_and_cause(report):
     assert "corosync" in cause
 
 
-@pytest.mark.slow
 def test_the_boot_mail_keeps_only_the_safeguards_of_past_incidents(report, past_outages):
     def step(text, kind, haste):
         remedy = schema.Remedy(text=text, step=kind)

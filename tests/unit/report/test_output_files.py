@@ -81,7 +81,6 @@ def run_program(folder, during="", after=""):
 
 
 @pytest.mark.parametrize("stop", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
-@pytest.mark.slow
 def test_a_stop_while_writing_leaves_everything_as_it_was(tmp_path, stop):
     done = run_program(tmp_path, during=f"signal.raise_signal({stop:d})")
     assert (done.returncode, done.stderr) == (130, b"pveforensics: interrupted\n")

@@ -26,7 +26,6 @@ def test_the_ticket_summary_stays_below_its_limit(name):
 
 
 @pytest.mark.parametrize("name", EVERY)
-@pytest.mark.slow
 def test_the_first_sentence_is_the_same_everywhere_and_short(name):
     whole = document.case_document(EVERY[name]())
     sentence = first_sentence(whole)
@@ -81,7 +80,6 @@ def test_evidence_never_becomes_a_link_or_a_mention(text, parted):
 
 @pytest.mark.parametrize("width", [60, 80, 100])
 @pytest.mark.parametrize("name", EVERY)
-@pytest.mark.slow
 def test_the_terminal_view_keeps_to_its_width_but_for_commands(name, width):
     report = read_report(document.case_document(EVERY[name]()))
     lines = terminal_summary(report, width, wraps_logs=True).splitlines()

@@ -84,7 +84,6 @@ def switch_outage():
     return lead_with_time(make_document(recording_case("qemu-process-killed")), "2026-12-27T09:01:20.000Z")
 
 
-@pytest.mark.slow
 def test_a_finding_of_several_nodes_is_summarized_once(switch_outage):
     root_cause = split_sections(switch_outage)["Root cause"]
     assert root_cause.count("the evidence points to its HA watchdog") == 1
@@ -100,7 +99,6 @@ def test_a_guest_that_a_user_stopped_has_a_cause_and_no_all_clear():
     assert not re.search("No outage|No unplanned impact|no root cause", text)
 
 
-@pytest.mark.slow
 def test_a_recorded_outage_is_told_without_the_one_before_it(switch_outage):
     sections = split_sections(switch_outage)
     assert "09:52" in sections.pop("Summary")
@@ -108,7 +106,6 @@ def test_a_recorded_outage_is_told_without_the_one_before_it(switch_outage):
     assert sections["Action items"].count("corosync-cfgtool -n") == 1
 
 
-@pytest.mark.slow
 def test_the_collection_does_not_date_the_return_of_quorum(switch_outage):
     sections = split_sections(switch_outage)
     assert re.findall(r"(?m)^\| (\S+) \|.*(?:quorum again|regained quorum)", sections["Timeline"]) == ["10:01:47"]

@@ -137,7 +137,6 @@ def test_a_shared_row_has_seconds_only_if_they_fit_each_guest(ends, duration):
     assert row.duration == duration
 
 
-@pytest.mark.slow
 def test_a_known_problem_is_not_presented_as_the_outage_of_a_quiet_night(fenced):
     incidents = [replace(incident, long_standing=True, status="ongoing") for incident in fenced.summary.incidents]
     summary = replace(fenced.summary, incidents=incidents, news_status="no_failure", headline="Nothing new was found.")
@@ -150,7 +149,6 @@ def test_one_new_word_keeps_a_sentence():
     assert RepeatFilter("oak was reset because NIC eno1 lost its link.").add_new(texts) == texts[1:]
 
 
-@pytest.mark.slow
 def test_the_brief_of_a_fence_has_its_mechanism_its_proof_and_no_repetition(fenced):
     brief = brief_of(fenced)
     narrative = fenced.summary.narrative
@@ -165,21 +163,18 @@ def test_the_brief_of_a_fence_has_its_mechanism_its_proof_and_no_repetition(fenc
     assert "primary component" in recovery
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "storage"), [("switch-reboots", ("", True)), ("nas-share-full", ("full", False))])
 def test_a_storage_has_its_condition_and_only_a_poll_dates_it_closely(name, storage):
     outages = recording_case(name).outages
     assert {(row.condition, row.start_close) for row in outages if row.subject.startswith("storage:")} == {storage}
 
 
-@pytest.mark.slow
 def test_a_stated_cause_replaces_the_next_test(fenced):
     cause = schema.Annotation(text="A typo.", incident=fenced.summary.incident, kind="cause")
     briefs = map(brief_of, (fenced, replace(fenced, annotations=[cause])))
     assert [sum(goal.is_test for goal in brief.follow_ups) for brief in briefs] == [1, 0]
 
 
-@pytest.mark.slow
 def test_the_page_has_one_table_and_the_box_for_lost_data(fenced):
     page = report_html(replace(fenced, impact=[replace(row, data_age_s=300) for row in fenced.impact]))
     first_screen = page.partition("<h2>Timeline")[0]

@@ -15,7 +15,6 @@ from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
 
-@pytest.mark.slow
 def test_a_recorded_outage_fits_on_one_screen():
     document = make_document(recording_case("qemu-process-killed"))
     answer = terminal_answer(document)
@@ -55,7 +54,6 @@ def test_a_saved_summary_is_recognized_with_a_rare_status(monkeypatch, status):
 
 @pytest.mark.parametrize("command", [["demo"], ["render", "case.json"]], ids=["demo", "render"])
 @pytest.mark.parametrize("mode", ["terminal", "verbose", "pipe"])
-@pytest.mark.slow
 def test_only_a_terminal_without_verbose_gets_the_short_form(tmp_path, monkeypatch, capsys, command, mode):
     (tmp_path / "case.json").write_bytes(document_json(make_document(cases.fenced())))
     options = ["-v"] if mode == "verbose" else []

@@ -57,7 +57,6 @@ def test_the_kept_pack_is_the_pack(folder, monkeypatch):
     assert len([path for path in folder.iterdir() if path.name.startswith("rules-")]) == 1
 
 
-@pytest.mark.slow
 def test_a_pack_without_examples_differs_in_nothing_else(folder, monkeypatch):
     whole, first = load_pack(), load_pack(examples=False)
     only_from_files(monkeypatch)
@@ -74,7 +73,6 @@ def test_a_pack_without_examples_differs_in_nothing_else(folder, monkeypatch):
 
 
 @pytest.mark.usefixtures("folder")
-@pytest.mark.slow
 def test_a_changed_file_is_seen(extra):
     assert "A lamp was lit." in {each.says for each in load_pack([str(extra)]).signatures}
     (extra / "events" / "lamp.yaml").write_text(RULE.replace("A lamp was lit.", "A lamp shone."))
@@ -85,7 +83,6 @@ def test_a_changed_file_is_seen(extra):
     "damage", [lambda _: b"", lambda data: data[:-9], lambda data: data[:40] + bytes(4) + data[44:]]
 )
 @pytest.mark.usefixtures("instant_parser")
-@pytest.mark.slow
 def test_a_damaged_entry_is_passed_over(folder, damage):
     first = load_pack()
     (entry,) = folder.iterdir()
@@ -95,7 +92,6 @@ def test_a_damaged_entry_is_passed_over(folder, damage):
 
 @pytest.mark.usefixtures("folder", "instant_parser")
 @pytest.mark.parametrize("entry", [(), (1, 2, 3), "text", ((), (), (), ()), ((1,), (), (), (), "")])
-@pytest.mark.slow
 def test_an_entry_of_another_shape_is_passed_over(entry, monkeypatch):
     monkeypatch.setattr(cache, "load_cached", lambda *_: msgspec.msgpack.encode(entry))
     assert load_pack() == PACK
@@ -138,7 +134,6 @@ def test_an_entry_belongs_to_its_key():
     assert cache.load_cached("x", "two") is None
 
 
-@pytest.mark.slow
 def test_the_files_are_read_where_nothing_is_kept(folder):
     folder.write_text("a file where the folder should be")
     assert load_pack() == read_rule_files(rule_folders(()), load_pack().sha256)

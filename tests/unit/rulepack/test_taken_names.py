@@ -13,8 +13,6 @@ from pveforensics.rulepack import load_pack, taken_names
 from pveforensics.rulepack.load import load_folder
 from pveforensics.sources.read import read_sources
 
-pytestmark = pytest.mark.slow
-
 LINE = "Mar 14 02:10:00 alpha doord[7]: door of rack7 is open"
 FILES = {
     "events/door.yaml": f"""

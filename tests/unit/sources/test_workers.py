@@ -16,8 +16,6 @@ from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.read import LONG, read_sources
 from pveforensics.sources.workers import cores, map_in_processes
 
-pytestmark = pytest.mark.slow
-
 ALONE = os.getpid()
 
 

@@ -117,7 +117,6 @@ MOMENTS = st.one_of(st.none(), st.integers(0, 400))
     ),
     st.booleans(),
 )
-@pytest.mark.slow
 def test_any_order_of_lines_gives_intervals_that_do_not_end_before_they_start(logs, conf):
     history = history_of(timeline(logs, clusters=[made_cluster(3)] if conf else []), naming(logs, 3, conf))
     for span in (*history.intervals, *history.partitions, *history.beliefs):
@@ -136,7 +135,6 @@ def test_any_order_of_lines_gives_intervals_that_do_not_end_before_they_start(lo
     ),
     st.sampled_from(WORDS),
 )
-@pytest.mark.slow
 def test_fields_of_any_text_raise_nothing(fields, words):
     event_ = event("alpha", 5, words)
     strange = Event(event_.kind, "alpha", at(5), fields, event_.evidence, program=event_.program)
@@ -144,7 +142,6 @@ def test_fields_of_any_text_raise_nothing(fields, words):
 
 
 @pytest.mark.parametrize("words", ["down 2 0", "ring 1.a left 2", "retransmit 9", "members 1 2", "lost"])
-@pytest.mark.slow
 def test_many_lines_are_processed_quickly(words):
     log = [*quiet_start(1), *((10 + k * 3, words) for k in range(3000))]
     begun = time.process_time()

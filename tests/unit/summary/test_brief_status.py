@@ -29,7 +29,6 @@ def one_guest_down(*intervals, failure=None):
     return account(failure or reset(), intervals=[*down, *intervals], nodes=[rebooted("alpha")])
 
 
-@pytest.mark.slow
 def test_only_the_full_status_repeats_the_headline():
     case = recording_case("qemu-process-killed")
     assert case.summary.headline.startswith("VM 103 (fileserver) has been down since")
@@ -37,7 +36,6 @@ def test_only_the_full_status_repeats_the_headline():
     assert case.at_end.statement == "VM 103 is down."
 
 
-@pytest.mark.slow
 def test_the_failed_units_of_a_node_are_one_sentence():
     units = "pve-firewall, pve-guests, pve-ha-crm, pve-ha-lrm, pvescheduler and pvestatd"
     assert recording_case("hosts-entry-half-repaired").at_end.brief.startswith(
@@ -78,7 +76,6 @@ def test_the_headline_has_a_name_that_is_useful_and_fits(name, label):
     assert case.summary.headline.endswith(f" {label} is still down.")
 
 
-@pytest.mark.slow
 def test_the_rest_of_the_first_screen_does_not_retell_the_leading_incident():
     report = read_report(make_document(recording_case("qemu-process-killed")))
     assert report.status_heading(report.clock) == "Ongoing at 10:07 CET."

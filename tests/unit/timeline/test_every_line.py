@@ -165,7 +165,6 @@ SMALL = {"suppress_health_check": [HealthCheck.function_scoped_fixture, HealthCh
     st.sampled_from([64, 1, 10]),
 )
 @settings(max_examples=rounds(6), **SMALL)
-@pytest.mark.slow
 def test_any_texts_give_the_rows_that_line_by_line_gives(tmp_path_factory, seed, page, block, window):
     files = {
         "alpha/var/log/syslog.1.gz": text_of(seed, end=NEWEST - 9_000),
@@ -181,7 +180,6 @@ def test_any_texts_give_the_rows_that_line_by_line_gives(tmp_path_factory, seed,
 )
 @example(seed=178, flips=[(207, 48)])
 @settings(max_examples=10, **SMALL)
-@pytest.mark.slow
 def test_flipped_bytes_give_the_same(tmp_path_factory, seed, flips):
     data = bytearray(text_of(seed, count=150))
     for at, value in flips:
@@ -194,7 +192,6 @@ def test_flipped_bytes_give_the_same(tmp_path_factory, seed, flips):
 
 
 @pytest.mark.parametrize("row", [*LOOSE, "x" * (1 << 20) + "tail"])
-@pytest.mark.slow
 def test_each_odd_line_among_plain_ones_is_a_row_or_blank(tmp_path, row):
     plain = [f"{stamp('bsd', NEWEST - 4_000 + at)} alpha x[1]: y" for at in range(300)]
     for at in range(20, 280, 86):
@@ -204,7 +201,6 @@ def test_each_odd_line_among_plain_ones_is_a_row_or_blank(tmp_path, row):
 
 
 @pytest.mark.parametrize("seed", range(4))
-@pytest.mark.slow
 def test_tiny_and_long_texts_give_the_same_rows(tmp_path, seed):
     data = b"\n".join([text_of(seed), *(row.encode() for row in LOOSE), b"\xff\xe2\x82\r\r"])
     folder = bundle(tmp_path, {"alpha/var/log/syslog": data})
@@ -298,7 +294,6 @@ def ring(at, host, number, ahead=0):
 
 
 @pytest.mark.parametrize("zone", ["Europe/Berlin", "America/St_Johns", "Pacific/Apia", "UTC"])
-@pytest.mark.slow
 def test_a_block_across_a_clock_change_new_year_or_midnight_keeps_its_line_times(tmp_path, zone):
     text = []
     for begin in (

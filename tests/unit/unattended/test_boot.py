@@ -310,7 +310,6 @@ def test_one_failed_connection_to_the_sender_causes_no_second_mail(fenced):
 
 
 @pytest.mark.parametrize("fate", ["failed", "unreachable", "mailed only its own", "hangs"])
-@pytest.mark.slow
 def test_a_node_takes_over_from_a_sender_that_does_not_cover_it(fenced, monkeypatch, fate):
     monkeypatch.setattr(election, "_POLL_S", 2000)
     changes = {

@@ -315,7 +315,6 @@ def test_an_unreadable_state_starts_over_and_says_so(node, content):
     assert "root file system of beta" in mail
 
 
-@pytest.mark.slow
 def test_a_mistake_in_the_accept_file_is_mailed_once_and_does_not_stop_the_check(node, tmp_path, monkeypatch):
     monkeypatch.setattr(nightly_analysis, "_analyze", ANALYZE)
     monkeypatch.setattr(nightly_analysis, "load_pack", lambda *_, **__: rule_pack())
@@ -330,7 +329,6 @@ def test_a_mistake_in_the_accept_file_is_mailed_once_and_does_not_stop_the_check
     assert node.run() == (0, "")
 
 
-@pytest.mark.slow
 def test_a_warning_about_the_accept_file_is_mailed_once_even_if_its_line_moves(node, tmp_path, monkeypatch):
     monkeypatch.setattr(nightly_analysis, "_analyze", ANALYZE)
     monkeypatch.setattr(nightly_analysis, "load_pack", lambda *_, **__: rule_pack())

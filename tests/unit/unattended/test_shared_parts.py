@@ -159,7 +159,6 @@ def fail_with(error):
         (signal.pause, 0.01, "did not finish"),
     ],
 )
-@pytest.mark.slow
 def test_a_failed_analysis_has_a_reason(work, seconds, reason):
     with pytest.raises(AnalysisFailedError, match=reason):
         run_limited(work, seconds)

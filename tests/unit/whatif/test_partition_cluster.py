@@ -73,7 +73,6 @@ def build(tmp_path):
         ("abc", {"qdevice": "lms", "quorum": {"wait_for_all": 1}}, {"reboot:a qdevice": "bc"}),
     ],
 )
-@pytest.mark.slow
 def test_who_keeps_quorum(build, nodes, options, quorate_after):
     state = build(nodes, **options)
     results = {failures: play(state, failures) for failures in quorate_after}

@@ -143,7 +143,6 @@ def test_the_table_contains_every_letter():
 
 
 @pytest.mark.parametrize("letter", LETTERS)
-@pytest.mark.slow
 def test_a_letter_fires(letter):
     told = LETTERS[letter]
     assert not told.lists or letter in letters(told.fires)
@@ -151,7 +150,6 @@ def test_a_letter_fires(letter):
 
 
 @pytest.mark.parametrize("letter", LETTERS)
-@pytest.mark.slow
 def test_a_similar_fixture_does_not_trigger_the_rule(letter):
     told = LETTERS[letter]
     assert letter not in letters(told.neighbour)

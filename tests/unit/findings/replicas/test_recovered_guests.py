@@ -67,7 +67,6 @@ BLOCKED = {
 
 @pytest.mark.parametrize("why", BLOCKED)
 @pytest.mark.parametrize("home", ["alpha", "beta"])
-@pytest.mark.slow
 def test_the_reason_a_guest_could_not_start_is_linked_to_its_failure(why, home):
     """The guest's configuration was either moved back to the node with its disks or is still where HA put it."""
     guest, more, rule = BLOCKED[why]

@@ -86,7 +86,6 @@ def cause_of(result):
 
 
 @pytest.mark.parametrize("seed", range(len(RENAMES)))
-@pytest.mark.slow
 def test_a_renamed_resource_is_named_with_exactly_its_users(files, seed):
     paths, name, resource, users = RENAMES[seed]
     chance = random.Random(seed)

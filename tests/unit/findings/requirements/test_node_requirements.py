@@ -485,7 +485,6 @@ FAULTS = {
 
 
 @pytest.mark.parametrize(("changes", "cause", "corrections"), FAULTS.values(), ids=FAULTS)
-@pytest.mark.slow
 def test_the_headline_names_the_broken_part_and_one_repair_corrects_it(tmp_path, changes, cause, corrections):
     case = report_on(tmp_path, changes)
     assert cause in case.summary.headline
@@ -561,7 +560,6 @@ UNUSUAL = {
 
 
 @pytest.mark.parametrize("changes", UNUSUAL.values(), ids=UNUSUAL)
-@pytest.mark.slow
 def test_an_unusual_setup_that_works_is_no_failure(tmp_path, changes):
     case = report_on(tmp_path, changes)
     assert (case.summary.status, case.requirements) == ("no_failure", ())

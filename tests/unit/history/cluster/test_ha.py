@@ -1,4 +1,3 @@
-import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from lives import WORDS, at, spans, view_of_logs, with_boots
@@ -248,7 +247,6 @@ MORE = [
         max_size=2,
     )
 )
-@pytest.mark.slow
 def test_any_lines_give_intervals_that_do_not_end_before_they_start(logs):
     for span in tracked(logs):
         assert span.start is None or span.end is None or span.start.us <= span.end.us

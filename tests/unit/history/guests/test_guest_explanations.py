@@ -76,7 +76,6 @@ def test_a_guest_that_starts_after_its_log_was_collected_is_no_longer_down(tmp_p
     assert down.fields["end_basis"] == "seen_running"
 
 
-@pytest.mark.slow
 def test_the_guests_of_a_node_without_logs_went_down_with_it():
     records = guest_records(recording_case("power-loss-and-missing-bridge").history)
     for guest in ("vm:100", "vm:102", "ct:200"):
@@ -85,7 +84,6 @@ def test_the_guests_of_a_node_without_logs_went_down_with_it():
     assert records["ct:200"].open_downtime.fields["stays_down"] == "node_down"
 
 
-@pytest.mark.slow
 def test_a_guest_stays_down_if_the_start_at_boot_failed():
     records = guest_records(recording_case("hosts-entry-half-repaired").history)
     assert records["ct:200"].open_downtime.fields["stays_down"] == "start_at_boot_failed"
@@ -107,7 +105,6 @@ def test_the_process_of_a_failed_start_is_no_second_instance(tmp_path, has_task)
     assert any(interval.state == "doubled" for interval in intervals) is not has_task
 
 
-@pytest.mark.slow
 def test_each_downtime_has_its_own_explanation():
     records = guest_records(recording_case("qemu-process-killed").history)
     shutdown, stop, _reset, kill = (down.fields for down in records["vm:103"].downtimes)
@@ -138,7 +135,6 @@ def test_a_planned_reboot_becomes_an_outage_if_the_start_at_boot_fails(tmp_path,
     assert down == (["vm:120"] if onboot else [])
 
 
-@pytest.mark.slow
 def test_a_vm_is_down_from_the_end_of_its_scope_and_not_from_the_late_cleanup():
     (outage,) = (row for row in recording_case("qemu-process-killed").impact if row.ongoing)
     assert outage.start.iso().startswith("2026-12-27T09:07:09")

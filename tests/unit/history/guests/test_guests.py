@@ -325,7 +325,6 @@ KINDS = [
     st.lists(st.tuples(st.integers(0, 5000), st.sampled_from(NODES), st.sampled_from(KINDS), FIELDS), max_size=25),
     st.lists(st.tuples(st.integers(0, 5000), st.sampled_from(NODES)), max_size=3),
 )
-@pytest.mark.slow
 def test_no_guest_comes_back_before_it_goes_down_and_none_is_down_twice_at_once(events, deaths):
     spans = down(*events, deaths=deaths)
     assert all(start is None or end is None or start <= end for _, start, end, _, _ in spans)

@@ -60,7 +60,6 @@ def test_events_that_remove_a_lock(lock):
 
 
 @pytest.mark.parametrize("lock", sorted(SETTERS))
-@pytest.mark.slow
 def test_a_lock_whose_task_is_running_is_not_stuck(lock):
     task = min(SETTERS[lock])
     ct = task.startswith(("vz", "move_volume")) and lock != "backup"

@@ -158,7 +158,6 @@ def test_dmidecode_gives_the_version_of_the_bios_and_not_that_of_the_board():
     assert snapshot.fields["firmware"] == "2.11.0"
 
 
-@pytest.mark.slow
 def test_redaction_replaces_machine_ids_and_addresses_but_no_firmware_version(tmp_path):
     files = bundle_files(Visit(hours=1, network="10.77"))
     files["alpha/nic.txt"] = b"driver: bnxt_en\nfirmware-version: 218.0.153.0\nbus-info: 0000:01:00.0\n"

@@ -71,7 +71,6 @@ KINDS = {
 
 
 @pytest.mark.parametrize("name", KINDS)
-@pytest.mark.slow
 def test_a_kind_that_fails(name):
     kind = KINDS[name]
     assert kind.rule in fired({**tree(), **logged(kind.fails)})

@@ -155,7 +155,6 @@ def stored(content="images,iso", guests=None):
 
 
 @pytest.mark.parametrize("name", KINDS)
-@pytest.mark.slow
 def test_a_kind_that_fails(name):
     kind = KINDS[name]
     assert kind.rule in fired({**stored(), **logged(kind.fails)})

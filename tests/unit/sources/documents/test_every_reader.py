@@ -75,7 +75,6 @@ def test_every_sample_is_read_by_one_reader_without_a_problem():
 
 @settings(max_examples=rounds(600))
 @given(st.sampled_from(sorted(SAMPLES)), st.data())
-@pytest.mark.slow
 def test_damage_never_raises_or_produces_an_impossible_time(path, data):
     raw = bytearray(SAMPLES[path].encode())
     for _ in range(data.draw(st.integers(0, 6))):
@@ -93,7 +92,6 @@ def test_damage_never_raises_or_produces_an_impossible_time(path, data):
     "content",
     [b"", b"\n", b"\0", b"\0" * 5000, b"\xff\xfe", b"{", b"[" * 3000, b"\x1f\x8b", b"NAME\n", b"\xef\xbb\xbf"],
 )
-@pytest.mark.slow
 def test_nothing_much_under_a_known_name(name, content):
     score_document(f"alpha/{name}", content)
     read_document(f"alpha/etc/pve/{name}", content, None)
@@ -101,7 +99,6 @@ def test_nothing_much_under_a_known_name(name, content):
 
 @settings(max_examples=200)
 @given(st.binary(max_size=3000), st.sampled_from(sorted(SAMPLES)))
-@pytest.mark.slow
 def test_noise_under_a_known_name(data, path):
     read_document(path, data, None)
     kind_of_container(data)

@@ -175,7 +175,6 @@ def recalled(scan, index):
 
 @given(st.integers(0, 1 << 32), st.sampled_from([0, 1_000, 4_096]), st.sampled_from([1 << 20, 3_000, 9_000]))
 @settings(max_examples=rounds(20))
-@pytest.mark.slow
 def test_results_do_not_depend_on_pages_and_chunks(seed, size, page):
     data = text_of(seed)
     long, short = by_page(data, size=size, page=page), by_line(data)
@@ -233,7 +232,6 @@ def test_times_of_a_long_log_are_those_of_its_lines(seed, page):
 
 @given(st.integers(0, 1 << 32), st.sampled_from([1 << 20, 3_000]))
 @settings(max_examples=rounds(15))
-@pytest.mark.slow
 def test_few_routine_lines_are_all_recalled(seed, page):
     data = text_of(seed, torn=False)
     long, short = (
@@ -289,7 +287,6 @@ def test_only_significant_lines_are_read_with_their_neighbors():
 
 
 @pytest.mark.parametrize("make", BACK_ENDS)
-@pytest.mark.slow
 def test_every_engine_finds_the_same(make):
     try:
         matcher = make_matcher(INDEX, (make,))

@@ -30,7 +30,6 @@ def run_on_kvm64(folder, command, lines):
 
 
 @pytest.mark.parametrize(("command", "lines"), [("analyze", 50_000), ("timeline", 3)])
-@pytest.mark.slow
 def test_a_command_that_needs_numpy_exits_with_one_line(tmp_path, command, lines):
     result = run_on_kvm64(tmp_path, command, lines)
     assert result.returncode == 2

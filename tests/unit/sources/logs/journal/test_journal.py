@@ -43,7 +43,6 @@ def told(scans):
 @needs_remote
 @pytest.mark.parametrize("compact", [False, True])
 @pytest.mark.parametrize("keyed", [False, True])
-@pytest.mark.slow
 def test_a_real_journal_says_what_the_stream_says_that_it_was_made_of(tmp_path, compact, keyed):
     entries = random_entries(3000)
     scans = [scan(data) for data in real(tmp_path, entries, compact=compact, keyed=keyed)]
@@ -185,7 +184,6 @@ def test_a_damaged_time_neither_steps_nor_stretches_coverage(word, place):
 
 @needs_remote
 @pytest.mark.parametrize("compact", [False, True])
-@pytest.mark.slow
 def test_a_damaged_journal_loses_only_the_damaged_entries(tmp_path, compact):
     entries = random_entries(8000)
     data = bytearray(real(tmp_path, entries, compact=compact)[0])
@@ -202,7 +200,6 @@ def test_a_damaged_journal_loses_only_the_damaged_entries(tmp_path, compact):
 
 @needs_remote
 @pytest.mark.parametrize("compact", [False, True])
-@pytest.mark.slow
 def test_half_a_journal_gives_all_entries_before_the_cut(tmp_path, compact):
     entries = random_entries(6000)
     data = real(tmp_path, entries, compact=compact)[0]
@@ -318,7 +315,6 @@ def test_the_unit_of_a_tool_shows_a_script_or_the_account_of_a_root_shell(unit, 
     assert [(record.fields["user"], record.fields["unit"]) for record in records] == origins
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("unit", "actor"),
     [
