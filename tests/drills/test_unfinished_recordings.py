@@ -1,7 +1,7 @@
 """A recording that is cut off during a fault shows no recovery from it."""
 
 import pytest
-from pve import pack
+from support.bundles.pve import pack
 from support.recordings.index import recording_path
 
 from pveforensics.pipeline import Options, analyze

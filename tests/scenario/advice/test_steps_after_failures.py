@@ -1,8 +1,8 @@
 """What a failure has left behind gets its step, and that step neither misleads nor harms."""
 
 import pytest
-from pve import case, case_on_disk, corosync
 from support.bundles.metric_files import journal_line
+from support.bundles.pve import case, case_on_disk, corosync
 from support.bundles.repair_logs import START
 from support.bundles.storage_logs import (
     BOOT,

@@ -5,8 +5,8 @@ import json
 import random
 
 import pytest
-from pve import case
 from support.bundles.ordinary_night import ACCOUNTS, FIRST, add_ordinary_night
+from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
 from support.checks.case_facts import leading_incident, missing_from

@@ -1,7 +1,7 @@
 """A logged edit of the network, the firewall or a needed path is the trigger, and is shown whole."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.repair_logs import START, RepairLog
 from support.checks.case_facts import leading_incident
 

@@ -1,7 +1,7 @@
 """Restores that fail after they have deleted the old disks, and tasks that destroy a storage."""
 
 import pytest
-from pve import words_of
+from support.bundles.pve import words_of
 from support.bundles.repair_logs import GUEST
 from support.bundles.task_logs import TaskLog
 from support.checks.case_facts import cause_rule, fields_of, guests_out

@@ -1,7 +1,7 @@
 """What an operation leaves behind, and how a ticket for its guest is answered."""
 
 import pytest
-from pve import case_on_disk, words_of
+from support.bundles.pve import case_on_disk, words_of
 from support.bundles.repair_logs import GUEST
 from support.bundles.task_logs import CONTAINER_FILE, TaskLog
 from support.checks.case_facts import fields_of, main_failure, topics

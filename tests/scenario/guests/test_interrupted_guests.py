@@ -1,7 +1,7 @@
 """Whether a stop of a guest was planned depends on how the work for it ended, and on which process it was about."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.repair_logs import START, RepairLog
 from support.checks.case_facts import leading_rows
 

@@ -1,7 +1,7 @@
 """What kept a stopped guest down, who had stopped it, and which change may be blamed for that."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.repair_logs import GUEST, START, RepairLog
 from support.checks.case_facts import headline_rules, leading_incident
 from support.recordings.index import recording_path

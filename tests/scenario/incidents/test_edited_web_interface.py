@@ -1,8 +1,8 @@
 """Only a browser shows an error in a script, so repeated restarts of an edited web interface prevent an all-clear."""
 
 import pytest
-from pve import pack
 from support.bundles.edited_node import DAY, EditedNode, stamp
+from support.bundles.pve import pack
 from support.shared_cases import recording_case
 
 from pveforensics.model import Options

@@ -5,7 +5,7 @@ from functools import cache
 
 import pytest
 from msgspec.structs import replace
-from pve import case_on_disk
+from support.bundles.pve import case_on_disk
 from support.checks.case_facts import leading_incident, main_failure
 from support.simulations.fenced_cluster import fenced_cluster_case
 

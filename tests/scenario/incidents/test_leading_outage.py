@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from pve import case_on_disk
+from support.bundles.pve import case_on_disk
 from support.checks.case_facts import guests_out, leading_incident, main_failure
 from support.checks.invariants import find_false_statements
 from support.checks.laws_of_status import LAWS_OF_STATUS

@@ -4,7 +4,7 @@ import json
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from pve import case_on_disk
+from support.bundles.pve import case_on_disk
 from support.checks.case_facts import (
     leading_impact,
     leading_incident,

@@ -1,6 +1,6 @@
 """Among pasted outputs without a time, a state that lasts leads over a message that may be long over."""
 
-from pve import case
+from support.bundles.pve import case
 from support.checks.case_facts import leading_incident
 
 LVS = """root@alpha:~# lvs

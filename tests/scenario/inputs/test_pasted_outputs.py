@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from pve import case_of_paste
+from support.bundles.pve import case_of_paste
 
 from pveforensics.sources.documents import read_document
 

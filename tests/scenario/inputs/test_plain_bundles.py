@@ -1,7 +1,7 @@
 """Without the collected state, "ongoing" needs proof, and less evidence adds no failure, loss or repair."""
 
 import pytest
-from pve import case, job, tree, vm
+from support.bundles.pve import case, job, tree, vm
 from support.bundles.repair_logs import START, RepairLog
 from support.checks.case_facts import leading_incident
 from support.checks.less_evidence import find_added_claims, is_in_plain_bundle, write_reduced

@@ -1,7 +1,7 @@
 """Logs and outputs are read correctly from the notes that people write around them."""
 
 import pytest
-from pve import case_of_paste, case_on_disk
+from support.bundles.pve import case_of_paste, case_on_disk
 
 FAILED_START = """lxc_init: 845 Failed to run lxc.hook.pre-start for container "517"
 TASK ERROR: startup for container '517' failed

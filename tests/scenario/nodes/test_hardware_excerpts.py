@@ -1,7 +1,7 @@
 """Excerpts about hardware point in the right direction, and claim no more than they show."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.checks.case_facts import fields_of, rules_of
 
 SILENT = "pvestatd[1402]: VM 240 qmp command failed - VM 240 qmp command 'query-proxmox-support' failed - unable to connect to VM 240 qmp socket - timeout after 51 retries"

@@ -1,7 +1,7 @@
 """How nodes are named and counted, and how their boots and state are reported, when the logs are excerpts."""
 
 import pytest
-from pve import case, case_on_disk, excerpt
+from support.bundles.pve import case, case_on_disk, excerpt
 from support.checks.case_facts import headline_rules, leading_incident, missing_from
 
 from pveforensics.case.document import make_document

@@ -1,7 +1,7 @@
 """After its repair, a common fault of one node is one incident with its cause, its end and the step that ended it."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.repair_logs import START, RepairLog
 from support.checks.case_facts import headline_gives_cause, headline_rules, main_failure, missing_from, time_of_day
 

@@ -1,7 +1,7 @@
 """A report denies a downtime only after it has checked all logs and all rows."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.repair_logs import RepairLog
 from support.checks.case_facts import leading_incident
 

@@ -1,8 +1,8 @@
 """A node that lost its network is told as that, also from a plain bundle. A fault of the host spares its guests."""
 
 import pytest
-from pve import case, pack
 from support.bundles.edited_node import INTERFACES, STORAGES, EditedNode
+from support.bundles.pve import case, pack
 from support.checks.laws_of_networks import LAWS_OF_NETWORKS
 from support.shared_cases import recording_case
 

@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from pve import case_on_disk
+from support.bundles.pve import case_on_disk
 from support.bundles.storage_logs import BOOT, CFG, FILES, NFS, NODE, THIN, analyzed, epoch, periods, polls, stamp, task
 from support.checks.case_facts import leading_rows, time_of_day
 from support.checks.laws_of_rows import LAWS_OF_ROWS

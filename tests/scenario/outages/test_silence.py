@@ -1,7 +1,7 @@
 """An error that falls silent is not thereby over, and a storage that returns does not repair what is on it."""
 
 import pytest
-from pve import job, tree, vm
+from support.bundles.pve import job, tree, vm
 from support.bundles.storage_logs import (
     BOOT,
     CFG,

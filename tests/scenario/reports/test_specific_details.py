@@ -3,7 +3,7 @@
 from datetime import UTC, datetime, timedelta
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.checks.case_facts import fields_of, missing_from
 
 START = datetime(2026, 3, 14, 2, tzinfo=UTC)

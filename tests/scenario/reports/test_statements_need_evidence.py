@@ -1,7 +1,7 @@
 """A story, a step or a piece of advice claims no more than its bundle shows."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import START, failed_start
 from support.checks.case_facts import leading_incident, time_of_day

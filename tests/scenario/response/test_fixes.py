@@ -1,7 +1,7 @@
 """The edit that removed a fault is marked, and neither a useless edit nor a chore passes for a repair."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.repair_logs import GUEST, START, TOO_MANY_CORES, RepairLog, failed_start
 from support.checks.case_facts import leading_incident
 from support.shared_cases import recording_case

@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.repair_logs import TOO_MANY_CORES, RepairLog
 from support.checks.case_facts import leading_incident
 

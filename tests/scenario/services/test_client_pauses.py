@@ -1,6 +1,6 @@
 """A pause of all clients that poll the API is an outage, which nothing else may show."""
 
-from pve import case
+from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import START, RepairLog
 from support.checks.case_facts import leading_rows

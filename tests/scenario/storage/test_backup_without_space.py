@@ -1,7 +1,7 @@
 """A backup that does not fit is one incident with its storage, and leads once the outages before it were collected."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.repair_logs import START, RepairLog, failed_start
 from support.simulations.cluster_simulation import write_tree
 

@@ -1,7 +1,7 @@
 """A replica that diverged: what caused it, which runs belong to its job, and when it was over."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.repair_logs import START, RepairLog
 
 ERROR = "No common base snapshot on volume(s) local-zfs:vm-100-disk-0"

@@ -1,7 +1,6 @@
 """A node with VM 100 and CT 200, whose tasks are in its system log, its task list and their own logs."""
 
-from pve import case
-
+from support.bundles.pve import case
 from support.bundles.repair_logs import START, RepairLog
 from support.checks.invariants import find_contradictions
 

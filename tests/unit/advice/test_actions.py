@@ -5,7 +5,7 @@ import re
 import pytest
 from facts import at
 from msgspec.structs import replace
-from pve import case, excerpt
+from support.bundles.pve import case, excerpt
 
 from pveforensics.advice.actions import order_actions
 from pveforensics.model import (

@@ -6,7 +6,7 @@ The most urgent comes first, and actions that are held back or premature are omi
 import pytest
 from facts import at, span
 from msgspec.structs import replace
-from pve import case
+from support.bundles.pve import case
 
 from pveforensics.advice.adapt import give_advice
 from pveforensics.model import (

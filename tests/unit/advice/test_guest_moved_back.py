@@ -1,7 +1,7 @@
 """The steps for a guest that HA recovered without the volume in its CD/DVD drive."""
 
 import pytest
-from pve import case, job, tree, vm
+from support.bundles.pve import case, job, tree, vm
 
 FAILED_RECOVERY = """\
 Mar 14 02:13:05 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'fence' to 'recovery'

@@ -1,7 +1,7 @@
 """A failure is reported with its operation, guest and reason even if no table knows its words."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 
 from pveforensics.rulepack.reasons import unwrap_reason
 

@@ -1,7 +1,7 @@
 """A failed task is reported under its name, with its reason, as a logged fact."""
 
 import pytest
-from pve import case, findings_of
+from support.bundles.pve import case, findings_of
 
 from pveforensics import analyze
 from pveforensics.errors import RulePackError

@@ -1,7 +1,7 @@
 """Consecutive runs of a backup job that fail alike are one failure."""
 
 import pytest
-from pve import findings_of
+from support.bundles.pve import findings_of
 
 FAILED = "ERROR: Backup of VM 100 failed - no such volume 'local:100/a.raw'"
 

@@ -1,8 +1,8 @@
 """An HA guest that fails to start or stop: its incident, its advice, and its recovery after the repair."""
 
 import pytest
-from pve import case
 from support.bundles.collected_state import case_of, log, manifest, output
+from support.bundles.pve import case
 
 from pveforensics.case.document import make_document
 from pveforensics.compare.document import make_comparison

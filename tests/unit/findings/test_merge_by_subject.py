@@ -1,7 +1,7 @@
 """Failures of different things stay apart, and the repeated failures of one thing are one finding."""
 
 import pytest
-from pve import case, findings_of
+from support.bundles.pve import case, findings_of
 
 DENIED = "pvescheduler[900]: could not activate storage 'pbs': pbs: error fetching datastores - 401 Unauthorized"
 

@@ -1,7 +1,7 @@
 """A finding names the file, server, volume or disk that its lines are about, and its steps act on that object."""
 
 import pytest
-from pve import findings_of
+from support.bundles.pve import findings_of
 
 from pveforensics.timebase import Meaning
 

@@ -1,7 +1,7 @@
 """The reason that a failed operation states reaches the headline, with the remedy of its meaning."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 
 from pveforensics.authoring.remedy_lint import remedy_problems, why_dangerous
 from pveforensics.model import Evidence

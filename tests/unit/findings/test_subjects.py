@@ -4,7 +4,7 @@ import functools
 
 import pytest
 from facts import event, facts, span
-from pve import case_on_disk, excerpt
+from support.bundles.pve import case_on_disk, excerpt
 
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document

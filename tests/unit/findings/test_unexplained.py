@@ -5,7 +5,7 @@ import itertools
 import pytest
 from cases import first_sentence
 from msgspec.structs import replace
-from pve import case_on_disk, excerpt
+from support.bundles.pve import case_on_disk, excerpt
 from support.checks.invariants import every_recognized_error_is_accounted_for
 
 from pveforensics.case.document import make_document

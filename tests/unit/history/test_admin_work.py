@@ -1,7 +1,7 @@
 """Changes that people made on a node come from task lists and logs. Automatic cluster actions are excluded."""
 
 import pytest
-from pve import EPOCH, case
+from support.bundles.pve import EPOCH, case
 
 BOOT = "Mar 1{day} 03:00:00 alpha kernel: DMI: Acme Inc. Server 500/0X1Y2Z, BIOS {version} 12/23/2023\n"
 

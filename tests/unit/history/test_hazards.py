@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from pve import EPOCH, case, corosync, job, state, tree, vm
+from support.bundles.pve import EPOCH, case, corosync, job, state, tree, vm
 from support.variations import rounds
 
 from pveforensics.errors import InputError, UsageError

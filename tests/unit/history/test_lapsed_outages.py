@@ -1,7 +1,7 @@
 """An outage is ongoing or over only as far as its messages show."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 
 from pveforensics.model import Ending
 

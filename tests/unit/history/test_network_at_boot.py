@@ -1,7 +1,7 @@
 """The first start of the network in a boot is no change, even if a task was faster."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 
 UPID = "UPID:alpha:000000CC:000005A1:69B4B31A:qmstart:100:root@pam:"
 NETWORK = "systemd[1]: Finished networking.service - Network initialization."

@@ -2,7 +2,7 @@
 
 import pytest
 from msgspec.structs import replace
-from pve import case
+from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import GUEST, START, RepairLog
 from support.checks.case_facts import leading_incident

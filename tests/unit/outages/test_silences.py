@@ -1,8 +1,8 @@
 """Guests that were running but out. Each fault comes after its harmless twins, whose metrics look the same."""
 
 import pytest
-from pve import case
 from support.bundles.busy_guests import BUSY, CUT_OFF, SILENT, BusyNode, Load, between, minute_of, second_of
+from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.checks.case_facts import cause_rule, leading_rows
 from support.checks.invariants import find_contradictions

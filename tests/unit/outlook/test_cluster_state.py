@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.whatif_clusters import NOW, STORAGE_CFG, SampleCluster, SampleGuest, reconstruct_bundle
 
 GIB = 1024**3

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
-from pve import EPOCH, fired, job, rows, state, tree, vm
+from support.bundles.pve import EPOCH, fired, job, rows, state, tree, vm
 
 from pveforensics.findings.replicas.diverged_replicas import DivergenceRule
 from pveforensics.outlook.placement.checks import PlacementRow
@@ -280,7 +280,7 @@ def test_a_similar_fixture_does_not_trigger_the_row(number):
 
 
 def test_a_copy_that_never_was_made_is_catastrophic_under_ha():
-    from pve import case
+    from support.bundles.pve import case
 
     found = case(tree(vm(scsi0=ZFS), jobs=job(), **{STATE: state(last=0, seen=EPOCH)})).findings
     assert {each.criticality for each in found if each.rule == "no-disk-on-candidate"} == {"catastrophic"}

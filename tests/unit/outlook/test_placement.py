@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from pve import EPOCH, case, corosync, job, placed, state, tree, vm
+from support.bundles.pve import EPOCH, case, corosync, job, placed, state, tree, vm
 
 from pveforensics.timebase import SECOND
 
@@ -252,7 +252,7 @@ def test_config_db_gives_the_same_result(tmp_path):
     connection.close()
     (tmp_path / "alpha").mkdir()
     path.rename(tmp_path / "alpha" / "config.db")
-    from pve import pack
+    from support.bundles.pve import pack
 
     from pveforensics.pipeline import analyze
 

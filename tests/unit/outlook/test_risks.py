@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from pve import case, corosync, findings_of, fired, pack, tree, vm
+from support.bundles.pve import case, corosync, findings_of, fired, pack, tree, vm
 
 from pveforensics.authoring.remedy_lint import why_dangerous
 from pveforensics.authoring.rule_page import show_entry

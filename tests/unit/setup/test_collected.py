@@ -1,7 +1,7 @@
 """What a missing file in a copy of /etc/pve proves."""
 
 import pytest
-from pve import pack
+from support.bundles.pve import pack
 
 from pveforensics.authoring.run_examples import MemoryBundle
 from pveforensics.clocks import date_events

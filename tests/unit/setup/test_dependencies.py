@@ -1,7 +1,7 @@
 """The dependency model names what is broken and who needs it, and claims nothing that the bundle does not prove."""
 
 import pytest
-from pve import case, job, pack, tree, vm
+from support.bundles.pve import case, job, pack, tree, vm
 from support.bundles.query_outputs import query_output
 from support.histories import history_of
 

@@ -2,7 +2,7 @@
 
 import msgspec
 import pytest
-from pve import EPOCH, case, job, snap, tree, vm
+from support.bundles.pve import EPOCH, case, job, snap, tree, vm
 
 from pveforensics.case.document import case_document
 from pveforensics.case.schema import Document

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from pve import EPOCH, case, job, state, tree, vm
+from support.bundles.pve import EPOCH, case, job, state, tree, vm
 
 from pveforensics.setup.schedules import longest_interval
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 import pytest
-from pve import EPOCH, case, fired, job, state, tree, vm
+from support.bundles.pve import EPOCH, case, fired, job, state, tree, vm
 
 ZFS = "local-zfs:vm-100-disk-0,size=32G"
 DISK, SECOND = "rpool/data/vm-100-disk-0", "rpool/data/vm-100-disk-1"

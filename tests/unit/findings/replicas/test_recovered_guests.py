@@ -5,7 +5,7 @@ first.
 from __future__ import annotations
 
 import pytest
-from pve import EPOCH, case, job, snap, state, tree, vm
+from support.bundles.pve import EPOCH, case, job, snap, state, tree, vm
 
 from pveforensics.case.document import case_document
 from pveforensics.report.markdown import markdown_summary

@@ -5,7 +5,7 @@ import random
 import tarfile
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.checks.invariants import SUMMARY_CHECKS
 from support.recordings.index import recording_file, recording_path

@@ -1,7 +1,7 @@
 """The loss of quorum during `pvecm add` is planned, unless the new node fails to join."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 
 PRIMARY = "corosync[700]:   [QUORUM] This node is within the primary component and will provide service."
 ALONE = "corosync[700]:   [QUORUM] This node is within the non-primary component and will NOT provide any services."

@@ -1,7 +1,7 @@
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from lives import WORDS, at, spans, view_of_logs, with_boots
-from pve import case
+from support.bundles.pve import case
 
 from pveforensics.history.cluster import crm, ha_daemons
 from pveforensics.history.guests import downtimes as guests

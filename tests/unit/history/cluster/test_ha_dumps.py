@@ -5,7 +5,7 @@ import json
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from pve import findings_of
+from support.bundles.pve import findings_of
 
 from pveforensics.history.cluster import ha_dumps
 from pveforensics.history.nodes import end_records

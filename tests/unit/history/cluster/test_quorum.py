@@ -1,5 +1,5 @@
 from factory import boot, dump, isolation, quiet_start, spans, view
-from pve import corosync, fired
+from support.bundles.pve import corosync, fired
 
 from pveforensics.history.cluster import quorum
 

@@ -3,7 +3,7 @@
 import pytest
 from factory import event, quiet_start, spans, view
 from msgspec.structs import replace
-from pve import case, findings_of
+from support.bundles.pve import case, findings_of
 
 from pveforensics.history.cluster import undated_losses
 from pveforensics.index.timeline_index import index_timeline

@@ -1,7 +1,7 @@
 """Guests that hang while a storage is blocked, the span in which Ceph blocks I/O, and what was running at the time."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 
 from pveforensics.model import Ending
 

@@ -1,7 +1,7 @@
 """Guests that were started before the logs begin, and are stopped after their node has crashed."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 
 from pveforensics.sources.documents.baseline import BaselineFile, write_baseline

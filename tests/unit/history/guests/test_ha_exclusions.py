@@ -1,7 +1,7 @@
 """A failed HA recovery names the reason against each node."""
 
 import pytest
-from pve import findings_of, tree, vm
+from support.bundles.pve import findings_of, tree, vm
 
 APART = "resource-affinity: split\n\taffinity negative\n\tresources vm:100,vm:101\n\n"
 PINNED = "node-affinity: pinned\n\tresources vm:100\n\tnodes alpha,beta\n\tstrict 1\n"

@@ -1,6 +1,6 @@
 """What the report claims when messages thin out or stop, and when one disk has several names."""
 
-from pve import case
+from support.bundles.pve import case
 from test_blocked_guests import found, syslog, timeouts
 
 HANG = "kernel: e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:"

@@ -3,7 +3,7 @@
 import os
 
 import pytest
-from pve import case, pack
+from support.bundles.pve import case, pack
 from support.bundles.query_outputs import query_output
 
 from pveforensics import pipeline

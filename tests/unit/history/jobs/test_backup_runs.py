@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 
 LAST_NIGHT = int(datetime(2026, 3, 14, 1, tzinfo=UTC).timestamp())

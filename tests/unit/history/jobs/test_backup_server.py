@@ -1,7 +1,7 @@
 """The logs of Proxmox Backup Server: which task failed, whether the problem is over, and the link to the nodes."""
 
 import pytest
-from pve import case, findings_of
+from support.bundles.pve import case, findings_of
 
 from pveforensics.incidents.failures import failure_time
 

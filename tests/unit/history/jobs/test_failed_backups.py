@@ -1,7 +1,7 @@
 """Failed backups: the reason for each guest, the server at fault, and what was saved anyway."""
 
 import pytest
-from pve import case, case_of_paste, findings_by_rule
+from support.bundles.pve import case, case_of_paste, findings_by_rule
 
 
 def test_a_task_that_fails_after_its_backup_has_saved_the_guest():

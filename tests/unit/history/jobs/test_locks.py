@@ -5,7 +5,7 @@ from __future__ import annotations
 import sqlite3
 
 import pytest
-from pve import EPOCH, case, case_of_paste, fired, pack, tree, vm
+from support.bundles.pve import EPOCH, case, case_of_paste, fired, pack, tree, vm
 
 from pveforensics.history.jobs.tasks import SETTERS
 

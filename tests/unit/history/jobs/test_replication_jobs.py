@@ -1,7 +1,7 @@
 """Replication jobs that fail: their cause, their state, and the volumes that are in their way."""
 
 import pytest
-from pve import findings_of, tree
+from support.bundles.pve import findings_of, tree
 
 from pveforensics.index.meanings import replication_cause
 

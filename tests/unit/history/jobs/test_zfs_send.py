@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from pve import findings_of
+from support.bundles.pve import findings_of
 
 DIVERGED, FAILED = "zfs-send-diverged", "zfs-send-failed"
 NO_COMMON = "CRITICAL ERROR: Target cold/vm-120-disk-0 exists but has no snapshots matching with tank/vm-120-disk-0!"

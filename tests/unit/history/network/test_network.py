@@ -1,7 +1,7 @@
 import pytest
 from factory import NAMES, boot, isolation, quiet_start, spans, view
 from nodelog import dump, log
-from pve import findings_of
+from support.bundles.pve import findings_of
 
 from pveforensics.history.network import network_episodes as network
 

@@ -1,7 +1,7 @@
 """Network cards that hang, lose their link or leave their bus."""
 
 from msgspec.structs import replace
-from pve import excerpt, findings_of, pack
+from support.bundles.pve import excerpt, findings_of, pack
 
 from pveforensics.findings.apply_rule import FindingDraft
 from pveforensics.findings.index import FactIndex, FactMatch

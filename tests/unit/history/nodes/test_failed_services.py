@@ -1,7 +1,7 @@
 """Findings about a service that fails: its cause, its advice, and whether it is still down."""
 
 import pytest
-from pve import case, case_of_paste, findings_by_rule, words_of
+from support.bundles.pve import case, case_of_paste, findings_by_rule, words_of
 
 
 def test_refusals_in_one_second_are_not_ongoing():

@@ -1,7 +1,7 @@
 """Oopses, hung tasks and hardware records in the kernel log, and the kernel packages that fix known bugs."""
 
 import pytest
-from pve import case, findings_of
+from support.bundles.pve import case, findings_of
 
 from pveforensics.model import Course
 

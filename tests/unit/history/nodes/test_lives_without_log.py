@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from pve import case, corosync, fired
+from support.bundles.pve import case, corosync, fired
 
 FIVE = {"alpha/etc/corosync/corosync.conf": corosync(("alpha", "beta", "gamma", "delta", "omega"))}
 

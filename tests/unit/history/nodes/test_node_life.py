@@ -5,7 +5,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from lives import WORDS, at, boots, ended, made, seconds, spans, view_of_logs, with_boots, wtmp
 from msgspec.structs import replace
-from pve import case
+from support.bundles.pve import case
 
 from pveforensics.history.nodes import boot_marks, node_life
 from pveforensics.history.nodes.boot_records import wtmp_records

@@ -1,7 +1,7 @@
 """An OOM kill is reported with its victim, the limit that was reached and the state of the guest."""
 
 import pytest
-from pve import case, case_on_disk, commands_of, excerpt, findings_by_rule
+from support.bundles.pve import case, case_on_disk, commands_of, excerpt, findings_by_rule
 
 from pveforensics.model import GuestState
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from pve import case, case_on_disk, excerpt
+from support.bundles.pve import case, case_on_disk, excerpt
 
 from pveforensics.case.document import make_document
 from pveforensics.report.html import report_html

@@ -3,8 +3,8 @@
 import json
 
 import pytest
-from pve import case_of_paste, findings_by_rule, findings_of
 from support.bundles.collected_state import case_of
+from support.bundles.pve import case_of_paste, findings_by_rule, findings_of
 
 from pveforensics.sources.documents import read_document
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from pve import case, findings_of, fired, tree
+from support.bundles.pve import case, findings_of, fired, tree
 from test_storage_kinds import Kind, logged
 
 KINDS = {

@@ -1,7 +1,7 @@
 """A failed disk, file system or storage is followed to the guests that were running on it."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.recordings.index import recording_path
 from support.shared_cases import shared_case
 

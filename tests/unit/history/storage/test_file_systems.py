@@ -1,7 +1,7 @@
 """A device name holds only for one mount, and only a mount of the same file system ends its failure."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 from support.checks.case_facts import fields_of, time_of_day
 
 from pveforensics.model.dependencies import Resource, ResourceKind

@@ -1,7 +1,7 @@
 """A second mount of the full root file system is not a second failure."""
 
 import pytest
-from pve import case
+from support.bundles.pve import case
 
 
 @pytest.mark.parametrize(

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-import pve
 import pytest
-from pve import case, excerpt, findings_of, fired, tree, vm
+from support.bundles import pve
+from support.bundles.pve import case, excerpt, findings_of, fired, tree, vm
 
 STORES = """\
 nfs: nas

@@ -1,7 +1,7 @@
 """Errors and states of ZFS pools: which device is at fault, how to check it, and when the pool is repaired."""
 
 import pytest
-from pve import case, commands_of, excerpt, findings_by_rule, findings_of
+from support.bundles.pve import case, commands_of, excerpt, findings_by_rule, findings_of
 
 from pveforensics.model import Ending
 

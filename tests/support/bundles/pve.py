@@ -4,9 +4,6 @@ from __future__ import annotations
 
 import functools
 
-from support.checks.invariants import find_contradictions
-from support.simulations.cluster_simulation import write_tree
-
 from pveforensics.authoring.run_examples import MemoryBundle
 from pveforensics.case.document import make_document
 from pveforensics.model import Options
@@ -14,6 +11,8 @@ from pveforensics.pipeline import analyze, make_case
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import RulePack, load_pack
 from pveforensics.sources.read import read_sources
+from support.checks.invariants import find_contradictions
+from support.simulations.cluster_simulation import write_tree
 
 NODES = ("alpha", "beta", "gamma")
 EPOCH = 1_773_450_000
