@@ -7,6 +7,7 @@ PYTHON  ?= $(or $(DEBIAN_PYTHON),python3)
 VENV    := .venv
 BIN     := $(VENV)/bin
 STAMP   := $(VENV)/.installed
+TEST    := $(VENV)/.test
 DEV     := $(VENV)/.dev
 SERVE   := $(VENV)/.serve
 WHEEL   := $(VENV)/.wheel
@@ -35,7 +36,7 @@ demo: $(STAMP)
 dev: $(VENV)/bin/python
 	@$(INSTALL) --editable '.[serve]' -r requirements-dev.txt
 	@rm -f $(WHEEL)
-	@touch $(STAMP) $(SERVE) $(DEV) $(EDITABLE)
+	@touch $(STAMP) $(SERVE) $(TEST) $(DEV) $(EDITABLE)
 	@echo "$(VENV) now runs this checkout. Activate it with: . $(BIN)/activate"
 
 # Pass options like this: make serve OPTIONS='--listen 127.0.0.1:9000'
@@ -54,11 +55,11 @@ endef
 
 # Run the short suite, which installs nothing outside of $(VENV). SUITE=rest runs the other tests, as CI does.
 SUITE := short
-test: wheel
+test: $(if $(filter rest,$(SUITE)),system $(DEV)) wheel
 	@$(call test_wheel,$(PYTEST) --suite=$(SUITE))
 
 # Run every test with all its variations. VARIATIONS=10 takes ten times as many random ones.
-test-all: system wheel
+test-all: system $(DEV) wheel
 	@$(call test_wheel,VARIATIONS=$(or $(VARIATIONS),1) $(PYTEST))
 
 # Update the golden files from the checkout, list those that changed, and count the known faults. Read the diff.
@@ -112,7 +113,11 @@ $(SERVE): $(STAMP) $(SHIPPED)
 	@$(INSTALL) $(IF_EDITABLE) '.[serve]'
 	@touch $@
 
-$(DEV): $(STAMP) requirements-dev.txt
+$(TEST): $(STAMP) requirements-test.txt
+	@$(PIP) -c constraints.txt -r requirements-test.txt
+	@touch $@
+
+$(DEV): $(TEST) requirements-dev.txt
 	@$(PIP) -c constraints.txt -r requirements-dev.txt
 	@touch $@
 
@@ -122,7 +127,7 @@ wheel:
 	@rm -f $(WHEEL)
 	@$(MAKE) -s $(WHEEL)
 
-$(WHEEL): $(DEV) $(SHIPPED)
+$(WHEEL): $(TEST) $(SHIPPED)
 	@rm -rf dist
 	@$(BIN)/python -m build --no-isolation --outdir dist . >/dev/null
 	@$(PIP) --no-deps --force-reinstall dist/*.whl
@@ -171,7 +176,7 @@ demo/demo-cluster.tgz: tests/support/simulations/cluster_simulation.py tests/sup
 	PYTHONPATH=tests $(BIN)/python -m support.simulations.compose --demo
 
 # Update the README's image from the demo. Also save each golden report in light and dark mode, 1280 and 390 px wide.
-screenshots: system $(PROGRAM)
+screenshots: system $(DEV) $(PROGRAM)
 	$(BIN)/python tests/browser/screenshots.py --demo docs/report.png
 	$(BIN)/python tests/browser/screenshots.py screenshots
 

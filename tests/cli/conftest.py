@@ -1,5 +1,7 @@
 """Shared setup of the tests of the command line."""
 
+import webbrowser
+
 import pytest
 
 from pveforensics.fleet.local_engine import LocalEngine
@@ -13,3 +15,8 @@ def inline_fleet(monkeypatch):
         return ((item, function(item, options)) for item in items)
 
     monkeypatch.setattr(LocalEngine, "run", run_inline)
+
+
+@pytest.fixture
+def without_browser(monkeypatch):
+    monkeypatch.setattr(webbrowser, "open", lambda _address: True)

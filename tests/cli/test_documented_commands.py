@@ -6,7 +6,6 @@ import re
 import shlex
 import shutil
 import tarfile
-import webbrowser
 from collections.abc import Iterator
 from itertools import takewhile
 from pathlib import Path
@@ -100,11 +99,6 @@ def check_options(arguments: list[str]) -> None:
     """Raise a usage error unless the command accepts the arguments."""
     name, *options = arguments
     typer.main.get_command(app).commands[name].make_context(name, options)
-
-
-@pytest.fixture
-def without_browser(monkeypatch):
-    monkeypatch.setattr(webbrowser, "open", lambda _address: True)
 
 
 @pytest.mark.parametrize("page", [page for page in PAGES if commands_of(page)], ids=lambda page: page.name)

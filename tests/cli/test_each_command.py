@@ -1,7 +1,6 @@
 """Each command runs once, so that the short suite notices one that is broken as a whole."""
 
 import shutil
-import webbrowser
 
 import pytest
 import typer
@@ -38,9 +37,8 @@ def test_every_command_is_listed():
 
 
 @pytest.mark.parametrize("command", RUNS)
-@pytest.mark.usefixtures("inline_fleet")
-def test_a_command_succeeds_on_the_demo(command, tmp_path, monkeypatch):
-    monkeypatch.setattr(webbrowser, "open", lambda _address: True)
+@pytest.mark.usefixtures("inline_fleet", "without_browser")
+def test_a_command_succeeds_on_the_demo(command, tmp_path):
     shutil.copy(demo_bundle(), tmp_path / "cluster.tgz")
     (tmp_path / "case.json").write_bytes(demo_json())
     arguments, expected = RUNS[command]
