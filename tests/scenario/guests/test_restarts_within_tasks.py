@@ -142,3 +142,10 @@ def test_the_boot_of_a_vm_for_its_backup_is_no_reboot_from_inside(boot, is_from_
     lines = [(10, kernel), (boot - 15, "systemd-logind[390]: System is rebooting."), (boot, kernel)]
     log.others["inside.log"] = "".join(f"{START.plus(second).iso()} web {text}\n" for second, text in lines)
     assert bool(fields_of(log.analyze(), "rebooted_itself")) is is_from_inside
+
+
+def test_a_shutdown_that_times_out_is_not_blamed_on_the_guest():
+    """The process also remains if the guest has powered off and qmeventd is not running."""
+    log = TaskLog()
+    log.run(200, 260, "qmreboot", 100, TIMEOUT)
+    assert main_failure(log.analyze()).headline.because == "the VM did not stop in time"

@@ -3,6 +3,7 @@
 import functools
 
 import pytest
+from support.bundles.pve import case_on_disk, excerpt, words_of
 from support.bundles.storage_logs import END, FILES, stamp, task
 from support.checks.brief_text import brief_text
 from support.checks.case_facts import leading_incident, leading_rows, missing_from
@@ -13,7 +14,8 @@ from support.simulations.cluster_simulation import write_tree
 from support.variations import sample
 
 from pveforensics.case.document import make_document
-from pveforensics.model import ImpactLevel, Options, Status
+from pveforensics.errors import UsageError
+from pveforensics.model import ImpactLevel, NarrativeRole, Options, Status
 from pveforensics.pipeline import analyze
 from pveforensics.report.brief.html import brief_html
 from pveforensics.rulepack import load_pack
@@ -161,3 +163,18 @@ def test_a_ticket_about_one_guest_is_answered_in_the_report_about_that_guest(tmp
     case = quiet_night(tmp_path, guest="100", outages=("100",), at="02:30")
     assert "reported unavailable" in case.summary.headline
     assert case.summary.status is Status.UNKNOWN
+
+
+def test_a_ticket_without_any_sign_of_its_subject_says_what_is_unknown(tmp_path):
+    files = excerpt(*(f"02:{minute:02}:00 CRON[70]: routine message" for minute in range(60)))
+    case = case_on_disk(tmp_path, files, outages=("web",), at="02:30")
+    assert [sentence.role for sentence in leading_incident(case).narrative] == [NarrativeRole.UNKNOWN]
+
+
+def test_a_ticket_about_a_paste_without_a_date_or_a_node_makes_up_neither(tmp_path):
+    files = {"pasted.txt": "TASK ERROR: VM 100 is locked (backup)\n"}
+    case = case_on_disk(tmp_path, files, outages=("100",))
+    assert "the end of the logs is used" not in words_of(case)
+    assert [sentence.text for sentence in leading_incident(case).narrative] == ["What happened at that time."]
+    with pytest.raises(UsageError, match=r"for example, vm:100\.$"):
+        case_on_disk(tmp_path, files, outages=("payroll",))

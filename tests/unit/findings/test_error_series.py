@@ -166,3 +166,14 @@ def test_the_accept_entry_of_a_failed_operation_does_not_cover_other_storage_err
     case = accept_findings(case, load_entries(Options(accept=str(path)), PACK), ())
     accepted = {finding.rule: finding.accepted is not None for finding in case.findings}
     assert accepted == {"storage-operation-failed": True, "unrecognized-storage-error": False}
+
+
+def test_the_accept_entry_of_storage_errors_still_covers_those_of_the_storage_module(tmp_path):
+    case = analyze(
+        *repeat("pvestatd[900]: cannot renew the token at /usr/share/perl5/PVE/Storage.pm line 7.", 2000, 30)
+    )
+    path = tmp_path / "accept.yaml"
+    path.write_text("- rule: unrecognized-storage-error\n  reason: The plugin is noisy.\n")
+    case = accept_findings(case, load_entries(Options(accept=str(path)), PACK), ())
+    accepted = {finding.rule: finding.accepted is not None for finding in (*case.findings, *case.background)}
+    assert accepted == {"unrecognized-service-error": True}

@@ -39,3 +39,12 @@ def test_when_brings_the_preposition_that_the_time_allows(meaning, words):
     start = Instant(3_600_000_000, meaning=meaning)
     wording = SentenceWords({"x": FactMatch("alpha", start, None)}, {}, dated=False)
     assert wording.fill("It failed[[ {x.when}]][[ {y.when}]].") == f"It failed {words} 01:00:00 UTC."
+
+
+def test_the_facts_of_a_sentence_follow_a_value_and_not_the_phrase_for_a_missing_one():
+    def facts_of(guests, phrase):
+        wording = SentenceWords({}, {"guests": guests}, dated=False, phrases={"guests": {"": phrase}})
+        return list(wording.facts_in("{guests} has no copy"))
+
+    assert facts_of("", "A guest") == facts_of("", "One of the guests")
+    assert facts_of("VM 1", "A guest") != facts_of("VM 2", "A guest")
