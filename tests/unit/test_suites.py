@@ -68,7 +68,8 @@ def test_a_function_is_slow_by_the_sum_of_its_cases_and_its_shared_fixtures():
 
 
 def collect(*options):
-    command = [sys.executable, "-P", "-m", "pytest", "--collect-only", "--snapshot-warn-unused", "-q", GOLDEN, *options]
+    only_list = ("--collect-only", "--snapshot-warn-unused", "--verbosity=-1")
+    command = [sys.executable, "-P", "-m", "pytest", *only_list, GOLDEN, *options]
     return [line for line in subprocess.check_output(command, cwd=CHECKOUT, text=True).splitlines() if "::" in line]
 
 
