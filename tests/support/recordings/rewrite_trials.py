@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from pveforensics.model import LIKELY, Options
 from pveforensics.model.wording import guest_label
+from pveforensics.outages.fold import RELAPSE_WINDOW_US
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 from support.checks.case_facts import cause_rule, leading_impact, leading_incident, leading_rows, main_failure
@@ -137,14 +138,38 @@ def _find_changes(episode, before, names, seed):
         # The text form has no collected state, so a guest without a line of its own is not known to have run.
         shown = [guest for guest in before["guests"] if guest in after["guests"] or _has_own_lines(episode, guest)]
         before = before | {"guests": shown}
+    allowed |= _explained_changes(case, before, after, names)
+    return {fact: (before[fact], after[fact]) for fact in before if fact not in allowed and before[fact] != after[fact]}
+
+
+def _explained_changes(case, before, after, names):
+    """Return the facts that may change because the rewritten logs really show something else."""
+    allowed = set()
     if after["status"] == "recovered" != before["status"]:
         # Each of these outages was repaired. More lines may prove that, and with it the results of the steps.
         allowed |= {"status", "steps"}
     if before["status"] == "ongoing":
-        allowed.add(
-            "status"
-        )  # The recording ends too soon after its repair, so any other status is closer to the truth.
-    return {fact: (before[fact], after[fact]) for fact in before if fact not in allowed and before[fact] != after[fact]}
+        # The recording ends too soon after its repair, so any other status is closer to the truth.
+        allowed.add("status")
+    if "delay" in names and _only_gains_actors(before["steps"], after["steps"]):
+        # The responder logs in again, when other sessions that left the actor in doubt have expired.
+        allowed.add("steps")
+    if "repeat" in names and _is_too_late_for_relapse(case, before["start"]):
+        allowed.add("start")
+    return allowed
+
+
+def _only_gains_actors(before, after):
+    if len(before) != len(after):
+        return False
+    return all(old in ((actor, result), (None, result)) for old, (actor, result) in zip(before, after, strict=True))
+
+
+def _is_too_late_for_relapse(case, first_start):
+    """Return whether the first outage ended long before its repetition, as when HA ends it before a delayed response."""
+    repeated = leading_incident(case).start
+    firsts = (each for each in case.summary.incidents if each.start and each.start.iso()[:19] == first_start)
+    return any(repeated and first.end and repeated.us - first.end.us > RELAPSE_WINDOW_US for first in firsts)
 
 
 def _has_own_lines(episode, guest):
