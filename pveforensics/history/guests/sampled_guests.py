@@ -21,7 +21,6 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.columns import HEARTBEAT_S
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity, SampleRun
 from pveforensics.model import BootManner, ClosedBy, Evidence, Interval, cite_sample
-from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _ROUND_US = 30 * SECOND
@@ -189,11 +188,10 @@ class SampledGuest:
     def _end_of_start(self, down: Interval, stamp: Instant) -> Instant:
         """Return the end of the start task in which a sample was taken, or else the time of the sample.
 
-        A guest counts as running from its first process on, even if that start then times out. Besides, pvestatd dates
-        a whole round by its beginning.
+        A guest counts as running from its first process on, and pvestatd dates a whole round by its beginning.
         """
         tasks = requests_between(self._view, down.guest, stamp.us - _SAMPLE_HOLDS_US, stamp.us + _STAMP_US)
-        ends = (task.end for task in tasks if task.type in STARTING_TASKS and task.end)
+        ends = (task.end for task in tasks if task.has_started_guest and task.end)
         return max((stamp, *ends))
 
     def _returns(self, down: Interval) -> list[tuple[Instant, MetricSample]]:
