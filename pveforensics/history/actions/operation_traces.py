@@ -14,7 +14,7 @@ from pveforensics.timebase import SECOND, Instant
 
 
 class OperationTraces:
-    """The traces of all operations. They are told apart by identity, because one script can repeat a command."""
+    """The traces of all operations. They are compared by identity, because one script can repeat a command."""
 
     def __init__(self, view: TimelineIndex) -> None:
         self.traces: list[Action] = []
@@ -62,7 +62,7 @@ class OperationTraces:
 
 
 def _is_step(view: TimelineIndex, task: GuestRequest) -> bool:
-    """Return whether a task is told by itself. What a migration or backup does to its guest is told only if it fails."""
+    """Return whether a task is a separate step. One within a migration or backup is listed only if it fails."""
     is_inner_work = task.requested_verb in (Verb.MIGRATE, Verb.BACK_UP) and task.requested_verb != task.definition.verb
     if is_inner_work and not task.has_failed:
         return False

@@ -83,7 +83,7 @@ def _failed_starts(
 
 
 def _misses(start: Interval, storage: Storage) -> bool:
-    """Return whether the error of a start says that a storage, or what it lies on, is not there."""
+    """Return whether the error of a start says that a storage or its underlying device is missing."""
     reason = start.fields["reason"]
     names = {storage.id, storage.thin_pool, storage.options.get("vgname"), storage.options.get("pool")}
     return what_error_means(reason) in ("missing", "unavailable") and not names.isdisjoint(_NAME.findall(reason))

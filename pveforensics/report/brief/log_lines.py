@@ -81,7 +81,7 @@ def select_lines(proofs: Iterable[_Lines], private: Anonymizer) -> list[schema.E
 
 
 def label_line(line: schema.Evidence) -> str:
-    """Return what a line does not tell: its node, and that its date is wrong. It would seem to be of another incident."""
+    """Return a note with the node of a line and any error in its date, so that it is not taken for another incident."""
     labels = [] if line.node in line.text else [line.node]
     written_us, true_us = time_us(line.written), time_us(line.at)
     if written_us and true_us and abs(written_us - true_us) > DAY:
