@@ -91,18 +91,21 @@ def test_a_removal_has_the_time_at_which_ha_first_noticed_it(cluster, tmp_path, 
     assert [second_of(cluster, action.at) for action in actions if action.verb is Verb.REMOVE] == [expected]
 
 
-def test_a_sample_during_a_start_that_times_out_is_no_return(cluster, tmp_path):
+@pytest.mark.parametrize(("last_sample", "expected"), [(290, CUT + 310), (40, None)])
+def test_a_process_is_a_return_only_if_it_outlives_its_failed_start(cluster, tmp_path, last_sample, expected):
     crash(cluster, "ash", CUT)
     started = int(cluster.begin.timestamp() + CUT + 300)
     upid = f"UPID:ash:0000088E:0001AACF:{started:08X}:qmstart:203:root@pam:"
     cluster.say("ash", CUT + 300, "pve-ha-lrm", f"<root@pam> starting task {upid}")
     cluster.say("ash", CUT + 350, "pve-ha-lrm", f"<root@pam> end task {upid} start failed: got timeout")
-    cluster.say("ash", CUT + 351, "pve-ha-lrm", f"service status {GUEST} started")
+    if expected:
+        cluster.say("ash", CUT + 351, "pve-ha-lrm", f"service status {GUEST} started")
     cluster.quiet(CUT + 360, CUT + 600, every=60)
-    samples = (journal_line("pve2-vm/203", started + second, maxcpu=1, cpu=0.1) for second in range(10, 200, 10))
+    seconds = range(10, last_sample + 1, 10)
+    samples = (journal_line("pve2-vm/203", started + second, maxcpu=1, cpu=0.1) for second in seconds)
     cluster.files[f"ash/{JOURNAL}"] = "".join(samples)
     rows = case_of(cluster, tmp_path).impact
-    assert [second_of(cluster, row.end) for row in rows if row.guest == GUEST] == [CUT + 351]
+    assert [row.end and second_of(cluster, row.end) for row in rows if row.guest == GUEST] == [expected]
 
 
 def test_guests_are_only_presumably_down_if_the_collection_ended_before_the_reset():
