@@ -144,7 +144,9 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
             related = (*reporters, *of_group, *reported.mentions_of(outage))
             incident = next(filter(None, (owners.get(finding.id) for finding in related)), None)
             row = _row_of_outage(index, outage, subject, is_ongoing=_is_ongoing(index, outage, reporters))
-            row = replace(row, incident=incident, planned=reported.is_expected(outage) and not of_group)
+            # A job that is still failing has outlasted the work that had explained its first error.
+            is_expected = reported.is_expected(outage) and not of_group and not row.ongoing
+            row = replace(row, incident=incident, planned=is_expected)
             reports = reporters or [finding for finding in of_group if end_us(finding) >= outage.start_us]
             is_of_repair = any(finding.id in index.during_repair for finding in _first_reports(outage, reports))
             row = _as_reported(index, outage, replace(row, during_repair=is_of_repair))

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.marks import WITHHELD
 from pveforensics.model import join_names
 from pveforensics.model.actions import JOBS, NETWORKING, START_AT_BOOT, Action, Login, Verb
@@ -44,6 +45,8 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     thing, is_plural = _name_object(actions)
     detail = _name_detail(actions)
     nodes = _name_nodes(actions) if names_node else ""
+    if nodes and (placed := _name_each_on_its_node(actions)):
+        thing, nodes = placed, ""
     ending = nodes + detail if first.verb in (Verb.START, Verb.FORCE) else detail + nodes
     has_failed = first.has_succeeded is False
     participle = _participle(first)
@@ -60,6 +63,21 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     is_name = not first.part and _begins_with_name(first.resource)
     subject = thing if is_name else thing[:1].upper() + thing[1:]
     return f"{subject} {'were' if is_plural else 'was'} {participle}{ending}"
+
+
+def _name_each_on_its_node(actions: Sequence[Action]) -> str:
+    """Return `VM 100 on b and VM 101 on a` where the nodes had different objects. Two lists would read as pairs."""
+    first = actions[0]
+    has_plain_object = not (first.phrase or first.part or first.verb is Verb.RUN)
+    by_node = group_by_key((action.node, action) for action in actions)
+    if not has_plain_object or "" in by_node or _list_resources(actions)[1] > _MOST_NAMES:
+        return ""
+    listed = {node: _list_resources(by_node[node]) for node in sort_names(by_node)}
+    if len(set(listed.values())) == 1:
+        return ""
+    *others, last = (f"{names} on {node}" for node, (names, _) in listed.items())
+    has_inner_list = any(count > 1 for _, count in listed.values())
+    return f"{', '.join(others)}{',' if has_inner_list else ''} and {last}"
 
 
 def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str) -> str:

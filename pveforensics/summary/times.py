@@ -54,7 +54,9 @@ class TimePhrases:
         return (Phrase(f"{date} {word} {self._time(moment)}", strong=True), *self._in_utc(moment))
 
     def when(self, moment: Instant) -> Sentence:
-        """Return a time with the preposition that its meaning allows, such as ` by 02:16`."""
+        """Return a time with the preposition that its meaning allows, such as ` by 02:16` or ` by 02:16 on 14 Mar`."""
+        if moment.meaning.is_latest and (date := self._date(moment)):
+            return (Phrase(f" by {self._time(moment)} on {date}", strong=True), *self._in_utc(moment))
         # The headline shows only minutes, and the node went down within about a minute of such a line.
         is_near = moment.meaning is Meaning.LAST_LINE_BEFORE_LOSS
         return self.at("at about" if is_near else moment.meaning.preposition, moment)

@@ -29,8 +29,9 @@ def date_past_failure(total: SubjectTotal, times: TimePhrases, *, with_duration:
         return _count_periods(len(total.periods), times.between(start, end or total.last.start or start), length)
     if end is None and start.meaning is Meaning.TASK_START:
         return (Phrase(" in a task that began"), *times.at("at", start))
-    # A node is in a mode for a period, so its start alone would read as a moment.
-    does_start_suffice = _is_measured(total) if with_duration else total.first.condition != EMERGENCY_MODE
+    # A mode or a lock lasts for a period, so its start alone would read as a moment.
+    is_state = total.first.condition == EMERGENCY_MODE or total.first.kind == "lock"
+    does_start_suffice = _is_measured(total) if with_duration else not is_state
     if total.seconds and does_start_suffice:
         return times.lasting(start, length)
     return times.when(start) if end is None or start.meaning is Meaning.LOG_START else times.between(start, end)
@@ -45,7 +46,10 @@ def _is_measured(total: SubjectTotal) -> bool:
     """Return whether a duration says more than the two edges. Those of less than a minute look the same."""
     row = total.first
     is_estimate = total.bound == "about" or (row.start_close and row.start_bound == "latest")
-    return row.condition != ONLY_EDGES and (not is_estimate or row.end_us - row.start_us < MINUTE)
+    is_noticed_lock = row.kind == "lock" and row.start_bound == "latest"
+    if row.condition == ONLY_EDGES or is_noticed_lock:
+        return False
+    return not is_estimate or row.end_us - row.start_us < MINUTE
 
 
 def date_lasting_failure(total: SubjectTotal, times: TimePhrases) -> Sentence:

@@ -143,10 +143,13 @@ def _with_preserved_data(index: CaseIndex, row: ImpactRow, outages: Sequence[Gue
     for outage in outages:
         restores = index.series(f"guest:{row.guest}@{outage.node_after}", "restored")
         rollbacks += (restored.fields for restored in restores.starting_at(outage.interval.end))
-    if len(rollbacks) != 1 or rollbacks[0].get("saved") not in ("yes", "likely"):
+    if len(rollbacks) != 1:
         return row
     (rollback,) = rollbacks
-    return replace(row, newer_data_on=rollback["node_before"], newer_data_presumed=rollback["saved"] == "likely")
+    if rollback.get("saved") in ("yes", "likely"):
+        return replace(row, newer_data_on=rollback["node_before"], newer_data_presumed=rollback["saved"] == "likely")
+    is_left = rollback.get("overwritten") == "no" and rollback.get("job_basis") != "own_disks"
+    return replace(row, newer_data_left_on=rollback["node_before"]) if is_left else row
 
 
 def _with_end(index: CaseIndex, row: ImpactRow, outage: GuestOutage) -> ImpactRow:

@@ -19,6 +19,7 @@ from pveforensics.resources import read_table
 from pveforensics.timebase import Instant
 
 LONG_OUTAGE_S = 15 * 60
+FAILED_OPERATION = "An operation failed."
 UNKNOWN_EFFECT = "The effect on guests was not determined."
 _MANY_GUESTS = 5
 _STATES = {"down": "down", "hung": "not responding", "unreachable": "unreachable"}
@@ -257,7 +258,7 @@ def _rate_without_downtime(
         if not_started := {row.guest for row in rows if row.observed == "not_started"}:
             return ImpactRating(ImpactLevel.MINOR, f"{count_words(len(not_started), 'guest')} could not be started.")
         service = _interrupted_service(index, harmful)
-        effect = f"The failure disrupted {service}." if service else "An operation failed."
+        effect = f"The failure disrupted {service}." if service else FAILED_OPERATION
         return ImpactRating(ImpactLevel.MINOR, effect)
     if any(failure.breaks(Aspect.GUEST_SERVICE) for failure in failures):
         return ImpactRating(ImpactLevel.MINOR, "A service inside a guest failed.")

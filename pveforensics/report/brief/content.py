@@ -6,7 +6,8 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.model import CauseBasis, IncidentCategory, Status, join_names
+from pveforensics.incidents.impact.impact_level import FAILED_OPERATION
+from pveforensics.model import CauseBasis, ImpactLevel, IncidentCategory, Status, join_names
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import guest_label, sort_names
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups, find_checks_of_status
@@ -40,6 +41,7 @@ _MOST_NOTES = 20
 _MOST_STEPS = 12
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 _KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
+_OPERATIONS = ("backup", "replication", "lock")
 _DATA_LOSS = "Data loss"
 _NOT_CHECKED = "Applications inside the guests and the external network were not checked."
 _STATUS_NAMES = {**STATUSES, Status.UNKNOWN.value: "Recovery not confirmed"}
@@ -267,7 +269,11 @@ class Brief:
         """What is known about the guests, unless the table or an alert says that."""
         if not self._has_proof or any(row.is_of_guests for row in self.rows) or any(self.alerts):
             return ""
-        return " ".join(self._texts(split_sentences(self._incident.impact_reason)))
+        reason, *remarks = split_sentences(self._incident.impact_reason) or [""]
+        is_minor = self._incident.impact_level == ImpactLevel.MINOR
+        has_row = any(total.first.kind in _OPERATIONS for row in self.rows for total in row.totals)
+        is_repeat = reason == FAILED_OPERATION or (is_minor and has_row)
+        return " ".join(self._texts(remarks if is_repeat else [reason, *remarks]))
 
     @property
     def statements(self) -> dict[str, str]:
@@ -324,7 +330,7 @@ class Brief:
         """The log lines that prove the cause, the failure and the recovery."""
         claims = find_proofs(self._report, self._incident, self._recovery) if self._has_proof else []
         quoted = select_lines(claims, self._private)
-        return [LabeledText(label_line(line), line.text) for line in quoted]
+        return [LabeledText(label_line(line, self._report, self.clock), line.text) for line in quoted]
 
 
 def _mark_repeats(texts: Sequence[str]) -> Iterator[str]:

@@ -1,43 +1,99 @@
 """Selects the few log lines of a brief, and leaves out those parts of them that say nothing to its reader."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Iterable, Sequence
+from pathlib import PurePosixPath
 
 from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.model import NarrativeRole, NarrativeTopic
+from pveforensics.model import LIKELY, NarrativeRole, NarrativeTopic
 from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import time_us
 from pveforensics.report.safe_text import shorten
-from pveforensics.rulepack.reasons import shorten_command
-from pveforensics.timebase import DAY, SECOND, Instant
+from pveforensics.rulepack.reasons import is_specific, is_trouble, shorten_command
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
-_LONGEST_LINE = 320
+_LONGEST_LINE = 360
 _END_OF_MESSAGE = 24
 """Lines that end in this many equal characters are one message, as several logs or repeats have it."""
 _WITHOUT_CAUSE = (NarrativeTopic.DETAIL, NarrativeTopic.PRELUDE)
+_WITH_OWN_ERRORS = ("task_failure", "service_failure")
 _TASK_FOLDER = "/pve/tasks/"
+_GUEST_CONFIGURATION = LazyPattern(r"/(?:qemu-server|lxc)/\d+\.conf$")
+_ROUTINE = LazyPattern(r"Accepted publickey |Consumed .* CPU time|Cluster Engine \S+ starting up|: job errors$")
+"""These lines date an event, but show no fault. The result of a job only says that one of its guests failed."""
+_FAULTY_STATE = LazyPattern(r"\b(?:crash|dead|DEGRADED|DOWN|DROP|FAULTED|frozen|stopped|SUSPENDED|UNAVAIL)\b|\b100%")
+_STATUS_RECORD = "pve-vm-"
+_TIME_OF_DAY = LazyPattern(r"(?<![\d:])\d\d:\d\d(?=:\d\d)")
 _TASK_ID = LazyPattern(r"(?<=UPID:)[\w.-]+(?::[0-9A-F]{8,9}){3}(?=:)")
 _SUDO_CONTEXT = LazyPattern(r"(?:TTY|PWD)=.*?(?= ; COMMAND=)")
+_SSH_OPTIONS = LazyPattern(r"(?<=/ssh )-e none(?: -o '[^']*')+ \S+(?: --)?")
+_PERL_LOCATION = LazyPattern(r"(?<!error) at /usr/share/perl5/\S+ line \d+\.$")
 
 
 _Lines = Sequence[schema.Evidence]
 
 
 def find_proofs(report: ReportContent, incident: schema.IncidentSummary, recovery: Instant | None) -> list[_Lines]:
-    """Return the lines that could prove the cause, the main failure and the recovery, each with the best first."""
-    opening = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE][:1]
-    of_cause = [*_lines_of(report, opening), *_proof_of(report, incident.cause.finding)]
+    """Return the lines that could prove the cause, the main failure and the recovery, each with the best first.
+
+    The line of a recovery is never the only one, because it would pass for the proof of the headline.
+    """
     of_recovery = _prove_recovery(report, incident, recovery) if recovery else []
-    of_faults = (
-        [line for line in lines if line not in of_recovery] for lines in (of_cause, _proof_of(report, incident.head))
-    )
-    return _prefer_logs([*of_faults, of_recovery], report.log_paths)
+    of_failure = [line for line in _prove_failure(report, incident) if line not in of_recovery]
+    of_cause = [line for line in _prove_cause(report, incident, of_failure) if line not in of_recovery]
+    of_faults = [_select_logged(report, lines) for lines in (of_cause, of_failure)]
+    if not any(of_faults):
+        of_faults = [list(filter(_shows_faulty_state, lines)) for lines in (of_cause, of_failure)]
+    return [*of_faults, _select_logged(report, of_recovery)] if any(of_faults) else []
 
 
-def _lines_of(report: ReportContent, claims: Iterable[schema.NarrativeSentence | schema.OutageRow]) -> _Lines:
+def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _Lines:
+    """Return the lines of the main failure. After a routine one that dates its start, others can be of its end."""
+    lines = _proof_of(report, incident.head)
+    return [line for line in lines if is_trouble(line.text)] if lines and _ROUTINE.search(lines[0].text) else lines
+
+
+def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> _Lines:
+    """Return the lines of what began the outage, and then the errors that the line of the failure leaves out."""
+    told = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
+    of_opening = _lines_of(report, told[:1])
+    shown = _select_logged(report, of_failure)[:1]
+    if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):
+        of_opening = []
+    of_origin = [] if incident.cause.finding == incident.head else _proof_of(report, incident.cause.finding)
+    if not shown:
+        errors = (line for line in _lines_of(report, told) if _has_timestamp(line) and is_specific(line.text))
+        return [*of_opening, *of_origin, *errors]
+    reasons = [] if is_specific(shown[0].text) else _find_reasons(report, incident)
+    opens_with_failure = any(sentence.topic == NarrativeTopic.FAILURE for sentence in told[:1])
+    return [*reasons, *of_opening, *of_origin] if opens_with_failure else [*of_opening, *of_origin, *reasons]
+
+
+def _is_stop_of_guest(report: ReportContent, incident: schema.IncidentSummary, line: schema.Evidence) -> bool:
+    """Return whether a line only shows that a guest was stopped, as before a start that then failed."""
+    of_guests = (row for row in report.outages_of(incident.incident) if row.subject.startswith(("vm:", "ct:")))
+    downtimes = (row for row in of_guests if row.effect == "down")
+    of_findings = report.look_up([incident.head, incident.cause.finding])
+    is_of_fault = is_trouble(line.text) or line in _lines_of(report, of_findings)
+    return not is_of_fault and line in _lines_of(report, downtimes)
+
+
+def _find_reasons(report: ReportContent, incident: schema.IncidentSummary) -> _Lines:
+    """Return why a task or a service failed: its known errors, and the lines that speak for its likely cause."""
+    heads = [head for head in report.look_up([incident.head]) if head.class_ in _WITH_OWN_ERRORS]
+    likely = (cause for head in heads for cause in head.causes if cause.confidence >= LIKELY)
+    grounds = _lines_of(report, (reason for cause in likely for reason in cause.reasons))
+    return [*(line for line in _lines_of(report, heads) if is_specific(line.text)), *grounds]
+
+
+def _lines_of(
+    report: ReportContent,
+    claims: Iterable[schema.NarrativeSentence | schema.OutageRow | schema.Finding | schema.Reason],
+) -> _Lines:
     return [report.doc.evidence[key] for claim in claims for key in claim.evidence if key in report.doc.evidence]
 
 
@@ -53,21 +109,31 @@ def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, rec
     return [line for line in lines if _is_at(line, recovery.us, report)]
 
 
-def _prefer_logs(proofs: list[_Lines], logs: Collection[str]) -> list[_Lines]:
-    """Leave out the rows of command output, which mean little without their heading, unless nothing else is cited."""
+def _select_logged(report: ReportContent, lines: _Lines) -> _Lines:
+    return [line for line in lines if _is_logged(report, line) and _is_quotable(line)]
 
-    def is_logged(line: schema.Evidence) -> bool:
-        return _TASK_FOLDER in line.path or (bool(line.written) and line.path in logs)
 
-    logged: list[_Lines] = [list(filter(is_logged, lines)) for lines in proofs]
-    return logged if any(logged) else proofs
+def _is_logged(report: ReportContent, line: schema.Evidence) -> bool:
+    return _TASK_FOLDER in line.path or line.path in report.log_paths
+
+
+def _shows_faulty_state(line: schema.Evidence) -> bool:
+    """Return whether a row of a file means something without its heading. Others are cited for what the file lacks."""
+    if line.derived or line.text.startswith(_STATUS_RECORD):
+        return False
+    return is_trouble(line.text) or bool(_FAULTY_STATE.search(line.text) or _GUEST_CONFIGURATION.search(line.path))
 
 
 def _is_at(line: schema.Evidence, us: int, report: ReportContent) -> bool:
     """Return whether a line was written at a time of the common clock."""
+    written_us = _common_time_us(report, line)
+    return written_us is not None and abs(written_us - us) <= SECOND
+
+
+def _common_time_us(report: ReportContent, line: schema.Evidence) -> int | None:
     offset_s = next((node.clock_offset_s for node in report.doc.nodes if node.name == line.node), 0)
-    written_us = time_us(line.at)
-    return written_us is not None and abs(written_us - offset_s * SECOND - us) <= SECOND
+    own_us = time_us(line.at)
+    return None if own_us is None else own_us - round(offset_s * SECOND)
 
 
 def select_lines(proofs: Iterable[_Lines], private: Anonymizer) -> list[schema.Evidence]:
@@ -76,25 +142,42 @@ def select_lines(proofs: Iterable[_Lines], private: Anonymizer) -> list[schema.E
     for lines in proofs:
         shown = (replace(line, text=_abridge(private.log_line(line.text))) for line in filter(_is_quotable, lines))
         if best := next((line for line in shown if line.text), None):
-            by_message.setdefault(best.text[-_END_OF_MESSAGE:], best)
+            message = best.text[-_END_OF_MESSAGE:]
+            # The list of tasks has the same errors as the journal, but without a readable time.
+            by_message[message] = max(by_message.get(message, best), best, key=_has_timestamp)
     return sorted(by_message.values(), key=lambda line: line.at or "")
 
 
-def label_line(line: schema.Evidence) -> str:
-    """Return a note with the node of a line and any error in its date, so that it is not taken for another incident."""
-    labels = [] if line.node in line.text else [line.node]
-    written_us, true_us = time_us(line.written), time_us(line.at)
-    if written_us and true_us and abs(written_us - true_us) > DAY:
-        labels.append("Clock was wrong:")
-    return ". ".join(labels)
+def label_line(line: schema.Evidence, report: ReportContent, clock: ReportClock) -> str:
+    """Return what a line does not say about itself: its node, the file of a row, and its time on this page."""
+    node = "" if line.node in line.text else line.node
+    note = _describe_time(line, report, clock) if _is_logged(report, line) else PurePosixPath(line.path).name
+    return f"{', '.join(filter(None, (node, note)))}:" if note else node
+
+
+def _describe_time(line: schema.Evidence, report: ReportContent, clock: ReportClock) -> str:
+    """Return the time of a line that shows another one, so that it is not taken for part of another incident."""
+    own_us, true_us = time_us(line.at), _common_time_us(report, line)
+    shown = _TIME_OF_DAY.search(line.written)
+    if own_us is None or true_us is None or shown is None:
+        return ""
+    stamp_us = time_us(line.written) or own_us
+    if abs(stamp_us - own_us) > DAY or abs(own_us - true_us) >= MINUTE:
+        return f"{clock.with_zone(true_us)} (the clock was wrong)"
+    return "" if shown[0] == clock.time(own_us) else clock.with_zone(true_us)
+
+
+def _has_timestamp(line: schema.Evidence) -> bool:
+    return _TIME_OF_DAY.search(line.written) is not None
 
 
 def _is_quotable(line: schema.Evidence) -> bool:
-    """Return False for a derived text, and for the result of a job, which only says that one of its guests failed."""
-    return not line.derived and not line.text.endswith(": job errors")
+    return not line.derived and not _ROUTINE.search(line.text)
 
 
 def _abridge(text: str) -> str:
-    """Return a line without the numbers of its task, the directory of its user and the middle of a long command."""
-    text = _SUDO_CONTEXT.sub("…", _TASK_ID.sub("…", text))
-    return shorten(shorten_command(text), _LONGEST_LINE)
+    """Return a line without what only a developer needs. If it is still too long, its command gives way to its error."""
+    for needless in (_TASK_ID, _SUDO_CONTEXT, _SSH_OPTIONS):
+        text = needless.sub("…", text)
+    text = _PERL_LOCATION.sub(" …", text)
+    return text if len(text) <= _LONGEST_LINE else shorten(shorten_command(text), _LONGEST_LINE)

@@ -17,6 +17,7 @@ _TOKEN = LazyPattern(r"[\w/](?:[\w./:@-]*\w)?")
 _SENTENCE = LazyPattern(r"(?=\S)(?:`[^`]+`|“[^”]*”|.)*?(?:[.!?](?=\s|$)|$)")
 _NETWORK = LazyPattern(r"(?:\d{1,3}\.){3}0(?=/\d)")
 _LOGIN_ORIGIN = LazyPattern(r"(?<=logged in) from [\w.:%-]*\w")
+_HIDDEN_PLACE = LazyPattern(rf" (?:at|on|from) {re.escape(_ADDRESS)}(?=[.,]|$)")
 _PEOPLE = LazyPattern(rf"{PERSON}(?:(?:, | and ){PERSON})+")
 _LOGINS = LazyPattern(
     rf"{PERSON} was logged in(?: at a console)?(?:(?:, | and ){PERSON} was logged in(?: at a console)?)+"
@@ -104,6 +105,7 @@ class Anonymizer:
     def _own_words(self, text: str) -> str:
         text = self._accounts.hide_in_own_words(_LOGIN_ORIGIN.sub("", text))
         text = _without_addresses(text, self._private_addresses(text))
+        text = _HIDDEN_PLACE.sub("", text)  # The clause is complete without it, and a mark would look unfinished.
         text = _LOGINS.sub("administrators were logged in", _PEOPLE.sub("administrators", text))
         return self.label(text)
 

@@ -263,7 +263,7 @@ def tell_open_end(logs: LogContext, incident: AssessedIncident) -> Iterator[Stat
     is_settled = bool(incident.ongoing) or incident.is_main_failure_over
     if incident.is_unconfirmed and not is_settled:
         state = f"/var/lib/pve-manager/pve-replication-state.json of {list_nodes(head.nodes)}"
-        yield Statement(NarrativeRole.UNKNOWN, f"A recovery is not confirmed. The file {state} would show it.")
+        yield Statement(NarrativeRole.UNKNOWN, f"Whether the job has recovered. The file {state} would show it.")
     elif is_lasting_failure and not is_settled and not recurs_until_end(logs, head):
         yield Statement(NarrativeRole.UNKNOWN, "It was not determined whether the problem is over.").as_detail()
 
