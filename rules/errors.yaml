@@ -24,8 +24,8 @@
 
 - id: reply-not-json
   means: damaged
-  match: '(?:malformed JSON string|garbage after JSON object).* at /usr/share/perl5/PVE/Replication\.pm'
-  because: "the target printed other text into its SSH reply"
+  match: '(?:malformed JSON string|garbage after JSON object).* at /usr/share/perl5/PVE/Replication\.pm|/usr/bin/ssh .*'' failed: (?:malformed JSON string|garbage after JSON object)'
+  because: "the target printed other text, such as a login banner, into its SSH reply"
   sample: 'malformed JSON string, at character offset 0 (before "Welcome") at /usr/share/perl5/PVE/Replication.pm line 128.'
   fix:
     - text: "On the target, remove the commands that print text, such as `neofetch`, from /root/.bashrc, or limit them to interactive shells"
@@ -135,8 +135,8 @@
 
 - id: config-db-damaged
   means: damaged
-  match: 'missing directory inode|inode has no name|directory inode contains data|root inode has unexpected name|found entry with duplicate name|inode with parent inode|database disk image is malformed|file is not a database'
-  because: "the pmxcfs database was damaged"
+  match: 'missing directory inode|inode has no name|directory inode contains data|root inode has unexpected name|found entry with duplicate name(?: ''(?P<entry>[^'']+)'')?|inode with parent inode|database disk image is malformed|file is not a database'
+  because: "the pmxcfs database was damaged[[ by a duplicate entry for {error.fields.entry}]]"
   sample: "[database] crit: missing directory inode (inode = 0000000000000A01)"
   fix:
     - text: "Copy config.db to a safe place before you change anything"
@@ -161,6 +161,12 @@
   sample: "Could not open /etc/corosync/authkey: No such file or directory"
   fix:
     - text: "Copy /etc/corosync/authkey from another node of the cluster[[ to {node}]], readable only by root"
+
+- id: corosync-conf-syntax
+  means: damaged
+  match: 'parser error: (?P<path>\S*corosync\.conf):(?P<line>\d+):'
+  because: "corosync.conf had a syntax error in line {error.fields.line}"
+  sample: "parser error: /etc/corosync/corosync.conf:48: Missing closing brace"
 
 - id: own-name-unresolved
   means: missing
@@ -524,6 +530,14 @@
       on: "{node}"
       command: "timeout -k 5 20 zpool status"
 
+- id: storage-program-missing
+  means: unavailable
+  match: 'activate storage ''(?P<storage>[^'']+)''.*open3: exec of (?:/\S*/)?(?P<program>[\w.-]+) .*failed: No such file'
+  because: "storage {error.fields.storage} needed the command {error.fields.program}, which was missing"
+  sample: "could not activate storage 'tank', zfs error: open3: exec of zpool import -o cachefile=none tank failed: No such file or directory"
+  fix:
+    - text: "Check that the command {error.fields.program} exists[[ on {node}]], and reinstall its package if it does not"
+
 - id: pool-missing
   means: unavailable
   match: 'cannot (?:open|import) ''(?P<pool>[^''/]+)[^'']*'': no such pool'
@@ -777,6 +791,14 @@
     - text: "Set `tmpdir` in /etc/vzdump.conf to a local file system that supports ACLs and has space for the container"
       where: {during: backup}
 
+- id: archive-truncated
+  means: damaged
+  match: '^(?:tar: Unexpected EOF in archive|\S+ : Read error \(39\) : premature end|gzip: \S+ unexpected end of file)'
+  because: "the archive was truncated"
+  sample: "tar: Unexpected EOF in archive"
+  fix:
+    - text: "Replace or remove the truncated archive, so that nobody restores it again. The task log names the file"
+
 - id: archive-too-large
   means: limit
   match: '\b(?:zstd|gzip|pigz|lzop|vma_queue_write|tar): .*File too large'
@@ -861,6 +883,12 @@
   sample: "hookscript error for 100 on pre-start: command '/var/lib/vz/snippets/a.sh 100 pre-start' failed: exit code 1"
   fix:
     - text: "Fix the error that {error.fields.path} printed in the task log. The script may refuse the start intentionally. If the guest no longer needs it, remove its `hookscript` option"
+
+- id: hook-script-not-executable
+  means: permission
+  match: 'hookscript error for \d+ on pre-start: script ''(?P<script>[^'']+)'' is not executable'
+  because: "the hook script {error.fields.script} was not executable"
+  sample: "hookscript error for 100 on pre-start: script 'local:snippets/a.sh' is not executable"
 
 - id: guest-undefined
   means: missing
@@ -1184,6 +1212,18 @@
     - text: "Free up memory[[ on {node}]], or reduce the memory of the guest"
       on: "{node}"
       command: "head -n 3 /proc/meminfo"
+
+- id: vcpus-above-cores
+  means: unsupported
+  match: 'maxcpus \((?P<cores>\d+)\) < smp_cpus \((?P<vcpus>\d+)\)'
+  because: "the number of vCPUs ({error.fields.vcpus}) exceeded that of the configured cores ({error.fields.cores})"
+  sample: "Invalid CPU topology: maxcpus must be equal to or greater than smp: sockets (1) * cores (1) == maxcpus (1) < smp_cpus (4)"
+
+- id: iso-without-media
+  means: unsupported
+  match: '(?P<drive>\w+): explicit media parameter is required for iso images'
+  because: "the ISO image in {error.fields.drive} lacked the option media=cdrom"
+  sample: "ide0: explicit media parameter is required for iso images"
 
 - id: kvm-off
   means: disabled

@@ -312,7 +312,7 @@ states:
 
   filesystem:
     full: {fields: path ids count closed_by}
-    damaged: {fields: dev listed_as owner volume ids place unchecked how condition count closed_by guests lying guest_io mount storages}
+    damaged: {fields: dev listed_as owner volume ids place unchecked metadata how condition count closed_by guests lying guest_io mount storages}
 
   disk:
     failing: {fields: dev count lost remote phase pool together closed_by path port zfs_name osds writing guests lying guest_io mount storages}
@@ -457,7 +457,7 @@ states:
   job:
     stale: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failing: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
-    failed: {fields: jobid peer guest sid error cause target said_by count closed_by recovered succeeded_at failed_again awaits_retry}
+    failed: {fields: jobid peer refused_by asked_for_ip guest sid error cause target said_by count closed_by recovered succeeded_at failed_again awaits_retry}
     replica: {fields: jobid guest target unchanged, shown_by: replication_cfg}
     set_aside: {fields: jobid guest target volume, shown_by: replication_cfg}
     unfinished: {fields: jobid guest sid last died}

@@ -15,7 +15,14 @@ from pveforensics.model import Cause, ClosedBy, Evidence, Finding, Remedy
 from pveforensics.model.wording import repeats_error
 from pveforensics.rulepack.clauses import ErrorSource, RemedyTemplate, Rule
 from pveforensics.rulepack.errors import KnownError, look_up_error
-from pveforensics.rulepack.reasons import FailureReason, find_reason_around, is_vague, shorten_command, unwrap_reason
+from pveforensics.rulepack.reasons import (
+    FailureReason,
+    find_reason_around,
+    is_specific,
+    is_vague,
+    shorten_command,
+    unwrap_reason,
+)
 
 _BETWEEN_NODES = ("migration", "replication")
 """In these operations, an error without a node's name may come from either end."""
@@ -146,7 +153,9 @@ def _reason_of(source: ErrorSource, draft: FindingDraft) -> FailureReason:
     if not is_vague(text):
         return FailureReason(text, wording.value(source.said_by) or "")
     steps = (draft.bound[name] for name in source.lines if name in draft.bound)
-    return find_reason_around(line for step in steps for line in _lines_of_failure(step))
+    around = find_reason_around(line for step in steps for line in _lines_of_failure(step))
+    # The exit code of a hook script does not say why it failed, but that error still names what did.
+    return FailureReason(text) if not around.text and is_specific(text) else around
 
 
 def _lines_of_failure(step: FactMatch) -> Sequence[Evidence]:

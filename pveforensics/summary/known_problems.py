@@ -83,15 +83,17 @@ def _describe_harm(logs: LogContext, incident: AssessedIncident) -> str:
     head = incident.view.head
     if incident.storages_without_guests:
         return ", but holds no guest disks"
-    if is_failed_start(head) and incident.cause.reason:
-        return f"{incident.cause.reason.conjunction} {name_guests(incident.cause.reason.clause)}"
+    reason = incident.cause.reason
+    is_failed_backup = head.course is Course.EVENT and interrupts_backups(head)
+    last_backup = incident.impact[0].last_backup if len(incident.impact) == 1 else None
+    if reason and (is_failed_start(head) or (is_failed_backup and last_backup is None)):
+        return f",{reason.conjunction.lstrip(',')} {name_guests(reason.clause)}"
     if head.jobs:
         return _describe_replica(incident)
     if head.rule == "scheduled-backup-not-run" and (age := _field_of([head], "age")):
         return f", so the last good backup is {age} old"
-    if head.course is not Course.EVENT or len(incident.impact) != 1 or not interrupts_backups(head):
+    if not is_failed_backup or len(incident.impact) != 1:
         return ""
-    last_backup = incident.impact[0].last_backup
     if last_backup is None:
         return ", with no earlier success logged"
     return f", after a last success on {date_words(last_backup, logs.clock)}"

@@ -113,12 +113,34 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
             failure = _with_lines_of_backup(view, failure)
         if task.type in ("vzstart", "vzreboot") and is_vague(task.reason):
             failure = replace(failure, reason=_error_of_hook(view, node, failure) or task.reason)
+        if PURPOSES.get(task.type) == "migration" and is_vague(task.reason):
+            failure = _with_error_of_target(view, failure)
         if not is_outside_window(view, failure):
             failures.append(mark_ordinary_work(view, _with_waiting_guest(view, failure)))
     failures = _with_errors_of_retries(view, failures)
     parts = [part for failure in _join_guest_backup_logs(failures) for part in _split_off_written(view, failure)]
     for failure in (*parts, *_later_errors_without_task(view, node, parts)):
         yield _failure_interval(failure, _guests_of_undated_errors(view, node))
+
+
+def _with_error_of_target(view: TimelineIndex, migration: NodeTask) -> NodeTask:
+    """Give a migration without a reason that of the start which it requested on its target."""
+    if migration.start is None or migration.end is None:
+        return migration
+    for start in _explained_starts(view).get(migration.guest, ()):
+        is_during = start.start is not None and migration.start.us <= start.start.us <= migration.end.us
+        if is_during and start.node != migration.node:
+            lines = distinct_lines(*migration.evidence, *start.evidence[-1:])
+            details = {**migration.details, "said_by": start.node}
+            return replace(migration, reason=start.reason, evidence=lines, details=details)
+    return migration
+
+
+@remembered
+def _explained_starts(view: TimelineIndex) -> Mapping[str, list[NodeTask]]:
+    """Return the failed starts on all nodes that state a reason, by guest."""
+    starts = (task for node in view.nodes for task in tasks_of_node(view, node) if task.type in STARTING_TASKS)
+    return group_by_key((start.guest, start) for start in starts if _has_failed(start) and not is_vague(start.reason))
 
 
 def _with_waiting_guest(view: TimelineIndex, task: NodeTask) -> NodeTask:

@@ -72,6 +72,7 @@ _REASONS = (
     "replication.target_conflict",
     "replication.divergence",
 )
+_QUERY_OF_ADDRESS = "-get_migration_ip' failed: exit code"
 _LONGEST_ERROR = 300
 _END_OF_ERROR = 60
 _RUN_ENDS_US = 30 * SECOND
@@ -157,7 +158,28 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         if _is_more_informative(reason["cause"], episode.fields["cause"]):
             episode.fields.update(reason)
     reasons = _reasons_of_last_runs(view, node)
-    return [_with_error_from_job_log(each, reasons) for each in episodes.close()]
+    return [_with_refusal_of_peer(view, _with_error_from_job_log(each, reasons)) for each in episodes.close()]
+
+
+def _with_refusal_of_peer(view: TimelineIndex, failed: Interval) -> Interval:
+    """Return a failure without a reason with the target that refused a login of root at that moment, if one did."""
+    peer = failed.fields["peer"]
+    if failed.start is None or not peer or failed.fields["cause"] != "command_failed":
+        return failed
+    slack_us = _SAME_ERROR_US + failed.start.error_us
+    refusals = view.events_between(peer, failed.start.us - slack_us, failed.start.us + slack_us, "ssh_root_refused")
+    own = [refusal for _, refusal in refusals if _can_be_of_node(view, refusal, failed.node)]
+    if not own:
+        return failed
+    fields = {**failed.fields, "refused_by": peer, "asked_for_ip": ""}
+    return replace(failed, fields=fields, evidence=(*failed.evidence, *own[0].evidence[:1]))
+
+
+def _can_be_of_node(view: TimelineIndex, refusal: Event, node: str) -> bool:
+    """Return False for the login of a stranger. sshd tests `PermitRootLogin` only for a client with valid credentials."""
+    is_authenticated = not refusal.fields.get("option")
+    addresses = (address for member in view.cluster.members if member.name == node for address in member.addresses)
+    return is_authenticated or refusal.fields["address"] in addresses
 
 
 def _reports_of_failures(view: TimelineIndex, node: str) -> Iterator[tuple[Instant | None, Event]]:
@@ -217,6 +239,7 @@ def _reason_fields(view: TimelineIndex, at: Instant | None, error: str) -> dict[
         "cause": replication_cause(error),
         "target": "",
         "peer": ssh_target(error),
+        "asked_for_ip": ssh_target(error) if _QUERY_OF_ADDRESS in error else "",
     }
     target = ssh_target(error) if reason["cause"] in TARGET_MAY_BE_DOWN else ""
     # A target that was shut down on purpose, or has only just booted again, is expected to be unreachable.
@@ -243,7 +266,10 @@ def _without_middle(error: str) -> str:
     """Return a long error with its beginning, which names the target, and its end, which says how a command failed."""
     if len(error) <= _LONGEST_ERROR + _END_OF_ERROR:
         return error
-    return f"{error[:_LONGEST_ERROR]}…{error[-_END_OF_ERROR:]}"
+    command, separator, reason = error.partition("' failed: ")
+    if not separator:
+        return f"{error[:_LONGEST_ERROR]}…{error[-_END_OF_ERROR:]}"
+    return f"{_without_middle(command)}{separator}{reason[:_LONGEST_ERROR]}"
 
 
 class _RunError(NamedTuple):

@@ -25,6 +25,10 @@ _ERRORS = ("filesystem_readonly", "storage.fs_error")
 _KINDS = (*_ERRORS, _REMINDER)
 _VOLUME_PARTITION = LazyPattern(r"^((?:zd|rbd|loop)\d+)p\d+$")
 _XFS_CORRUPTION = LazyPattern(r"XFS \(.*(?:[Cc]orruption|CRC error)")
+_EXT4_CORRUPTION = LazyPattern(
+    r"EXT4-fs error .*(?:deleted inode referenced|bad entry in directory|checksum invalid|failed checksum"
+    r"|bad header/extent|bad extra_isize|bad block bitmap checksum|bitmap and bg descriptor inconsistent)"
+)
 _MOUNT_US = MINUTE
 """ext4 warns of recorded errors before it replays its journal, and logs the mount afterward."""
 
@@ -53,7 +57,7 @@ def _find_faults(view: TimelineIndex, node: str, skipped: set[int]) -> list[Inte
         key = (f"filesystem:{device}@{node}", "damaged")
         _end_if_unmounted(episodes, key, at.us if at else 0)
         how = _condition_of(event)
-        episode = episodes.add(at, event, *key, {"dev": device, "how": how})
+        episode = episodes.add(at, event, *key, {"dev": device, "how": how, "metadata": _damaged_metadata(event)})
         fields = episode.fields
         if "mount" not in fields:
             fields.update(describe_place(view, node, device, at))
@@ -64,6 +68,13 @@ def _find_faults(view: TimelineIndex, node: str, skipped: set[int]) -> list[Inte
     for open_key in list(episodes.going_on):
         _end_if_unmounted(episodes, open_key, FOREVER_US)
     return episodes.close()
+
+
+def _damaged_metadata(first: Event) -> str:
+    """Return the type of a file system whose first error is a contradiction in its metadata, and no failed I/O."""
+    if _XFS_CORRUPTION.search(first.text) and "I/O" not in first.text:
+        return "XFS"
+    return "ext4" if _EXT4_CORRUPTION.search(first.text) else ""
 
 
 def _condition_of(event: Event) -> str:

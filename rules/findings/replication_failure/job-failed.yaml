@@ -7,6 +7,8 @@ headline:
   says: "failed"
   since: "has been failing"
   now: "is failing"
+  because: "[[sshd on {job.fields.refused_by} refused the login from the source]]"
+  lead: "[[The run failed when it asked {job.fields.asked_for_ip} for its address in the migration network, where each node needs exactly one.]]"
 check: "Failed replication runs"
 component: replication
 course: fault
@@ -78,6 +80,10 @@ causes:
       - {weight: 5.5, because: "the error is not a connection error", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: stated}, on: same, between: [job.start, job.start]}
     decided_by: "the quorum state of the node at that time"
   - {name: unknown, cause: unknown, prior: 0.0, decided_by: "/var/log/pve/replicate/{job.fields.jobid} on the source"}
+fix:
+  - text: "Check that sshd on {job.fields.refused_by} admits the other nodes (`PermitRootLogin`, `AllowUsers`)"
+    aim: restore
+    where: {refused_by: {not: ""}}
 why: |
   A failed run does not update the replica. Data written since the last successful sync is lost if the guest has to
   start from the replica.

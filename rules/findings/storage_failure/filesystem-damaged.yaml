@@ -9,6 +9,7 @@ headline:
   since: "has been {fs.fields.condition}"
   now: "is {fs.fields.condition}"
   recovered: "was mounted again"
+  because: "[[{fs.fields.metadata} found damaged metadata in the file system]]"
   reason: "the file system on {fs.fields.dev}[[ of {elsewhere}]] reported errors"
 phrases:
   fs.fields.place:
