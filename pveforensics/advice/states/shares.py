@@ -137,9 +137,8 @@ def _stale_mount(context: StateContext, outage: StepMatch, findings: tuple[Findi
     ids = outage.fields["ids"].split()
     name = outage.fields["storage"]
     storage = context.configuration.storage(name)
-    options = storage.options if storage else {}
     is_managed = storage is None or storage.type in _MOUNTED_BY_PVE
-    mount = options.get("path", f"/mnt/pve/{name}") if is_managed else _own_mount_point(storage)
+    mount = (storage or Storage(name, "")).directory if is_managed else _own_mount_point(storage)
     with_files = users_of_mount(context, outage.node, mount, ResourceKind.GUEST)
     users = sorted({*outage.fields.get("guests", "").split(), *with_files})
     facts: RepairFacts = {

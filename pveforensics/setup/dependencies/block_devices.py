@@ -1,5 +1,6 @@
 """What numbered devices such as `dm-8`, `loop0`, `zd16` and `rbd0` stood for at the time of collection."""
 
+import posixpath
 from collections.abc import Mapping
 
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -60,8 +61,7 @@ def device_of_volume(view: TimelineIndex, storage: Storage, volume: Resource) ->
     elif storage.type in ("zfspool", "rbd"):
         key = storage.type, f"{options.get('pool', 'rbd')}/{name}"
     else:
-        directory = options.get("path", f"/mnt/pve/{storage.id}").rstrip("/")
-        key = "file", f"{directory}/images/{relative}"
+        key = "file", posixpath.join(storage.directory, "images", relative)
     return _devices_by_content(view, volume.node).get(key)
 
 
