@@ -17,9 +17,9 @@ steps:
     text: Read the state of the file system on {item}, which is mapped while the container is running.
     each: ceph_images
     on: "{node}"
-    command: "find /dev -path '/dev/rbd*' -name {item} | head -n 1 | xargs dumpe2fs -h | grep state:"
-    expect: The state includes `with errors`.
-    otherwise: Skip this volume if its state is only `clean`.
+    command: "find /dev -path '/dev/rbd*' -path \\*/{item} | xargs -r -n1 dumpe2fs -h | grep state:"
+    expect: A state includes `with errors`.
+    otherwise: Skip this volume only if states are listed, and each is only `clean`.
   - role: check
     text: Find the device of {name}, and read its state with `dumpe2fs -h`.
     unless: volumes
@@ -54,10 +54,10 @@ examples:
         Mar 14 02:20:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001004:000121D0:69B4C5D0:vzstart:201:root@pam: OK
         Mar 14 02:40:00 alpha CRON[2201]: (root) CMD (true)
     expect: {says: [pct fsck 201], never: [e2fsck -f]}
-  - name: the container is on Ceph
+  - name: the container has images of the same name in two Ceph pools
     files:
-      alpha/etc/pve/storage.cfg: "rbd: ceph\n\tpool rbd\n\tcontent rootdir\n"
-      alpha/etc/pve/nodes/alpha/lxc/201.conf: "hostname: wiki\nrootfs: ceph:vm-201-disk-0,size=8G\n"
+      alpha/etc/pve/storage.cfg: "rbd: ceph\n\tpool rbd\n\tcontent rootdir\n\nrbd: bulk\n\tpool hdd\n\tnamespace lab\n\tcontent rootdir\n"
+      alpha/etc/pve/nodes/alpha/lxc/201.conf: "hostname: wiki\nmp0: bulk:vm-201-disk-0,mp=/srv,size=80G\nrootfs: ceph:vm-201-disk-0,size=8G\n"
     lines:
       alpha: |
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
@@ -67,7 +67,10 @@ examples:
         Mar 14 02:20:01 alpha kernel: EXT4-fs (rbd0): mounted filesystem 0b1e6c52-7dc8-4e7f-8f2b-b81127a773bd r/w with ordered data mode. Quota mode: none.
         Mar 14 02:20:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001004:000121D0:69B4C5D0:vzstart:201:root@pam: OK
         Mar 14 02:40:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {commands: [-name vm-201-disk-0], says: [pct fsck 201 --device rootfs --force 1], never: [pvesm path]}
+    expect:
+      commands: [/hdd/lab/vm-201-disk-0, /rbd/vm-201-disk-0]
+      says: [pct fsck 201 --device rootfs --force 1]
+      never: [pvesm path]
   - name: a data disk was mounted again
     lines:
       alpha: |

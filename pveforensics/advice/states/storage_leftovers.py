@@ -14,6 +14,7 @@ from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import Finding, StepMatch, join_names
 from pveforensics.model.wording import count_words
 from pveforensics.setup.dependencies.listings import listing_of
+from pveforensics.setup.parts import Storage
 from pveforensics.timebase import FOREVER_US, Instant
 
 _CHECKS = {
@@ -94,10 +95,17 @@ def _split_by_access(context: StateContext, volumes: Sequence[str]) -> RepairFac
         name, _, image = volume.partition(":")
         storage = context.configuration.storage(name)
         if storage is not None and storage.type == "rbd":
-            images.append(image)
+            images.append(_place_of_image(storage, image))
         else:
             with_path.append(volume)
     return {"volumes_with_path": with_path, "ceph_images": images}
+
+
+def _place_of_image(storage: Storage, volume: str) -> str:
+    """Return the end of the path under which an RBD image is mapped. Its name is unique only within its pool."""
+    image = volume.rpartition("/")[2]  # The name of a linked clone follows that of its base image.
+    parts = (storage.options.get("pool", "rbd"), storage.options.get("namespace", ""), image)
+    return "/".join(filter(None, parts))
 
 
 def _low_space(context: StateContext, fault: StepMatch, failure: Finding) -> Iterator[Need]:
