@@ -8,13 +8,14 @@ from typing import TypeAlias
 from pveforensics.findings.matched_facts import conditions_hold, fill_placeholders, resolve_optional, write_names
 from pveforensics.findings.remedies import as_argument
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model.wording import name_guests
-from pveforensics.rulepack.procedures import ConditionalText
+from pveforensics.model.wording import name_guests, sort_names
+from pveforensics.rulepack.procedures import FACT, ConditionalText
 
 Fact: TypeAlias = "str | bool | Sequence[str] | Sequence[RepairFacts]"
 RepairFacts: TypeAlias = Mapping[str, Fact]
 
 _CODE = re.compile(r"(`[^`]*`)")
+_EVERY = "every_"
 
 
 def select_facts(template: ConditionalText, facts: RepairFacts) -> Iterator[RepairFacts]:
@@ -52,6 +53,16 @@ def names_in(facts: RepairFacts, name: str) -> list[str]:
     """Return the strings of a fact, or nothing if any of them is unknown."""
     names = [item for item in _items(facts.get(name, ())) if isinstance(item, str)]
     return [] if "" in names or UNKNOWN_NODE in names else names
+
+
+def list_every(text: str, subjects: Sequence[RepairFacts]) -> RepairFacts:
+    """Return each fact such as `every_guest` that a text has, which names the `guest` of all subjects."""
+    used = (placeholder[1] or "" for placeholder in FACT.finditer(text))
+    return {
+        fact: sort_names(name for facts in subjects for name in names_in(facts, fact.removeprefix(_EVERY)))
+        for fact in used
+        if fact.startswith(_EVERY)
+    }
 
 
 def fill_text(template: str, facts: RepairFacts) -> str | None:

@@ -10,6 +10,7 @@ from pveforensics.advice.placeholders import (
     RepairFacts,
     fill_shell,
     fill_text,
+    list_every,
     names_in,
     select_facts,
     with_given_facts,
@@ -22,13 +23,12 @@ from pveforensics.findings.matched_facts import MOST_NAMED
 from pveforensics.model import RepairStep, StepRole
 from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.model.wording import name_guests, sort_names
-from pveforensics.rulepack.procedures import FACT, ConditionalText, Procedure, StepTemplate
+from pveforensics.rulepack.procedures import ConditionalText, Procedure, StepTemplate
 
 _START = "start-guest"
 _START_COMMAND = "{tool} start {vmid}"
 _ONCE_PER_REPAIR = ("before-power-on", "check-still-outside", "guard-cluster-link")
 _FEWEST_IN_BULK = 4
-_EVERY = "every_"
 _UNNAMED_NODE = "the affected node"
 _LACKS_A_NAME = (
     "The next step needs a name that is missing from the bundle or is not safe in a command. "
@@ -205,12 +205,8 @@ def _select(template: ConditionalText, uses: Iterable[_Use]) -> list[_Use]:
 
 
 def _with_lists(text: str, uses: list[_Use]) -> list[_Use]:
-    """Return the uses with a fact such as `every_guest`, which names the `guest` of all of them, if the text has one."""
-    lists = {}
-    for placeholder in FACT.finditer(text):
-        if (fact := placeholder[1]) and fact.startswith(_EVERY):
-            names = sort_names(name for use in uses for name in names_in(use.facts, fact.removeprefix(_EVERY)))
-            lists[fact] = fill_text("{names}", {"names": names}) or ""
+    """Return the uses with the facts of a text that name all of their subjects."""
+    lists = list_every(text, [use.facts for use in uses])
     return [_Use(use.need, {**use.facts, **lists}) for use in uses] if lists else uses
 
 

@@ -1,7 +1,7 @@
 id: container-read-only
 stage: storage
-goal: Make the file system of {name} writable again.
-goal_many: Make the file systems of {subjects} writable again.
+goal: Copy the important data out of {name}, and then repair its read-only file system.
+goal_many: Copy the important data out of {subjects}, and then repair their read-only file systems.
 cautions:
   - Do not check a file system while it is mounted or while the storage below it is full or failing, because that can destroy data.
 tested:

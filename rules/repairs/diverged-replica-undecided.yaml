@@ -3,7 +3,7 @@ id: diverged-replica-undecided
 stage: redundancy
 restores: "job:{job}"
 goal: Identify the volumes that block replication[[ job {job}]].
-goal_many: Identify the volumes that block the replication jobs.
+goal_many: Identify the volumes that block the replication jobs[[ {every_job}]].
 table: {Job: job}
 cautions:
   - Do not start the guest from the replica or destroy either side until you know which one is correct.

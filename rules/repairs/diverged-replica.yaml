@@ -2,7 +2,7 @@ id: diverged-replica
 stage: redundancy
 restores: "job:{job}"
 goal: Replace the replica of {guest} on {target} with a full sync from {source}.
-goal_many: Replace the diverged replicas with a full sync.
+goal_many: Replace the diverged replicas of {every_guest} with a full sync.
 table: {Guest: guest, Job: job, Source: source, Target: target, Disks: datasets}
 cautions:
   - Do not start a guest from its replica on {target} until the full sync has finished.

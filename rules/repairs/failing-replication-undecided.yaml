@@ -4,7 +4,7 @@ id: failing-replication-undecided
 stage: redundancy
 restores: "job:{job}"
 goal: Restore replication[[ job {job}]][[ to {target}]] without overwriting data on the replica.
-goal_many: Restore the replication jobs without overwriting data on their replicas.
+goal_many: Restore the replication jobs[[ {every_job}]] without overwriting data on their replicas.
 table: {Job: job}
 tested:
   extent: repair

@@ -2,7 +2,7 @@ id: failing-replication
 stage: redundancy
 restores: "job:{job}"
 goal: Bring the replica of {guest} on {target} up to date.
-goal_many: Bring the outdated replicas up to date.
+goal_many: Bring the outdated replicas of {every_guest} up to date.
 table: {Guest: guest, Job: job, Source: source, Target: target}
 tested:
   extent: repair

@@ -1,7 +1,7 @@
 id: file-system-read-only
 stage: storage
-goal: Make the file system[[ {mount}]] on {device}[[ of {node}]] writable again.
-goal_many: Make the file systems on {subjects} writable again.
+goal: Copy the data of[[ {mount} on]] {device}[[ of {node}]] to another disk, and check that {device} works. Only then repair the file system and mount it again.
+goal_many: Copy the data on {subjects} to other disks, and check that these devices work. Only then repair the file systems and mount them again.
 table: {Device: device, Node: node, Mount point: mount}
 cautions:
   - Do not repair a file system while it is mounted or its disk still fails, because that can destroy data.

@@ -1,8 +1,16 @@
 id: guest-start-unexplained
 stage: guests
 restores: "running:{guest}"
-goal: Find out why {label} does not start.
-goal_many: Find out why {subjects} do not start.
+goal: Start {label} from the shell, and correct the error that this prints.
+goal_many: Start {subjects} from the shell, and correct the errors that this prints.
+goal_when:
+  - text: "Check the custom {every_hooks:hook|hooks} {every_hooks} of {every_label}, and then start the {subjects:container|containers} from the shell with debug output."
+    when: hooks
+    unless: is_vm
+  - text: "Check the hook script of {every_label}, and then start {subjects:it|them} from the shell to see the error."
+    when: hooks
+  - text: "Start {every_label} from the shell with debug output, and correct the first error in it."
+    unless: is_vm
 steps:
   - {include: check-guest-storage}
   - role: change

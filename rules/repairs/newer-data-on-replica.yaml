@@ -1,9 +1,17 @@
 id: newer-data-on-replica
 stage: data
 goal: Save the data of {guest} that exists only on {target}.
-goal_many: Save the data of {subjects} before replication overwrites it.
+goal_many: Save any newer data that is left of {subjects}.
 goal_when:
-  - {when: ran_back_by, text: "Disable the replication {subjects:job|jobs}, and save any newer data that is left of {subjects}."}
+  - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs} before {every_target} {every_target:returns|return}, because HA restarts {every_guest} from older data. Then save the newer data on {every_target}."
+    when: [enabled_jobs, awaits_recovery]
+  - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and then save the data of {every_guest} that exists only on {every_target}."
+    when: enabled_jobs
+    unless: may_be_overwritten
+  - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}."
+    when: enabled_jobs
+  - text: "Save any newer data that is left of {subjects}."
+    when: may_be_overwritten
 forbids:
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}

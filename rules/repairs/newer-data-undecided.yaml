@@ -4,7 +4,14 @@ stage: data
 goal: Keep replication from overwriting the newest data of {guest} on {target}.
 goal_many: Keep replication from overwriting the newest data of {subjects}.
 goal_when:
-  - {when: ran_back_by, text: "Disable the replication {subjects:job|jobs}, and save any newer data that is left of {subjects}."}
+  - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs} before {every_target} {every_target:returns|return}, because HA restarts {every_guest} from older data. Then save the newer data on {every_target}."
+    when: [enabled_jobs, awaits_recovery]
+  - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}."
+    when: [enabled_jobs, may_be_overwritten]
+  - text: "Disable the replication of {every_guest}, and save any newer data that is left on {every_target}."
+    when: may_be_overwritten
+  - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs} before {every_enabled_jobs:it overwrites|they overwrite} the newest data of {subjects}."
+    when: enabled_jobs
 forbids:
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}

@@ -1,7 +1,14 @@
 id: no-quorum
 stage: quorum
 restores: "quorum@{node}"
-goal: Restore quorum[[ on {nodes}]].
+goal: Power on or reconnect the missing nodes to restore quorum[[ on {nodes}]].
+goal_when:
+  - text: "Power on {stopped_peers} to restore quorum[[ on {nodes}]]."
+    when: stopped_peers
+  - text: "Restore the corosync connection of {nodes} to regain quorum."
+    when: are_peers_running
+  - text: "Restore the corosync connection of {nodes} to regain quorum."
+    when: is_cut_off
 cautions:
   - Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
 forbids: [pvecm expected]

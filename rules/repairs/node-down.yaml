@@ -2,6 +2,15 @@ id: node-down
 stage: quorum
 goal: Make sure that {node} is back online.
 goal_many: Make sure that {subjects} are back online.
+goal_when:
+  - text: "Power on {subjects}, unless {subjects:it is|they are} still under maintenance."
+    when: power=shut_down
+    unless: [may_be_back, is_brought_back]
+  - text: "Restore the corosync connection of {subjects}, which {subjects:is|are} still running."
+    when: power=on
+    unless: [may_be_back, is_brought_back]
+  - text: "Check the power and the console of {subjects}, and bring {subjects:it|them} back online."
+    unless: [may_be_back, is_brought_back]
 table: {Node: node}
 cautions:
   - text: Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.

@@ -6,7 +6,7 @@ subject: "{guest} {need.fields.option} {need.fields.resource}"
 answers: guest-start-failed
 stage: guests
 goal: Fit the setting `{need.fields.option}` of {label} to {node}.
-goal_many: Fit the CPU and memory settings of the guests to their nodes.
+goal_many: Fit the CPU and memory settings of {every_guest} to {every_node}.
 table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fields.new_value}
 steps:
   - role: change

@@ -6,7 +6,7 @@ subject: "{guest} {need.fields.option} {need.fields.resource}"
 stage: guests
 starts: included
 goal: Find the missing disk {need.fields.resource} of {label}.
-goal_many: Find the missing disks of the guests.
+goal_many: Find the missing disks of {every_guest}.
 cautions:
   - Do not create an empty disk of the same name, and do not restore a backup over {every_guest}, because the data may still exist.
   - text: Do not stop {every_guest} if it is running, because its process may hold the last copy of a deleted disk.

@@ -6,7 +6,7 @@ subject: "{guest} {need.fields.option} {need.fields.resource}"
 answers: guest-start-failed
 stage: guests
 goal: Correct the ID map of {label}.
-goal_many: Correct the ID maps of the containers.
+goal_many: Correct the ID maps of {every_guest}.
 steps:
   - role: change
     text: Allow root to map these host IDs.

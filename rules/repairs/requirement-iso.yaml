@@ -6,7 +6,7 @@ subject: "{guest} {need.fields.option} {need.fields.resource}"
 answers: guest-start-failed
 stage: guests
 goal: Eject the missing ISO image from {label}.
-goal_many: Eject the missing ISO images.
+goal_many: Eject the missing ISO images from {every_guest}.
 table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fields.new_value}
 steps:
   - role: change

@@ -6,6 +6,11 @@ subject: "{need.fields.resource} on {node}"
 answers: [storage-offline, guest-start-failed]
 stage: storage
 goal: Check the disk or share of {need.fields.mount} on {node}, and then mount it.
+goal_when:
+  - text: "Check the file system of {need.fields.mount} on {node}. If it is damaged, copy the disk before you repair and mount it."
+    when: need.fields.problem=bad_superblock|inconsistent
+  - text: "Reconnect the disk of {need.fields.mount} on {node}, and then mount it."
+    when: need.fields.problem=device_absent
 cautions:
   - Do not format the disk, and do not remove `is_mountpoint` from its storage.
 tested:

@@ -6,7 +6,20 @@ subject: "{guest} {need.fields.option} {need.fields.resource}"
 answers: guest-start-failed
 stage: guests
 goal: Give `{need.fields.option}` of {label} a network that works on {node}.
-goal_many: Give the guests networks that work on their nodes.
+goal_many: Give {every_guest} a network that works on {every_node}.
+goal_when:
+  - text: "Apply the pending network changes of {every_node}, which add {every_need.fields.resource}, if all of them are intended."
+    when: need.fields.unapplied
+  - text: "Restore {every_need.fields.resource:bridge|bridges} {every_need.fields.resource} on {every_node}, or attach {every_guest} to {every_need.fields.candidate} if that has replaced it."
+    when: [need.fields.thing=bridge, need.fields.problem=missing, need.fields.candidate]
+  - text: "Create {every_need.fields.resource:bridge|bridges} {every_need.fields.resource} on {every_node}, or attach {every_guest} to another bridge."
+    when: [need.fields.thing=bridge, need.fields.problem=missing]
+  - text: "Bring up {every_need.fields.resource:bridge|bridges} {every_need.fields.resource} on {every_node}."
+    when: [need.fields.thing=bridge, need.fields.problem=inactive]
+  - text: "Make {every_need.fields.resource:bridge|bridges} {every_need.fields.resource} on {every_node} VLAN aware, or remove the VLAN tag from {every_guest}."
+    when: need.fields.problem=vlan_refused
+  - text: "Make {every_need.fields.resource} available on {every_node} under Datacenter > SDN."
+    when: need.fields.thing=vnet|zone
 table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fields.new_value}
 tested:
   extent: repair

@@ -6,7 +6,7 @@ subject: "{guest} {need.fields.option} {need.fields.resource}"
 answers: guest-start-failed
 stage: guests
 goal: Correct the passthrough `{need.fields.option}` of {label}.
-goal_many: Correct the passthrough devices of the guests.
+goal_many: Correct the passthrough devices of {every_guest}.
 cautions:
   - text: Do not guess a PCI address, because the node loses any NIC or disk controller that a VM takes over.
     when: [need.fields.thing=pci, need.fields.problem=missing|mismatch]

@@ -6,7 +6,7 @@ subject: "{guest} {need.fields.option} {need.fields.resource}"
 answers: guest-start-failed
 stage: guests
 goal: Restore {need.fields.resource} on {node}, or correct `{need.fields.option}` of {label}.
-goal_many: Restore the host paths that the guests use, or correct their configurations.
+goal_many: Restore {every_need.fields.resource} on {every_node}, or correct the configuration of {every_guest}.
 table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fields.new_value}
 cautions:
   - text: Do not create an empty directory in its place, because an application can take that for the deletion of its files.

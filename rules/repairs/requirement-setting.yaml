@@ -5,7 +5,7 @@ subject: "{guest} {need.fields.option}"
 answers: guest-start-failed
 stage: guests
 goal: Correct the setting `{need.fields.option}` of {label}.
-goal_many: Correct the settings that keep the guests from starting.
+goal_many: Correct the settings that keep {every_guest} from starting.
 table: {Guest: guest, Node: node, Option: need.fields.option, New value: need.fields.new_value}
 cautions:
   - text: If the hook provides or guards data that {every_guest} needs, fix it instead. `pct start {vmid} --debug` shows its error.

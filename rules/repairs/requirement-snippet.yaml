@@ -6,7 +6,7 @@ subject: "{guest} {need.fields.option} {need.fields.resource}"
 answers: guest-start-failed
 stage: guests
 goal: Make the snippet {need.fields.resource} usable for {label}.
-goal_many: Make the snippets of the guests usable.
+goal_many: Make the snippets of {every_guest} usable.
 steps:
   - role: change
     text: Make the script executable.

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 
 from pveforensics.advice.needs import Need
-from pveforensics.advice.placeholders import fill_text, names_in
+from pveforensics.advice.placeholders import fill_text, list_every, names_in
 from pveforensics.advice.plan.effects import PlannedStep
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states.context import StateContext
@@ -128,13 +128,15 @@ def uses_table(procedure: Procedure, needs: Sequence[Need]) -> bool:
 
 
 def write_goal(procedure: Procedure, needs: Sequence[Need]) -> str:
-    """Return the goal of the repair that these needs share."""
-    facts = {**needs[0].facts, "subjects": _name_subjects(needs)}
+    """Return the first goal that applies to all of these needs, and whose facts are known."""
     usual = procedure.goal_many if len(needs) > 1 else procedure.goal
     special = (
         goal.text for goal in procedure.goal_when if all(conditions_hold(goal, need.facts.get) for need in needs)
     )
-    return fill_text(next(special, usual), facts) or _GOAL_WITHOUT_NAMES
+    facts = {**needs[0].facts, "subjects": _name_subjects(needs)}
+    each = [need.facts for need in needs]
+    written = (fill_text(goal, {**facts, **list_every(goal, each)}) for goal in (*special, usual))
+    return next(filter(None, written), _GOAL_WITHOUT_NAMES)
 
 
 def _name_subjects(needs: Sequence[Need]) -> list[str]:

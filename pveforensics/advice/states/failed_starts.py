@@ -9,6 +9,8 @@ from pveforensics.advice.states.guests_down import awaits_backup
 from pveforensics.incidents.failures import is_current_failed_start, quoted_reason
 from pveforensics.model import Finding
 
+_START_HOOKS = ("hookscript", "lxc.hook.pre-start", "lxc.hook.pre-mount", "lxc.hook.mount", "lxc.hook.autodev")
+
 
 def find_failed_starts(context: StateContext) -> Iterator[Need]:
     """Yield the need to fix a known error, or else to repeat the start so that it shows its error."""
@@ -22,7 +24,14 @@ def find_failed_starts(context: StateContext) -> Iterator[Need]:
                 continue
             facts = context.guest_facts(guest)
             if not facts["is_ha"] and not unstarted.fields["cleared"] and not awaits_backup(context, guest):
-                yield _need(failure, guest, {**facts, "node": unstarted.node})
+                yield _need(failure, guest, {**facts, "node": unstarted.node, "hooks": _own_hooks(context, guest)})
+
+
+def _own_hooks(context: StateContext, sid: str) -> list[str]:
+    """Return the options with which a guest runs scripts of its own at a start. Any of them can refuse it."""
+    guest = context.configuration.guests.get(sid)
+    keys = {*guest.options, *(entry.key for entry in guest.lxc_entries)} if guest else set()
+    return sorted(keys.intersection(_START_HOOKS))
 
 
 def _need(failure: Finding, guest: str, facts: RepairFacts) -> Need:
