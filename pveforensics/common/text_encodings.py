@@ -14,6 +14,8 @@ _BLANKS = "\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2
 _LINE_ENDS = "\u0085\u2028\u2029"
 PLAIN_SPACING = {**dict.fromkeys(map(ord, _INVISIBLE)), **dict.fromkeys(map(ord, _BLANKS + _LINE_ENDS), " ")}
 """This translation removes invisible marks, and turns special spaces into ordinary ones."""
+SPECIAL_SPACING = LazyPattern(f"[{_INVISIBLE}{_BLANKS}{_LINE_ENDS}]")
+"""This matches the characters that `PLAIN_SPACING` translates."""
 
 _CONTROL_BYTES = bytes(code for code in range(32) if code not in (9, 10, 12, 13, 27))
 _BYTE_ORDER_MARKS = (
@@ -102,6 +104,12 @@ def decode_strictly(data: bytes, encoding: str) -> str:
     if encoding == "mixed":
         return _narrow(data).decode()
     return data.decode("utf-8" if encoding in ("", "binary", CODE_PAGE) else encoding)
+
+
+def decode_leniently(data: bytes) -> str:
+    """Return a text without what an editor changes merely by saving it: the byte order mark and Windows line ends."""
+    encoding = next((encoding for mark, encoding in _BYTE_ORDER_MARKS if data.startswith(mark)), "utf-8")
+    return data.decode(encoding, "replace").replace("\r\n", "\n")
 
 
 def decode_pieces(pieces: Iterable[bytes], encoding: str) -> Iterator[str]:

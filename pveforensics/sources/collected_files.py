@@ -1,16 +1,13 @@
 """Knows which files are exactly as `pveforensics collect` wrote them, so that nothing is guessed about their form."""
 
-import codecs
-
 from pveforensics.bundle.member import HEAD
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps import collect_manifest
 from pveforensics.sources.members import MadeMember, TextMember
 from pveforensics.sources.readings import Document
+from pveforensics.sources.saved_text.decoding import is_saved_again
 
 _STORED_OUTPUT = LazyPattern(r"(?:^|/)commands/[^/]+\.txt$")
-_BYTE_ORDER_MARKS = (codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
-"""A file begins with one of these only if an editor saved it again."""
 _SPLIT_LINE = LazyPattern(r"(?<=.)(?P<errors>(?:Unit [\w-]+\.service could not be found\.\n)+)(?P<rest>.*\n)")
 
 
@@ -28,7 +25,7 @@ class CollectedFiles:
 
     def is_copied_file(self, path: str, head: bytes) -> bool:
         """Return whether a file is an unchanged copy of a log or a configuration file of a node."""
-        return path in self._paths and not head.startswith(_BYTE_ORDER_MARKS)
+        return path in self._paths and not is_saved_again(head)
 
 
 def is_collected_output(path: str, head: bytes) -> bool:
@@ -36,7 +33,7 @@ def is_collected_output(path: str, head: bytes) -> bool:
 
     The path and the heading show this, so it also holds for an archive that has its manifest after the file.
     """
-    if not _STORED_OUTPUT.search(path):
+    if not _STORED_OUTPUT.search(path) or is_saved_again(head):
         return False
     first_lines = head.split(b"\n", 2)[:2]
     return collect_manifest.is_heading([line.decode(errors="replace") for line in first_lines])

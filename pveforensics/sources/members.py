@@ -50,7 +50,29 @@ class MadeMember(TextInPieces):
         self.sha256 = hashlib.sha256(data).hexdigest()
 
 
-TextMember: TypeAlias = BundleMember | MadeMember
+class DecodedMember(TextInPieces):
+    """The plain text of a file that was saved in another encoding, with other line ends or spaces, or as a quotation."""
+
+    link_target = ""
+
+    def __init__(self, stored: "TextMember", pieces: Iterator[bytes]) -> None:
+        """Wrap the `pieces` that decoding the `stored` file yields."""
+        super().__init__(stored.path, stored.mtime, filter(None, pieces))
+        self.node_hint: str = stored.node_hint
+        self._stored = stored
+
+    @property
+    def size(self) -> int:
+        """The size of the file as stored."""
+        return self._stored.size
+
+    @property
+    def sha256(self) -> str:
+        """The SHA-256 of the file as stored."""
+        return self._stored.sha256
+
+
+TextMember: TypeAlias = BundleMember | MadeMember | DecodedMember
 """A stored file. Its `size`, `sha256` and `node_hint` describe the whole file, however much of it is read."""
 
 

@@ -62,8 +62,9 @@ class MetricFileReader:
 
     def _read_status(self, member: TextMember) -> MemberReading:
         """Add the samples of `.rrd` to its reading as a table, which rules can query."""
-        series = tuple(read_status(member.head(_LARGEST_STATUS)))
-        reading = self._text_reader.read(member)
+        text = self._text_reader.decode(member)
+        series = tuple(read_status(text.head(_LARGEST_STATUS)))
+        reading = self._text_reader.read_decoded(text)
         return reading._replace(document=replace(reading.document, series=series)) if reading.document else reading
 
     def _read_rrd(self, member: TextMember, subject: MetricSubject) -> MemberReading:

@@ -10,6 +10,7 @@ from support.variations import rounds
 from pveforensics.sources import documents
 from pveforensics.sources.documents.page import make_page
 from pveforensics.sources.members import MadeMember
+from pveforensics.sources.saved_text.decoding import decode_member
 from pveforensics.sources.saved_text.member import restore_member
 from pveforensics.sources.saved_text.workbooks import sheets_of_workbook
 
@@ -56,7 +57,7 @@ def test_every_document_reader_has_a_sample():
 
 
 def restore(data):
-    return restore_member(MadeMember("saved.txt", data, None, "")).read(1 << 24)
+    return restore_member(decode_member(MadeMember("saved.txt", data, None, ""))).read(1 << 24)
 
 
 @pytest.mark.parametrize("data", list(samples.office_files()), ids=lambda data: data[:9].decode())

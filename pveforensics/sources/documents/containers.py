@@ -27,12 +27,15 @@ SECTION = "pvereport section"
 """The kind of a report section that no reader recognizes. It is listed as a source but supports no finding."""
 
 
-def kind_of_container(head: bytes) -> str:
-    """Return `config.db`, `config.db-wal`, `pvereport`, `SEVERAL`, `IN_JSON`, or an empty string."""
+def kind_of_database_part(head: bytes) -> str:
+    """Return `config.db`, `config.db-wal`, or an empty string."""
     if is_database(head, "tree"):
         return DATABASE
-    if config_db.is_wal(head):
-        return f"{DATABASE}-wal"
+    return f"{DATABASE}-wal" if config_db.is_wal(head) else ""
+
+
+def kind_of_container(head: bytes) -> str:
+    """Return `REPORT`, `SEVERAL` or `IN_JSON` for a decoded text that contains others, or else an empty string."""
     if is_report(head):
         return REPORT
     if parts_of_nodes(head):
@@ -131,7 +134,7 @@ LONGEST_LINE = 65_536
 MOST_PARTS = 5_000
 
 _HEADING = LazyPattern(r"^==== (?P<title>general system info|overall system load info|info about [a-z() ]+) ====\s*$")
-_FIRST_HEADING = "general system info"
+FIRST_HEADING = "general system info"
 _CAT = LazyPattern(r"^# cat (?P<path>/[\w./@:+-]+)(?: 2>/dev/null)?\s*$", re.ASCII)
 _DIRECTORY = LazyPattern(r"^# output '.*' file\(s\)\s*$")
 _COMMANDS = read_table(__file__, "containers.toml")["commands"]
@@ -152,13 +155,13 @@ def _split_reports(data: bytes) -> list[list[tuple[str, str]]]:
 
     The title is a command, or a path without its leading slash. Damage never raises an exception.
     """
-    text = _ANSI.sub("", data.decode("utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8", "replace"))
+    text = _ANSI.sub("", data.decode("utf-8", "replace"))
     reports: list[list[tuple[str, list[str]]]] = []
     inside = False
     for raw in text.split("\n"):
         line = raw.rstrip("\r")[:LONGEST_LINE]
         if heading := _HEADING.match(line):
-            if heading["title"] == _FIRST_HEADING or not reports:
+            if heading["title"] == FIRST_HEADING or not reports:
                 reports.append([])
             inside = False
         elif reports and (name := _name_of_section(line)):

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from msgspec import Struct
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.text_encodings import SPECIAL_SPACING
 from pveforensics.sources.documents import baseline, read_page_with
 from pveforensics.sources.documents.dumps import collect_manifest
 from pveforensics.sources.documents.dumps.tasks import task_files
@@ -51,9 +52,9 @@ def find_known_path(path: str) -> KnownPath | None:
 
 
 def _is_plain_text(data: bytes) -> bool:
-    """Return whether a file consists of complete lines of UTF-8, without the NUL bytes of a crash or of UTF-16."""
+    """Return whether a file consists of complete lines of UTF-8, without special spaces or NUL bytes."""
     try:
-        data.decode()
+        text = data.decode()
     except UnicodeDecodeError:
         return False
-    return data.endswith(b"\n") and b"\0" not in data
+    return text.endswith("\n") and "\0" not in text and (text.isascii() or not SPECIAL_SPACING.search(text))

@@ -13,7 +13,7 @@ MOST_OUTPUTS = 1000
 """A document with more strings of several lines is usually an export of records, not a collection of outputs."""
 
 _DEEPEST = 12
-_JSON_START = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"')
+_JSON_START = re.compile(rb'\s*(?:\[\s*)?\{\s*"')
 _SEVERAL_LINES = re.compile(rb'\\n|"\s*:\s*\[\s*"[^"]* [^"]*"\s*,')
 _STRING = re.compile(rb'"(?:[^"\\]++|\\.)*+"?', re.DOTALL)
 _HOST = LazyPattern(r"[A-Za-z][\w.-]{0,252}", re.ASCII)
@@ -46,7 +46,7 @@ def find_stored_outputs(data: bytes) -> list[StoredOutput]:
 
     Raise TooManyOutputsError if there are more than `MOST_OUTPUTS`.
     """
-    found = _outputs_in(_parse(data.decode("utf-8-sig", "replace")), "", "output", 0)
+    found = _outputs_in(_parse(data.decode("utf-8", "replace")), "", "output", 0)
     outputs = list(itertools.islice(found, MOST_OUTPUTS + 1))
     if len(outputs) > MOST_OUTPUTS:
         raise TooManyOutputsError

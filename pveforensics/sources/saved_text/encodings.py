@@ -1,6 +1,8 @@
 """Determines the encoding of a log, whose month names show its code page, and encodes restored text."""
 
+import itertools
 import re
+from collections.abc import Iterable, Iterator
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import CODE_PAGE, encoding_of
@@ -10,6 +12,9 @@ _CODE_PAGES = ("cp1252", "cp1251", "koi8-r", "cp1250", "cp866", "cp850", "cp1254
 _FIRST_WORD = LazyPattern(r"^([^\W\d_]{2,10})\.? +\d{1,2}\.? \d\d:\d\d:\d\d", re.MULTILINE)
 _HALF_CHARACTER = LazyPattern(r"[\ud800-\udc7f\udd00-\udfff]")
 """This matches all surrogates except those that represent undecodable bytes."""
+
+_LINES_PER_CHUNK = 1000
+"""This many lines are encoded and passed on together."""
 
 
 def log_encoding(head: bytes) -> str:
@@ -32,3 +37,10 @@ def encode_text(text: str) -> bytes:
         return text.encode("utf-8", "surrogateescape")
     except UnicodeEncodeError:
         return _HALF_CHARACTER.sub("\ufffd", text).encode("utf-8", "surrogateescape")
+
+
+def encode_lines(lines: Iterable[str]) -> Iterator[bytes]:
+    """Yield restored lines in encoded chunks, each line with its newline."""
+    source = iter(lines)
+    while chunk := list(itertools.islice(source, _LINES_PER_CHUNK)):
+        yield encode_text("\n".join([*chunk, ""]))

@@ -24,8 +24,8 @@ _TAGGED = LazyPattern(r"(\S{10,35})\t([\w.-]+)\t\{")
 """Fluentd writes the time and the tag before the object."""
 _HASH = LazyPattern(r'\[\d+\] [\w.-]+: \[+(?P<time>\d{10}(?:\.\d+)?), *(?:\{\}\], *)?\{(?P<fields>".*\})\]$')
 """This matches a record as Fluent Bit prints it."""
-_BRACKET = LazyPattern(rf"[\ufeff ]*[{{\[]|{_TAGGED.pattern}")
-_RECORD = LazyPattern(rf'[\ufeff \[]*\{{ *"|{_TAGGED.pattern}')
+_BRACKET = LazyPattern(rf" *[{{\[]|{_TAGGED.pattern}")
+_RECORD = LazyPattern(rf'[ \[]*\{{ *"|{_TAGGED.pattern}')
 """This matches a line that begins a record, unlike list brackets or a program's own messages between records."""
 _OF_CLUSTER_LOG = ('"uid"', '"msg"', '"pri"', '"tag"', '"user"')
 """These are the keys of the pmxcfs cluster log, which has its own reader that understands its node names."""

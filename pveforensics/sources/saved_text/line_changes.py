@@ -62,6 +62,14 @@ def split_lines(pieces: Iterable[str]) -> Iterator[str]:
         yield carry
 
 
+def sample_lines(text: str, *, is_partial: bool) -> list[str]:
+    """Split the beginning of a file into lines. Drop an incomplete last line, unless it is most of the text."""
+    lines = text.split("\n")
+    if is_partial and len(lines[-1]) * 2 < len(text):
+        lines.pop()
+    return lines
+
+
 def join_lines(lines: Iterable[str]) -> str:
     """Return the text that `split_lines` has split. The guest agent puts a whole log into one overlong line."""
     return "".join(line if len(line) == LONGEST_LINE else f"{line}\n" for line in lines).removesuffix("\n")

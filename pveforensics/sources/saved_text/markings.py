@@ -7,11 +7,15 @@ from collections.abc import Iterable, Iterator
 from operator import methodcaller
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.sources.documents.dumps.command_output import prompt_command
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each, share_of_lines
 from pveforensics.sources.saved_text.line_order import stamp_of
 from pveforensics.sources.saved_text.wrapped_lines import has_no_room, join_parts
 
 _QUOTE = LazyPattern(r"^(?:> ?)+")
+_SPACED_QUOTE = LazyPattern(r">(?:[ >]|\s*$)")
+_ABOVE_OWN_MARKS = LazyPattern(r"(?:---|\d+(?:,\d+)?a\d+(?:,\d+)?)\s*$|.*<<-? ?['\"]?\w")
+"""This matches the line above the added lines of `diff`, and the beginning of a here-document."""
 _NUMBERED = r"^\s*(\d{1,8})(?: *│(?!.*│\s*$)|[:.)|\t]|(?= )|$)"
 _NUMBER = LazyPattern(_NUMBERED + "( *)")
 _FENCE = LazyPattern(
@@ -47,19 +51,19 @@ def find_change(lines: list[str]) -> LineChange | None:
     is_double_spaced = len(filled) >= _MIN_LINES and not any(map(str.strip, lines[1::2]))
     if is_double_spaced and not all(map(stamp_of, filled)):
         return drop_empty_lines
-    finders = (
-        _find_wrapped,
-        _find_visible_line_ends,
-        _find_quote_marks,
-        _find_line_numbers,
-        _find_backticks,
-        _find_common_prefix,
-        _find_cells_or_indent,
-    )
-    for find in finders:
+    if change := _find_wrapped(filled) or _find_visible_line_ends(filled) or _find_quote_marks(lines):
+        return change
+    for find in (_find_line_numbers, _find_backticks, _find_common_prefix, _find_cells_or_indent):
         if change := find(filled):
             return change
     return None
+
+
+def find_quoting(lines: list[str]) -> LineChange | None:
+    """Return a change that rejoins the wrapped lines of a quoted mail, or else removes one level of its quote marks."""
+    filled = [line for line in lines[:400] if line.strip()]
+    begins_quoted = bool(filled) and filled[0].startswith(">")
+    return (_find_wrapped(filled) if begins_quoted else None) or _find_quote_marks(lines)
 
 
 def _find_visible_line_ends(filled: list[str]) -> LineChange | None:
@@ -70,11 +74,30 @@ def _find_visible_line_ends(filled: list[str]) -> LineChange | None:
     return change_each(lambda line: line.rstrip("\r").removesuffix("$").removesuffix("^M").replace("^I", "\t"))
 
 
-def _find_quote_marks(filled: list[str]) -> LineChange | None:
-    """Return a change that removes the `>` of a quoted mail."""
-    if all(map(_QUOTE.match, filled[:_MIN_LINES])) and share_of_lines(filled, _QUOTE) >= 0.95:
-        return change_each(functools.partial(_QUOTE.sub, ""))
-    return None
+def _find_quote_marks(lines: list[str]) -> LineChange | None:
+    """Return a change that removes one level of `>` from a mail. The words of the reply around the quotation stay."""
+    if not _has_quotation(lines):
+        return None
+    is_spaced = all(_SPACED_QUOTE.match(line) for line in lines if line.startswith(">"))
+    return change_each(functools.partial(re.compile("^> ?" if is_spaced else "^>").sub, ""))
+
+
+def _has_quotation(lines: list[str]) -> bool:
+    """Return whether a text is quoted as a whole, or has a block of quoted lines.
+
+    A shell and `diff` also begin lines with `>`, and a loop may print `>>> pve1` as a heading.
+    """
+    filled = (line for line in lines if line.strip())
+    blocks = [list(block) for _, block in itertools.groupby(filled, methodcaller("startswith", ">"))]
+    above = ""
+    for block in blocks:
+        if block[0].startswith(">"):
+            is_introduced = above.rstrip().endswith(":") and block[0].startswith("> ")
+            is_output = _ABOVE_OWN_MARKS.match(above) or prompt_command(above)
+            if len(blocks) == 1 or ((is_introduced or len(block) >= _MIN_LINES) and not is_output):
+                return True
+        above = block[-1]
+    return False
 
 
 def _find_line_numbers(filled: list[str]) -> LineChange | None:

@@ -1,12 +1,11 @@
 """Restores the plain lines of a file in a bundle, whatever format it was saved in."""
 
-import itertools
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.bundle.member import HEAD
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.common.text_encodings import decode_pieces
+from pveforensics.common.text_encodings import decode_pieces, is_binary
 from pveforensics.sources.logs.formats.recognize import is_binary_journal
 from pveforensics.sources.members import TextInPieces, TextMember
 from pveforensics.sources.saved_text import (
@@ -36,12 +35,13 @@ from pveforensics.sources.saved_text import (
     typography,
     wrapped_lines,
 )
-from pveforensics.sources.saved_text.encodings import encode_text, log_encoding
+from pveforensics.sources.saved_text.encodings import encode_lines
 from pveforensics.sources.saved_text.journal_entries import JournalEntries
 from pveforensics.sources.saved_text.line_changes import (
     FindChange,
     LineChange,
     RecordChange,
+    sample_lines,
     share_of_lines,
     split_lines,
 )
@@ -50,12 +50,6 @@ from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
 
 _MAX_REPEATS: dict[FindChange, int] = {markings.find_change: 4, wrapped_lines.find_change: 2}
 """These changes can be nested: a quoted text may have line numbers, and a mail may wrap an already wrapped page."""
-
-_LINES_PER_CHUNK = 1000
-"""This many lines are encoded and passed on together."""
-
-_LINE_ENDS = ("\u2028", "\u0085", "\v", "\r", "%0A", r"\n")
-"""These can end lines in a text without newlines: from word processors, old Macs, URLs and JSON strings."""
 
 AROUND_TEXT: tuple[FindChange, ...] = (
     office_files.find_change,
@@ -130,7 +124,7 @@ class RestoredMember(TextInPieces):
         self, member: TextMember, lines: Iterable[str], cut: tuple[str, ...], changes: Sequence[object]
     ) -> None:
         """Wrap the `lines` that `changes` produce. `cut` describes the lines that are truncated."""
-        super().__init__(member.path, member.mtime, _join_lines(lines))
+        super().__init__(member.path, member.mtime, encode_lines(lines))
         self._cut = cut
         self._records = [change for change in changes if isinstance(change, RecordChange)]
         # A change may be a `functools.partial`, which has its function in `func`.
@@ -162,30 +156,24 @@ class _Restoration(NamedTuple):
 
 
 def restore_member(member: TextMember) -> TextMember | RestoredMember:
-    """Return a member that yields the plain lines of a file, judging its format by the first kilobytes.
+    """Return a member that yields the plain lines of a decoded file, judging its format by the first kilobytes.
 
     Nearly all files already consist of plain lines and are returned unchanged.
     """
     head = member.head(HEAD)
-    if not head or is_binary_journal(head):
+    if is_binary(head) or is_binary_journal(head):
         return member
-    encoding = log_encoding(head)
-    if encoding == "binary":
-        return member
-    text = "".join(decode_pieces([head], encoding or "utf-8"))
-    line_end = _find_line_end(text)
-    sample = _sample_lines(text.replace(line_end, "\n"), is_partial=len(head) >= HEAD)
+    sample = sample_lines(head.decode(errors="surrogateescape"), is_partial=len(head) >= HEAD)
     changes, problems = _plan_restoration(sample, member.mtime)
-    if not changes and not encoding and not problems and line_end == "\n":
+    if not changes and not problems:
         return member
-    pieces = (piece.replace(line_end, "\n") for piece in decode_pieces(member.chunks(), encoding or "utf-8"))
-    return RestoredMember(member, _apply_changes(changes, pieces), problems, changes)
+    return RestoredMember(member, _apply_changes(changes, decode_pieces(member.chunks(), "utf-8")), problems, changes)
 
 
 def convert_log_format(member: TextMember) -> TextMember | RestoredMember:
     """Return a member that yields the plain lines of a log that is exactly as the syslog daemon wrote it."""
     head = member.head(HEAD)
-    sample = _sample_lines(head.decode(errors="replace"), is_partial=len(head) >= HEAD)
+    sample = sample_lines(head.decode(errors="replace"), is_partial=len(head) >= HEAD)
     is_plain = share_of_lines(sample, _PLAIN) >= 0.5
     templates = () if is_plain else (NumericDates(member.mtime).find_change, *EXPORTS)
     # RFC 5424 puts a byte order mark before each message.
@@ -204,24 +192,6 @@ def _apply_changes(changes: Sequence[LineChange], pieces: Iterable[str]) -> Iter
     for change in changes:
         restored = change(restored)
     return restored
-
-
-def _find_line_end(text: str) -> str:
-    """Return the string that separates the lines of a text, which is a newline if the text contains one."""
-    bare = text.strip()
-    if "\n" in bare:
-        return "\n"
-    # In JSON or XML, an escaped newline belongs to a string within the document.
-    candidates = _LINE_ENDS[:-1] if bare[:1] in ("{", "[", "<") else _LINE_ENDS
-    return next((end for end in candidates if end in bare), "\n")
-
-
-def _sample_lines(text: str, *, is_partial: bool) -> list[str]:
-    """Split the beginning of a file into lines. Drop an incomplete last line, unless it is most of the text."""
-    lines = text.split("\n")
-    if is_partial and len(lines[-1]) * 2 < len(text):
-        lines.pop()
-    return lines
 
 
 def _plan_restoration(lines: list[str], mtime: float | None) -> _Restoration:
@@ -273,9 +243,3 @@ def _undo_changes(forms: Iterable[FindChange], lines: list[str]) -> tuple[list[L
                 return changes, lines
             lines = changed
     return changes, lines
-
-
-def _join_lines(lines: Iterable[str]) -> Iterator[bytes]:
-    source = iter(lines)
-    while chunk := list(itertools.islice(source, _LINES_PER_CHUNK)):
-        yield encode_text("\n".join([*chunk, ""]))

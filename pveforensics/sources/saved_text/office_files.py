@@ -50,7 +50,7 @@ def workbook_part(path: str) -> tuple[str, str] | None:
 
 def find_change(lines: list[str]) -> LineChange | None:
     """Return a change that extracts the text, if the lines begin an RTF file, an Office document or a web page."""
-    first = next((line.lstrip("\ufeff ") for line in lines[:5] if line.strip()), "")
+    first = next((line.lstrip(" ") for line in lines[:5] if line.strip()), "")
     if first.startswith("{\\rtf"):
         return _WholeDocument(lines_of_rich_text)
     head = "\n".join(lines[:40])[:8192]

@@ -4,12 +4,13 @@ A newer output may overwrite them, except for a post-mortem that was edited.
 """
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.text_encodings import decode_leniently
 from pveforensics.sources.saved_text.postmortems import is_own_postmortem
 
 _BEGINNINGS = LazyPattern(
     r"PAR1|#!/bin/sh\n# pveforensics collect"
     r'|[^\0]{0,600}(?:"schema": ?"pveforensics\.|<meta name="generator" content="pveforensics|"time","basis","error_s","node","kind","program","message")'
-    r'|\ufeff?"guest","name","effect","planned",'
+    r'|"guest","name","effect","planned",'
     r'|\{"message":".*"timestamp_desc":"Time logged"'
     r"|(?:(?:\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z\w{0,3}|\?) {1,2}\S+  [a-z][a-z0-9_]+  \S.*\n){2}"
     # Without a mark or an event kind in any row, this could be a log that another program exported.
@@ -51,8 +52,7 @@ def is_own_output(data: bytes) -> bool:
     """Return whether the first kilobytes of a file look like any output of pveforensics."""
     if is_own_postmortem(data):
         return True
-    head = data[:8192].decode("utf-8", "replace").lstrip("\ufeff")
-    lines = head.replace("\r\n", "\n")
-    if _STATUS.search(lines) and _ACTIONS.search(lines):
+    head = decode_leniently(data[:8192])
+    if _STATUS.search(head) and _ACTIONS.search(head):
         return True
     return _BEGINNINGS.match(head) is not None or any(one in head and other in head for one, other in _SECTIONS)

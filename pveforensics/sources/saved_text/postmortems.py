@@ -1,9 +1,9 @@
 """Recognizes a post-mortem that pveforensics wrote, and whether somebody has edited it since."""
 
-import codecs
 import hashlib
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.text_encodings import decode_leniently
 
 SEAL_START = "<!-- pveforensics post-mortem"
 """This begins the first line of a post-mortem, which is a comment with the checksum of the rest."""
@@ -35,21 +35,15 @@ def seal(text: str) -> str:
 
 def is_own_postmortem(head: bytes) -> bool:
     """Return whether a file with this beginning is a post-mortem from pveforensics, edited or not."""
-    return _TRACES.search("\n" + _decode(head)) is not None
+    return _TRACES.search("\n" + decode_leniently(head)) is not None
 
 
 def has_postmortem_sections(head: bytes) -> bool:
     """Return whether a file has the headings of a post-mortem. People also write these without pveforensics."""
-    return len(set(_HEADING.findall(_decode(head)))) >= _FEWEST_HEADINGS
+    return len(set(_HEADING.findall(decode_leniently(head)))) >= _FEWEST_HEADINGS
 
 
 def is_unedited(data: bytes) -> bool:
     """Return whether a whole file matches its checksum. Without the comment, it counts as edited."""
-    text = _decode(data)
+    text = decode_leniently(data)
     return seal(text.partition("\n")[2]).rstrip() == text.rstrip()
-
-
-def _decode(data: bytes) -> str:
-    """Return the text without what an editor changes merely by saving: the encoding and the line endings."""
-    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return data.decode("utf-16" if is_utf16 else "utf-8-sig", "replace").replace("\r\n", "\n")

@@ -43,7 +43,7 @@ def _find_with_header(lines: list[str]) -> LineChange | None:
     for index, delimiter in itertools.product(range(min(_MAX_TITLE_LINES, len(lines))), _DELIMITERS):
         if delimiter not in lines[index]:
             continue
-        names = next(read_rows([lines[index].strip("\r\ufeff")], delimiter), [])
+        names = next(read_rows([lines[index].strip("\r")], delimiter), [])
         if not _is_header(names):
             continue
         rows = _read_filled_rows(lines[index + 1 : index + 1 + _SAMPLE], delimiter)

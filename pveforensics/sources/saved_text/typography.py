@@ -1,11 +1,10 @@
 """Removes color codes, invisible marks, special spaces, curly quotes, long dashes, and HTML and URL escapes."""
 
-import re
 from collections.abc import Mapping
 from urllib.parse import unquote
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.common.text_encodings import PLAIN_SPACING
+from pveforensics.common.text_encodings import PLAIN_SPACING, SPECIAL_SPACING
 from pveforensics.sources.saved_text.character_references import resolve_references
 from pveforensics.sources.saved_text.line_changes import LineChange, change_each
 
@@ -24,7 +23,6 @@ _CURLED = {
     ord("\u21d2"): "=>",
     ord("\u2192"): "->",
 }
-_ODD = LazyPattern("[" + re.escape("".join(map(chr, PLAIN_SPACING))) + "]")
 _TYPESET = LazyPattern("[\u2018\u2019\u201a\u201c\u201d\u201e\u2010-\u2014\u2212\u21d2]")
 
 
@@ -57,4 +55,4 @@ def _choose_translation(text: str) -> Mapping[int, str | None]:
     """Return the character replacements that the text needs, which are none for plain text."""
     if _TYPESET.search(text):
         return PLAIN_SPACING | _CURLED
-    return PLAIN_SPACING if _ODD.search(text) else {}
+    return PLAIN_SPACING if SPECIAL_SPACING.search(text) else {}

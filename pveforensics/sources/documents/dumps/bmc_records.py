@@ -115,7 +115,7 @@ def _csv_records(lines: tuple[tuple[int, str], ...]) -> Iterator[_Record]:
 
 
 def _columns(line: str) -> list[str]:
-    return [name.strip().lower() for name in next(csv.reader([line.lstrip("\ufeff")], delimiter=_delimiter(line)), [])]
+    return [name.strip().lower() for name in next(csv.reader([line], delimiter=_delimiter(line)), [])]
 
 
 def _delimiter(line: str) -> str:

@@ -93,7 +93,7 @@ def _parse(page: DocumentPage) -> tuple[_ConfSection, str]:
     root = _ConfSection()
     stack = [root]
     for number, line in page.filled():
-        text = line.strip().lstrip("\ufeff")
+        text = line.strip()
         if (found := _OPEN.match(line)) and len(stack) <= DEEPEST:
             same = stack[-1].sections(found["name"]) if found["name"] in _SECTIONS else []
             if same:

@@ -42,7 +42,7 @@ def recognize(head: bytes, path: str = "") -> FileKind:
         return FileKind(("journal-binary",), 1.0, "journal-binary")
     if is_binary(head):
         return NOTHING
-    text = head.replace(b"\0", b"").decode("utf-8", "replace").removeprefix("\ufeff")
+    text = head.replace(b"\0", b"").decode("utf-8", "replace")
     lines = [line.rstrip("\r") for line in text.split("\n")[:_LINES] if line and not line.isspace()]
     reader = LineReader()
     shapes = [read[0] for line in lines if (read := reader.read(line)) is not None]

@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from pveforensics.sources.documents import config_db
-from pveforensics.sources.documents.containers import documents_of_config_db, kind_of_container
+from pveforensics.sources.documents.containers import documents_of_config_db, kind_of_database_part
 
 SCHEMA = (
     "CREATE TABLE tree (inode INTEGER PRIMARY KEY NOT NULL, parent INTEGER NOT NULL, version INTEGER NOT NULL, writer INTEGER NOT NULL, "
@@ -132,9 +132,9 @@ def test_hostile_names_and_circles(tmp_path):
 
 
 def test_kinds_by_their_beginning(database):
-    assert kind_of_container(database[0][:65536]) == "config.db"
-    assert kind_of_container(database[1][:65536]) == "config.db-wal"
-    assert kind_of_container(b"Mar 14 02:13:07 alpha corosync[1]: x") == ""
+    assert kind_of_database_part(database[0][:65536]) == "config.db"
+    assert kind_of_database_part(database[1][:65536]) == "config.db-wal"
+    assert kind_of_database_part(b"Mar 14 02:13:07 alpha corosync[1]: x") == ""
 
 
 @given(data=st.data())

@@ -23,6 +23,7 @@ from pveforensics.pipeline import make_case
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.members import MadeMember
 from pveforensics.sources.read import read_sources
+from pveforensics.sources.saved_text.decoding import decode_member
 from pveforensics.sources.saved_text.member import RestoredMember, restore_member
 from pveforensics.sources.saved_text.unreadable import reason_not_read
 
@@ -39,7 +40,7 @@ LOG = "\n".join(LINES) + "\n"
 
 
 def restored(data, path="log.txt"):
-    return restore_member(MadeMember(path, data, None, "")).read(1 << 24).decode()
+    return restore_member(decode_member(MadeMember(path, data, None, ""))).read(1 << 24).decode()
 
 
 def messages(text):
