@@ -17,6 +17,7 @@ MOST_PROBLEMS = 5
 _MOST_NEXT = 3
 _MOST_SIMULTANEOUS = 8
 """A guest that is down for weeks coincides with everything in those weeks."""
+_PROXY = "service:pveproxy@"
 _LEVEL_RANKS = {level.value: level.rank for level in ImpactLevel}
 
 
@@ -91,6 +92,8 @@ def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -
         length = round_durations(length)
     if any(total.last.ongoing for total in totals):
         length += " so far"
+    if totals[0].first.subject.startswith(_PROXY):
+        return f"web interface unavailable for {length}"
     were_guests_out = totals[0].first.kind == "guest" and totals[0].first.effect != "failing"
     # The title of a stop already names its guests.
     if not were_guests_out or report.may_be_mistake(incident.incident):

@@ -85,7 +85,7 @@ from pveforensics.summary.without_failure import (
     open_with_undone_stop,
     open_without_failure,
 )
-from pveforensics.timebase import Instant
+from pveforensics.timebase import DAY, Instant
 
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Sequence[AssessedIncident]], Opening]
 
@@ -358,7 +358,10 @@ def _time_of_report(index: CaseIndex, opening: Opening) -> Instant | None:
     if opening.incident and opening.incident.long_standing:
         return index.end
     if opening.incident and opening.incident.at:
-        return opening.incident.at
+        # The headline dates a lasting relapse by its own start.
+        last = opening.incident.main.last
+        is_later_day = last.ongoing and last.start_us - opening.incident.at.us > DAY
+        return last.start if opening.incident.has_relapsed and is_later_day else opening.incident.at
     moments = [failure_time(finding) or finding.end for finding in opening.findings]
     moments += (row.at for row in opening.timeline)
     return min(filter(None, moments), default=index.end or _time_of_collection(index))

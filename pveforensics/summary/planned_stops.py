@@ -24,6 +24,8 @@ _PURPOSES = {
 }
 _VERBS = {"hibernation": "hibernated", "migration": "migrated", "reboot": "rebooted", "stop": "stopped"}
 _MOST_ROWS = 8
+_BRIEF_S = 5
+"""A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 
 
 class PlannedStop(NamedTuple):
@@ -86,6 +88,7 @@ def list_planned_stops(stops: Sequence[PlannedStop]) -> tuple[StoryRow, ...]:
     """Return the rows of the timeline for the longest stops."""
     rows = []
     for stop in sorted(stops[:_MOST_ROWS], key=lambda stop: stop.start):
-        text = f"{stop.guest} was down for {stop.duration} because {stop.purpose}."
+        downtime = "briefly down" if stop.seconds < _BRIEF_S else f"down for {stop.duration}"
+        text = f"{stop.guest} was {downtime} because {stop.purpose}."
         rows.append(StoryRow(stop.start, "", "", text, (stop.node,), evidence=stop.evidence))
     return tuple(rows)

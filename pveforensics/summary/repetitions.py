@@ -6,7 +6,8 @@ from operator import attrgetter
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model.wording import date_words
+from pveforensics.model.wording import date_words, is_same_day
+from pveforensics.summary.times import sentence_time
 from pveforensics.summary.total_words import times_words
 
 
@@ -21,6 +22,8 @@ def count_earlier_incidents(logs: LogContext, incidents: Sequence[AssessedIncide
         is_complete = not first.view.head.omitted_repeats
         for count, incident in enumerate(later, 1):
             how_often = times_words(count) if is_complete else f"at least {times_words(count)}"
-            when = f"on {date}" if count == 1 else f"first on {date}"
+            is_of_same_day = first.at and incident.at and is_same_day(first.at, incident.at, logs.clock)
+            moment = sentence_time(first.at) if first.at and is_of_same_day else f"on {date}"
+            when = moment if count == 1 else f"first {moment}"
             since = when if is_complete else f"as early as {date}"
             yield incident.id, f"The same kind of failure had occurred {how_often} before, {since}."

@@ -108,7 +108,7 @@ def write_status(
     bad, at_end = _describe_problems(index, leading, known)
     if stated is not None:
         at_end = _without_nodes(at_end, stated.unconfirmed_nodes)
-        at_end = _without_bystanders(index, at_end, impact)
+        at_end = _without_bystanders(index, at_end, leading, impact)
     undecided = _find_undecided_stops(impact)
     good = _describe_good_news(index, at_end, status, leading, stated, has_undecided=bool(undecided))
     unknown = _describe_unknown(index, _with_guests_in_doubt(at_end, impact))
@@ -166,9 +166,12 @@ def _describe_good_news(
     return totals or _describe_working_briefly(index, _without_stated(at_end, stated), status)
 
 
-def _without_bystanders(index: CaseIndex, at_end: AtEnd, impact: Sequence[ImpactRow]) -> AtEnd:
+def _without_bystanders(
+    index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding], impact: Sequence[ImpactRow]
+) -> AtEnd:
     """Leave out the running guests that only have a disk on a failed storage. Their name alone would explain nothing."""
-    were_out = {row.guest for row in impact if row.has_known_effect}
+    incidents = {incident.id for finding in leading if (incident := index.incident_of(finding.id))}
+    were_out = {row.guest for row in impact if row.has_known_effect and row.incident in incidents}
     storage_failures = (failure for failure in index.look_up(at_end.ongoing) if failure.class_ == "storage_failure")
     exposed = {guest for failure in storage_failures for guest in failure.guests} - were_out
     guests = (guest for guest in at_end.guests if guest.state is not GuestState.RUNNING or guest.guest not in exposed)

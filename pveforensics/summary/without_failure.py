@@ -148,8 +148,10 @@ def open_with_known_problem(
     preface = _choose_preface(index, incidents)
     options = [preface + statement for statement in statements]
     headline = first_that_fits(options, MOST_WORDS)
+    # The stops of the last day are what users can have noticed.
+    stops = list_planned_stops(find_planned_stops(index))
     if problem.tier is not Tier.HABIT:
-        return Opening.about(problem, headline)
+        return replace(Opening.about(problem, headline), timeline=stops)
     # A habit needs no repair, so it is named without becoming the subject of the report.
     if _has_new_error(index):
         return open_without_failure(index, times, incidents)

@@ -18,7 +18,9 @@ sentences:
     cite: lock
     topic: failure
   - role: effect
-    text: "{failure.at}, {guests} could not be {lock.fields.refused} because of the lock."
+    text:
+      - "Between {lock.fields.period}, {guests} could not be {lock.fields.refused} because of the lock."
+      - "{failure.at}, {guests} could not be {lock.fields.refused} because of the lock."
     link: because of the lock
     covers: [lock-file-timeout, guest-locked, guest-start-failed, task-failed]
 examples:

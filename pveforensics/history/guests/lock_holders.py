@@ -22,7 +22,7 @@ from pveforensics.rulepack.errors import look_up_error
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Guest
 from pveforensics.sources.task_types import LOCK_CHECKING_TASKS, noun_of_task
-from pveforensics.timebase import FOREVER_US, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
 
 _POWER_ACTIONS = {
     "start": "started",
@@ -170,12 +170,19 @@ def _describe_hold(
         "began": holder.start.utc_words() if holder.start else "",
         "error": holder.stated_error if why == "failed" else "",
         "refused": " or ".join(refused),
+        "period": _name_period(refusals) if len(refused) > 1 else "",
         "storage": stall.fields["storage"] if stall else "",
         "closed_by": closed_by,
     }
     errors = first_lines((refusal.task for refusal in refusals), _MOST_CITED)
     lines = distinct_lines(*errors, *holder.evidence[:1])
     yield Interval(f"lock:{guest}@{holder.node}", "held", first.at, end, fields, lines)
+
+
+def _name_period(refusals: Sequence[_BlockedTask]) -> str:
+    """Return the times of the first and the last refusal, unless one minute dates all of them."""
+    first, last = refusals[0].at, refusals[-1].at
+    return f"{first.utc_words()} and {last.utc_words()}" if first.us // MINUTE != last.us // MINUTE else ""
 
 
 def _why_held(refusals: Sequence[_BlockedTask], closed_by: ClosedBy) -> str:

@@ -559,9 +559,18 @@ def _add_what_waited(view: TimelineIndex, node: str, outage: Interval) -> Interv
     brief = "yes" if outage.end is not None and outage.end.us - outage.start.us <= _LONGEST_STALL_US else "no"
     backing_up = guest_in_backup(view, node, outage.start)
     fields = {"blocked": join_names(sorted(blocked)), "brief": brief, "backing_up": backing_up}
+    if outage.fields["phase"] and brief == "no" and _has_refused_start(view, outage, outage.start.us, until):
+        fields["phase"] = ""  # A storage that comes up late is harmless only while no guest needs it.
     if outage.state == "offline" and outage.end is None and (paused := _guests_in_io_error(view, node)):
         fields |= {"paused": " ".join(paused), "paused_names": join_names(paused)}
     return replace(outage, fields={**outage.fields, **fields})
+
+
+def _has_refused_start(view: TimelineIndex, outage: Interval, first_us: int, last_us: int) -> bool:
+    """Return whether a guest failed to start at boot with an error that names the storage."""
+    failures = view.events_between(outage.node, first_us, last_us + _POLL_S * SECOND, "task.guest_of_all")
+    errors = (failure.fields.get("error", "") for _, failure in failures if failure.fields.get("action") == "Starting")
+    return any(f"storage '{outage.fields['storage']}'" in error for error in errors)
 
 
 @remembered

@@ -15,7 +15,7 @@ from pveforensics.setup.service_table import unit_named_by
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _LONGEST_ROUNDS_S = 600
-_LINES_OF_ROUNDS = ("storage.offline", "storage.unreachable", "pvestatd_slow")
+_LINES_OF_ROUNDS = ("storage.offline", "storage.unreachable", "pvestatd_slow", "service.status_error")
 
 
 def last_report(view: TimelineIndex, storage: Capability) -> Iterator[Observation]:
@@ -53,11 +53,14 @@ def _later_rounds(
         name = event.fields.get("storage", "")
         if name == storage.name:
             return
-        if event.program != POLLER:
+        has_aborted_round = event.kind == "service.status_error" and not event.fields.get("metric_server")
+        if event.program != POLLER or has_aborted_round:
             continue
-        if (event.signature, name) in seen:
+        # A metric server that is down gets one error for each part of a round.
+        message = (event.signature, name, event.fields.get("part"), event.fields.get("metric_server"))
+        if message in seen:
             yield at, event.evidence[:1]
-        seen.add((event.signature, name))
+        seen.add(message)
     yield from ((report.at, report.evidence) for report in last_report(view, storage) if report.at > since)
 
 

@@ -38,6 +38,7 @@ from pveforensics.timebase import SECOND
 _SHORT_OUTAGE_S = 120
 _MOST_NAMED_GUESTS = 6
 _MOST_NOTES = 20
+_MOST_PLANNED_STOPS = 3
 _MOST_STEPS = 12
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 _KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
@@ -138,7 +139,7 @@ class Brief:
         repeats = RepeatFilter(title)
         events = select_events(self._narrative, is_failure_stated=self._guest is None)
         self.change = repeats.add_new(self._select_change())
-        story = [self._private.prose(text) for text in (*events, self._incident.earlier)]
+        story = [self._private.prose(text) for text in (*events, *self._tell_planned_stops(), self._incident.earlier)]
         self.story = repeats.add_new(without_longer_form(story, self.change))
         self.questions = self._texts(select_questions(self._narrative)) if self._is_failure else []
         repeats.add_new(self.questions)
@@ -148,6 +149,11 @@ class Brief:
         )
         repeats.add_new(f"{alert.label}: {alert.text}" for alert in self.alerts if alert.label == _DATA_LOSS)
         self.headline = [title, *repeats.add_new(without_shorter_form(remarks, self.change))]
+
+    def _tell_planned_stops(self) -> list[str]:
+        """Return the last stops of guests beside a known problem, whose headline has no room for them."""
+        loose = [row for row in self._report.doc.story if not row.incident] if self._is_old_news else []
+        return self._texts(f"At {timestamp(row.at)}, {row.text}" for row in loose[-_MOST_PLANNED_STOPS:])
 
     def _select_change(self) -> list[str]:
         """Return what caused the failure, for the top of the page. A stated cause replaces a conclusion, but no event."""

@@ -20,7 +20,7 @@ _LONGEST_LINE = 360
 _END_OF_MESSAGE = 24
 """Lines that end in this many equal characters are one message, as several logs or repeats have it."""
 _WITHOUT_CAUSE = (NarrativeTopic.DETAIL, NarrativeTopic.PRELUDE)
-_WITH_OWN_ERRORS = ("task_failure", "service_failure")
+_OF_TASKS = ("task_failure", "ha_failure")
 _TASK_FOLDER = "/pve/tasks/"
 _GUEST_CONFIGURATION = LazyPattern(r"/(?:qemu-server|lxc)/\d+\.conf$")
 _ROUTINE = LazyPattern(r"Accepted publickey |Consumed .* CPU time|Cluster Engine \S+ starting up|: job errors$")
@@ -83,11 +83,12 @@ def _is_stop_of_guest(report: ReportContent, incident: schema.IncidentSummary, l
 
 
 def _find_reasons(report: ReportContent, incident: schema.IncidentSummary) -> _Lines:
-    """Return why a task or a service failed: its known errors, and the lines that speak for its likely cause."""
-    heads = [head for head in report.look_up([incident.head]) if head.class_ in _WITH_OWN_ERRORS]
-    likely = (cause for head in heads for cause in head.causes if cause.confidence >= LIKELY)
-    grounds = _lines_of(report, (reason for cause in likely for reason in cause.reasons))
-    return [*(line for line in _lines_of(report, heads) if is_specific(line.text)), *grounds]
+    """Return the known errors of a failed task, or the lines that speak for the likely cause of a failed service."""
+    heads = report.look_up([incident.head])
+    of_tasks = _lines_of(report, (head for head in heads if head.class_ in _OF_TASKS))
+    causes = (cause for head in heads if head.class_ == "service_failure" for cause in head.causes)
+    reasons = (reason for cause in causes if cause.confidence >= LIKELY for reason in cause.reasons)
+    return [*(line for line in of_tasks if is_specific(line.text)), *_lines_of(report, reasons)]
 
 
 def _lines_of(

@@ -99,6 +99,7 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
     """Leave out what is over and adds nothing to the downtime of the guests and nodes, unless the headline is about it."""
     failed = {row.subject for row in outages if not row.planned}
     were_guests_out = any(row.kind == "guest" and not row.planned for row in outages)
+    has_storage_failed = any(row.kind == "storage" and not row.planned for row in outages)
     of_nodes = group_by_key(
         (row.subject, row) for row in outages if row.kind == "node" and row.condition != "left_cluster"
     )
@@ -114,7 +115,8 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
             return row.subject.replace("node:", "quorum:") in failed or _ends_with(row, of_nodes[row.subject])
         if row.kind == "quorum" and were_guests_out and not does_quorum_add:
             return not row.ongoing
-        if row.kind == main_kind or (row.during_repair and row.subject in inquorate):
+        is_lost_backup = row.kind == "backup" and has_storage_failed and not row.planned
+        if row.kind == main_kind or is_lost_backup or (row.during_repair and row.subject in inquorate):
             return False
         return not row.ongoing and _is_detail(row, were_guests_out=were_guests_out)
 
