@@ -141,6 +141,8 @@ class _Order:
     def _gives_way_to_last_week(self, incident: AssessedIncident, standing: IncidentStanding) -> bool:
         if standing.tier is Tier.REQUESTED:
             return self._has_loss_of_last_week and not standing.is_long
+        if standing.tier is Tier.OLDER_FAILURE and not incident.long_standing:
+            return self._has_outage_of_last_week and _is_past_loss_of_spare_storage(incident)
         return standing.tier is Tier.RECENT_FAILURE and self._has_outage_of_last_week and is_mere_message(incident)
 
 
@@ -155,6 +157,11 @@ def _is_new_dropout(incident: AssessedIncident, standing: IncidentStanding) -> b
     head = incident.view.head
     has_lost_storage = head.class_ == "storage_failure" and head.course is Course.OUTAGE
     return has_lost_storage and not all(map(is_spare_storage, incident.view.problems))
+
+
+def _is_past_loss_of_spare_storage(incident: AssessedIncident) -> bool:
+    are_spare = all(map(is_spare_storage, incident.view.problems))
+    return are_spare and not incident.ongoing and not incident.impact
 
 
 def _span_of(incident: AssessedIncident) -> Span:

@@ -22,8 +22,14 @@ def count_earlier_incidents(logs: LogContext, incidents: Sequence[AssessedIncide
         is_complete = not first.view.head.omitted_repeats
         for count, incident in enumerate(later, 1):
             how_often = times_words(count) if is_complete else f"at least {times_words(count)}"
-            is_of_same_day = first.at and incident.at and is_same_day(first.at, incident.at, logs.clock)
-            moment = sentence_time(first.at) if first.at and is_of_same_day else f"on {date}"
+            moment = _time_on_same_day(logs, first, incident) or f"on {date}"
             when = moment if count == 1 else f"first {moment}"
             since = when if is_complete else f"as early as {date}"
             yield incident.id, f"The same kind of failure had occurred {how_often} before, {since}."
+
+
+def _time_on_same_day(logs: LogContext, first: AssessedIncident, later: AssessedIncident) -> str:
+    """Return the time of the first incident if its date would be that of the later one."""
+    if first.at and later.at and is_same_day(first.at, later.at, logs.clock):
+        return sentence_time(first.at)
+    return ""

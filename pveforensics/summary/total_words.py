@@ -29,9 +29,7 @@ def date_past_failure(total: SubjectTotal, times: TimePhrases, *, with_duration:
         return _count_periods(len(total.periods), times.between(start, end or total.last.start or start), length)
     if end is None and start.meaning is Meaning.TASK_START:
         return (Phrase(" in a task that began"), *times.at("at", start))
-    # A mode or a lock lasts for a period, so its start alone would read as a moment.
-    is_state = total.first.condition == EMERGENCY_MODE or total.first.kind == "lock"
-    does_start_suffice = _is_measured(total) if with_duration else not is_state
+    does_start_suffice = _is_measured(total) if with_duration else not _is_state(total)
     if total.seconds and does_start_suffice:
         return times.lasting(start, length)
     return times.when(start) if end is None or start.meaning is Meaning.LOG_START else times.between(start, end)
@@ -40,6 +38,11 @@ def date_past_failure(total: SubjectTotal, times: TimePhrases, *, with_duration:
 def _count_periods(count: int, span: Sentence, length: str) -> Sentence:
     when = (Phrase(f" {times_words(count)}", strong=True), *span)
     return (*when, Phrase(f" for {length}", strong=True)) if length else when
+
+
+def _is_state(total: SubjectTotal) -> bool:
+    """Return whether it is a mode or a lock. These last for a period, so a start alone would read as a moment."""
+    return total.first.condition == EMERGENCY_MODE or total.first.kind == "lock"
 
 
 def _is_measured(total: SubjectTotal) -> bool:

@@ -131,6 +131,8 @@ class OpenFailures:
         """Return whether a failure without another cause began when somebody stopped or restarted what it needs."""
         if not is_failure(failure) or self._causes_of.get(failure.id):
             return False
+        if failure.rule == "daemon-hung":
+            return False  # The command only revealed the hang.
         at_us = start_us(failure)
         of_nodes = (self._commands[node] for node in failure.nodes if node in self._commands)
         commands = (command for own in of_nodes for command in own.touching(at_us - RELAPSE_US, at_us + SECOND))

@@ -99,7 +99,7 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
     """Leave out what is over and adds nothing to the downtime of the guests and nodes, unless the headline is about it."""
     failed = {row.subject for row in outages if not row.planned}
     were_guests_out = any(row.kind == "guest" and not row.planned for row in outages)
-    has_storage_failed = any(row.kind == "storage" and not row.planned for row in outages)
+    told_kinds = _find_told_kinds(outages, main_kind)
     of_nodes = group_by_key(
         (row.subject, row) for row in outages if row.kind == "node" and row.condition != "left_cluster"
     )
@@ -115,12 +115,17 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
             return row.subject.replace("node:", "quorum:") in failed or _ends_with(row, of_nodes[row.subject])
         if row.kind == "quorum" and were_guests_out and not does_quorum_add:
             return not row.ongoing
-        is_lost_backup = row.kind == "backup" and has_storage_failed and not row.planned
-        if row.kind == main_kind or is_lost_backup or (row.during_repair and row.subject in inquorate):
+        if row.kind in told_kinds or (row.during_repair and row.subject in inquorate):
             return False
         return not row.ongoing and _is_detail(row, were_guests_out=were_guests_out)
 
     return [row for row in outages if not is_needless(row)] or outages
+
+
+def _find_told_kinds(outages: Sequence[OutageRow], main_kind: str) -> set[str]:
+    """Return the kinds of rows that are no detail: that of the headline, and backups that failed with a storage."""
+    has_storage_failed = any(row.kind == "storage" and not row.planned for row in outages)
+    return {main_kind, "backup"} if has_storage_failed else {main_kind}
 
 
 def _is_detail(row: OutageRow, *, were_guests_out: bool) -> bool:

@@ -1,0 +1,114 @@
+"""A brief needs no correction by hand: its steps, rows and quoted lines state what happened, and nothing else."""
+
+import pytest
+from support.bundles.storage_logs import BOOT, CFG, END, NFS, THIN, analyzed, periods, polls
+from support.checks.case_facts import leading_impact, leading_rows
+from support.shared_cases import recording_case
+
+from pveforensics.case import schema
+from pveforensics.case.document import make_document
+from pveforensics.model.action_wording import describe_actions
+from pveforensics.model.actions import HA, Action, ActionTrace, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.outages import Capability
+from pveforensics.report.brief.content import Brief
+from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.content import ReportContent
+from pveforensics.timebase import Instant
+
+NOT_ONLINE = "storage 'nas' is not online"
+NO_METRICS = "status update error: couldn't create carbon socket [192.0.2.9]:2003 - No route to host"
+
+
+def brief_of(name):
+    document = make_document(recording_case(name))
+    report = ReportContent(document)
+    return Brief(report, report.lead, Anonymizer(document))
+
+
+@pytest.mark.parametrize(
+    ("nodes", "expected"),
+    [
+        ("ba", "VM 101 on a and VM 100 on b"),
+        ("bab", "VM 101 on a, and VM 100 and VM 102 on b"),
+        ("aa", "VM 100 and VM 101 on a"),
+        ("ababa", "5 guests on a and b"),
+    ],
+)
+def test_a_step_names_each_guest_with_its_own_node(nodes, expected):
+    guests = (Resource(ResourceKind.GUEST, f"vm:{vmid}") for vmid in range(100, 105))
+    starts = [
+        Action(Instant(0), node, Verb.START, guest, ActionTrace.TASK, actor=HA)
+        for node, guest in zip(nodes, guests, strict=False)
+    ]
+    assert describe_actions(starts) == f"HA started {expected}"
+
+
+@pytest.mark.parametrize(
+    ("name", "guest", "node"),
+    [("seven-outages", "vm:102", "pve2"), ("fenced-three-times", "ct:430", ""), ("manual-recovery", "ct:202", "")],
+    ids=["left", "overwritten", "saved"],
+)
+def test_data_that_is_left_on_the_old_node_is_told_apart(name, guest, node):
+    row = leading_impact(recording_case(name))[guest]
+    assert row.data_age_s
+    assert row.newer_data_left_on == node
+
+
+def test_a_job_that_still_fails_after_a_reboot_is_not_expected():
+    (job,) = (row for row in leading_rows(recording_case("corosync-nic-renamed")) if row.kind == "replication")
+    assert (job.ongoing, job.planned) == (True, False)
+
+
+@pytest.mark.parametrize(
+    ("name", "proofs"),
+    [
+        ("idmap-not-delegated-during", ["newgidmap failed", "startup for container '201' failed"]),
+        ("config-db-duplicate-during", ["duplicate name '100.conf'", "repeated too quickly"]),
+        ("share-hangs-until-reset", ["unable to activate storage 'synology'"]),
+        ("vm-killed", ["Starting cleanup for 7003", "VM 7003 started"]),
+        ("second-address-in-migration-network", ["-get_migration_ip' failed"]),
+        ("power-cut-one-node-returns", []),
+    ],
+)
+def test_the_evidence_has_the_lines_that_prove_the_headline(name, proofs):
+    texts = [line.text for line in brief_of(name).lines]
+    assert len(texts) == len(proofs)
+    assert [proof for proof in proofs if not any(proof in text for text in texts)] == []
+
+
+@pytest.mark.parametrize(
+    ("name", "label"),
+    [
+        ("vm-killed", "09:25 WAT:"),
+        ("clock-lost-in-power-cut", "07:18 UTC-3 (the clock was wrong):"),
+        ("second-address-in-migration-network", ""),
+    ],
+)
+def test_a_line_that_shows_another_time_has_that_of_the_page(name, label):
+    assert brief_of(name).lines[0].label == label
+
+
+def test_a_hidden_address_leaves_no_mark_at_the_end_of_a_clause():
+    login = schema.Event(id="login", kind="session.opened", fields={"user": "kofi", "address": "10.0.0.90"})
+    private = Anonymizer(schema.Document(schema=schema.SCHEMA, events=[login]))
+    assert private.prose("SSH failed at 10.0.0.90. It is on 10.0.0.20.") == "SSH failed. It is on 10.0.0.20."
+
+
+@pytest.mark.parametrize(("error", "has_row"), [(NOT_ONLINE, True), ("timeout waiting on systemd", False)])
+def test_a_storage_that_is_late_at_boot_has_a_row_if_a_guest_needed_it(error, has_row):
+    start = (4030, f"pvesh[80]: Starting VM 100 failed: {error}")
+    report = analyzed((4000, BOOT), *polls(NOT_ONLINE, 4020, 4100), start, files={CFG: THIN + NFS})
+    assert bool(periods(report, "storage:nas@alpha")) is has_row
+
+
+@pytest.mark.parametrize(("seconds", "has_recovered"), [((-90, -80), True), ((-90,), False)], ids=["two", "one"])
+def test_only_a_further_round_of_metric_errors_shows_that_a_poll_passed(seconds, has_recovered):
+    parts = ("node", "qemu", "lxc")
+    rounds = [(END + second, f"pvestatd[90]: {part} {NO_METRICS}") for second in seconds for part in parts]
+    report = analyzed(*polls(NOT_ONLINE, END - 700, END - 100), *rounds, files={CFG: THIN + NFS})
+    assert (report.history.outages.unrecovered(Capability.parse("storage:nas@alpha")) is None) is has_recovered
+
+
+def test_an_all_clear_beside_a_known_problem_tells_the_planned_stops():
+    assert [text.split(", ")[1][:6] for text in brief_of("ordinary-night-plain").story] == ["CT 244", "CT 241"]
