@@ -1,5 +1,6 @@
 """Which findings are failures, and when each one happened."""
 
+import errno
 from collections.abc import Sequence
 
 from pveforensics.case import schema
@@ -117,6 +118,12 @@ def quoted_reason(finding: Finding) -> str:
     tasks = (match.first.fields for match in finding.facts)
     names_only_hook = any(task.get("hook_error") and not task.get("reason") for task in tasks)
     return "" if names_only_hook else finding.headline.detail
+
+
+def lacks_path_in_hook(finding: Finding) -> bool:
+    """Return whether each start failed in a pre-start hook with ENOENT, which that of Proxmox VE passes on."""
+    statuses = {match.first.fields.get("hook_status") for match in finding.facts}
+    return statuses == {str(errno.ENOENT)} and not quoted_reason(finding)
 
 
 def confidence_word(confidence: float) -> str:

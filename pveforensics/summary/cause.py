@@ -71,8 +71,9 @@ def _name_change(logs: LogContext, incident: AssessedIncident) -> str:
     if is_in_headline or incident.view.failures_under_repair:
         return ""
     if action := told_trigger(incident):
-        # Only its command shows what an edit has changed.
-        deed = describe_trigger(action) if action.verb is Verb.CHANGE else describe_deed(action)
+        # Only its command shows what an edit has changed, or which job it was.
+        needs_command = action.verb is Verb.CHANGE or action.is_automatic
+        deed = describe_trigger(action) if needs_command else describe_deed(action)
         return f"{opening_time(action.at)}, {deed}."
     return name_revealed_cause(logs, incident) or ("" if incident.common_part else name_cause_briefly(incident))
 

@@ -153,6 +153,21 @@
   not:
     - 'Mar 14 02:12:11 alpha systemd[1]: Started run-p1239-i1240.service - [systemd-run] /usr/bin/true.'
 
+- id: cron-network-command
+  kind: cron.command
+  says: Cron started a command that changes the network or the firewall. The line does not show its result.
+  program: [cron, crond]
+  match: '^\(root\) CMD \((?:.*[ /])?(?:iptables -|ip6tables -|nft add |nft insert |ifdown |ip link set )'
+  general: true
+  versions: all
+  source: 'Debian package cron: do_command.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (iptables -I INPUT -p udp --dport 5405 -j DROP)'
+      fields: {}
+  not:
+    - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (iptables-save > /root/rules)'
+
 - id: cron-administration
   kind: cron.command
   says: Cron started a command that manages guests or services. The line does not show its result.

@@ -16,6 +16,8 @@ sentences:
     unless: after_boot
     cite: [is_name_unresolved, wrong_name, unit]
     link: could not resolve the node name
+  - text: "The hostname of {nodes} had changed to “{other_hostname}”."
+    at: failure
   - text: "/etc/hosts has no entry with a non-loopback address for {nodes}."
     when: lacks_entry
     unless: wrong_name

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.history.actions import cluster, collected, commands, edits, nodes, tasks, web
 from pveforensics.history.actions.logins import sole_login
@@ -72,6 +73,7 @@ _EDITS = (Verb.CHANGE, Verb.SET, Verb.REMOVE)
 _HA_REQUESTS = (Verb.DISABLE, Verb.START, Verb.STOP)
 """What a change of the HA resource of a guest can turn out to be."""
 _MOST_OPEN_CHAINS = 3
+_CONDITION = LazyPattern(r"&&|\|\||\b(?:if|while|until|case) ")
 _WRITTEN_WITH = {
     ResourceKind.ACCOUNT: ("file:/etc/pve/user.cfg", "file:/etc/passwd", "file:/etc/shadow", "file:/etc/group"),
     ResourceKind.BACKUP_JOB: ("file:/etc/pve/jobs.cfg",),
@@ -144,7 +146,17 @@ def _open_chain(chains: Sequence[list[Action]], trace: Action, *, is_decided: bo
 
 
 def _is_bare_cron_line(chain: Sequence[Action]) -> bool:
-    return len(chain) == 1 and chain[0].actor == CRON_JOB and chain[0].trace is ActionTrace.REQUEST
+    """Return whether nothing shows that cron carried out a command, although that would have left a trace."""
+    line = chain[0]
+    is_bare = len(chain) == 1 and line.actor == CRON_JOB and line.trace is ActionTrace.REQUEST
+    return is_bare and not _cuts_network_silently(line)
+
+
+def _cuts_network_silently(line: Action) -> bool:
+    """Return whether a script without conditions blocks traffic or takes an interface down, which nothing logs."""
+    is_of_nic = line.resource is not None and line.resource.kind is ResourceKind.NIC
+    is_cut = line.verb is Verb.BLOCK or (is_of_nic and line.verb is Verb.STOP)
+    return is_cut and not any(_CONDITION.search(cited.text) for cited in line.evidence)
 
 
 def _continues(chain: Sequence[Action], trace: Action) -> bool:

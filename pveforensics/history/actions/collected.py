@@ -45,6 +45,7 @@ _WRITTEN_BY_PROGRAMS = (
     "/etc/network/run",
 )
 _WRITTEN_BY_RELOAD = "/etc/network/interfaces.d/sdn"
+_RENAMED_VOLUME = re.compile(r"\S+[ /](?P<old>[\w.+-]+) (?:\S+/)?(?P<new>[\w.+-]+)")
 _ZFS_SETTINGS = ("zfs set", "zfs inherit", "zfs rename", "zpool set")
 """These commands are listed as changes, with their values."""
 _SUFFIX_OF_COPY = LazyPattern(r"(?:\.~\d+)?~$|[._-](?:bak|backup|old|orig|save)(?:[._-]?\d[\d._-]*)?$")
@@ -250,6 +251,10 @@ def _storage_actions(
         yield from interpret_command(view, action)
         return
     vmids = vmids_in([row["arguments"]])
+    if program == "lvrename" and not vmids and (renamed := _RENAMED_VOLUME.fullmatch(row["arguments"])):
+        device = resource_on(node, ResourceKind.FILE, f"/dev/{name}/{renamed['old']}")
+        yield replace(action, verb=Verb.RENAME, resource=device, detail=f"to /dev/{name}/{renamed['new']}")
+        return
     resource = guest_resource(name_guest(view, vmids[0])) if vmids else resource_on(node, kind, name)
     yield replace(action, resource=resource, is_routine=program.startswith("zfs snap"))
 

@@ -15,13 +15,13 @@ from pveforensics.incidents.failures import failure_time, is_failed_start, is_fa
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.model import Change, Finding
 from pveforensics.model.action_wording import describe_edit
-from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
+from pveforensics.model.actions import CRON_JOB, NETWORKING, Action, ActionTrace, Verb
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import DAY, MINUTE, SECOND
 
 _EDITS = (Verb.CHANGE, Verb.SET, Verb.REMOVE, Verb.MOVE, Verb.DISABLE)
-_REMOVALS = (Verb.REMOVE, Verb.MOVE)
+_REMOVALS = (Verb.REMOVE, Verb.MOVE, Verb.RENAME)
 _INTERRUPTIONS = (
     Verb.STOP,
     Verb.SHUT_DOWN,
@@ -38,7 +38,7 @@ _LOST_BY_ANY_RESTART = ("guest-ports-left-bridge", "guest-ports-attached-again")
 """A restart of the network causes these whatever was edited before it."""
 _SETTLING_US = 10 * MINUTE
 """A guest that starts with a harmful setting can take this long to fail."""
-_NOTICED_US = 90 * SECOND
+NOTICED_US = 90 * SECOND
 """What was interrupted is missed within this time. A watchdog takes a minute."""
 _IMMEDIATE_US = 10 * SECOND
 """If a failure follows the stop of something that it needs within this time, that is no coincidence."""
@@ -141,8 +141,27 @@ class _TriggerSearch:
         )
         for action, bearing in search.find_last_of_each():
             yield from self._as_trigger(action, bearing)
+        yield from self._find_cron_triggers()
         if self._test.has_lost_connection:
-            yield from map(Trigger, search.find_applied_network_edits(self._failed_us - _NOTICED_US))
+            yield from map(Trigger, search.find_applied_network_edits(self._failed_us - NOTICED_US))
+
+    def _find_cron_triggers(self) -> Iterator[Trigger]:
+        """Yield the commands of cron that would be triggers if a person had typed them, except for harmless habits."""
+        recent = self._index.actions.on_resource(None, self._failed_us - NOTICED_US, self._failed_us + SECOND)
+        for action in (action for action in recent if action.actor == CRON_JOB and action.command):
+            bearing = self._test.bearing_of(replace(action, actor=""))
+            if bearing is Bearing.NEEDED and not self._has_run_without_effect(action):
+                yield from self._as_trigger(action, bearing)
+
+    def _has_run_without_effect(self, action: Action) -> bool:
+        """Return whether the previous run of a command on its node was not followed by a failure of this kind."""
+        earlier = self._index.actions.on_resource(action.resource, 0, action.at.us - 1)
+        runs = [run for run in earlier if (run.command, run.node) == (action.command, action.node)]
+        if not runs:
+            return False
+        run_us = runs[-1].at.us
+        following = self._index.dated_findings.touching(run_us, run_us + NOTICED_US)
+        return not any(finding.rule == self._root.rule for finding in following)
 
     def _as_trigger(self, action: Action, bearing: Bearing) -> Iterator[Trigger]:
         is_untried = not self._has_started_since(action)
@@ -189,7 +208,7 @@ class _TriggerSearch:
     def _has_interrupted(self, action: Action, bearing: Bearing) -> bool:
         """Return whether an action stopped something that was missed at once. A bare stop is the failure itself."""
         resource = action.resource
-        if resource is None or resource.kind is ResourceKind.NODE or self._failed_us - action.at.us > _NOTICED_US:
+        if resource is None or resource.kind is ResourceKind.NODE or self._failed_us - action.at.us > NOTICED_US:
             return False
         if bearing is Bearing.DIRECT or self._is_subject(action):
             return action.verb in _INTERRUPTIONS and (bool(action.command) or bool(action.author))
@@ -237,7 +256,7 @@ class _TriggerSearch:
         if not edit.has_unknown_content:
             return True
         is_of_task = self._root.class_ == "task_failure" or is_failed_start(self._root)
-        return not is_of_task and self._failed_us - edit.at.us <= _NOTICED_US
+        return not is_of_task and self._failed_us - edit.at.us <= NOTICED_US
 
     def find_command_behind(self, cause: CandidateChange) -> Trigger | None:
         """Return the sudo command that made a change. Proxmox VE logs it as root@pam, or only saves the file."""

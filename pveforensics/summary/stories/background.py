@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from pveforensics.findings.matched_facts import matches_of
+from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.fences import describe_earlier_fault
 from pveforensics.incidents.causes.root_cause import cause_name, find_lead_up
@@ -12,11 +13,13 @@ from pveforensics.incidents.failures import (
     is_failed_start,
     is_failure,
     is_only_observed,
+    is_orderly_shutdown,
     quoted_reason,
     runs_twice,
 )
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, Course, Event, Finding, NarrativeRole, NarrativeTopic
 from pveforensics.model.action_wording import describe_deed
@@ -185,9 +188,11 @@ def tell_removals_from_ha(removals: Mapping[str, Event]) -> Iterator[Statement]:
     yield Statement(NarrativeRole.MECHANISM, text, lines, "removed from HA", topic=NarrativeTopic.EXPLANATION)
 
 
-def tell_left_out(incident: AssessedIncident) -> Iterator[Statement]:
+def tell_left_out(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield which guests needed a manual start after a boot, unless that is the main failure."""
-    late = [down for down in incident.guests if "left_out" in down.interval.fields and not down.planned]
+    is_reboot = is_orderly_shutdown(incident.view.head)
+    stops = find_guest_stops_of_round(index, incident.view.group) if is_reboot else incident.guests
+    late = [down for down in stops if "left_out" in down.interval.fields]
     guests = {down.guest for down in late}.difference(incident.view.head.guests)
     if not guests:
         return

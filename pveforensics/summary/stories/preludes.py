@@ -3,12 +3,16 @@
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.openings import find_opening_action
 from pveforensics.incidents.failures import failure_time, has_held_up_guest, is_failed_start, is_reboot
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, GuestOutage, NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.wording import list_guests, list_nodes, sort_names
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
@@ -54,6 +58,30 @@ def tell_first_stop(incident: AssessedIncident) -> Iterator[Statement]:
         lines = [line for stop in alike for line in stop.interval.evidence[:2]]
         text = f"{opening}, {_describe_stop(incident, guests, request, actor)}."
         yield Statement(NarrativeRole.MECHANISM, text, lines, "stopped", at, topic=NarrativeTopic.EXPLANATION)
+
+
+def tell_opening_action(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield the restart, upgrade or edit that came just before the first sign."""
+    if action := find_opening_action(index, incident):
+        # The failure that follows gives its result, and an open login would only hint at an author.
+        deed = replace(action, has_succeeded=None, actor=action.author, login=None)
+        text = f"{opening_time(action.at)}, {describe_deed(deed)}."
+        yield Statement(NarrativeRole.MECHANISM, text, action.evidence, action.author, action.at)
+
+
+def tell_unrequested_stops(incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
+    """Yield that no task had stopped the guests whose start was then refused."""
+    head = incident.view.head
+    is_refusal = is_failed_start(head) or head.class_ == "stuck_lock"
+    is_told = any(end.rule == "guest-process-ended" and end.id in covered for end in incident.view.findings)
+    if is_told or not is_refusal:
+        return
+    for stop in (stop for stop in incident.guests if stop.guest in head.guests):
+        if stop.down_from and stop.interval.fields.get("unrequested") == "yes":
+            text = (
+                f"{opening_time(stop.down_from)}, {list_guests([stop.guest])} stopped without a stop or shutdown task."
+            )
+            yield Statement(NarrativeRole.MECHANISM, text, stop.interval.evidence[:1], "stopped", stop.down_from)
 
 
 def tell_failed_moves(incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:

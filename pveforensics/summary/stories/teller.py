@@ -19,7 +19,7 @@ from pveforensics.model import Event, Finding, ImpactRow, NarrativeRole, Narrati
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dated import Setup
-from pveforensics.summary.stories import background, plot
+from pveforensics.summary.stories import background, clues, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.context import StoryContext
 from pveforensics.summary.stories.facts import gather_facts
@@ -31,7 +31,9 @@ from pveforensics.summary.stories.preludes import (
     tell_earlier_disk_errors,
     tell_failed_moves,
     tell_first_stop,
+    tell_opening_action,
     tell_opening_shutdowns,
+    tell_unrequested_stops,
 )
 from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses, tell_shutdowns
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
@@ -87,6 +89,12 @@ class Storyteller:
         setup = Setup(self._view)
         manual = {row.guest for row in incident.impact if _needed_manual_start(setup, row)}
         return StartSettings(self._managed_guests, manual)
+
+    def tell_full_storage(self, index: CaseIndex, incident: AssessedIncident) -> list[Statement]:
+        """Return what only the metrics show about the storage of a guest that failed."""
+        if self._view is None:
+            return []
+        return list(clues.tell_full_storage(index, incident, self._view.timeline.metric_store))
 
     def find_removals_from_ha(self, incident: AssessedIncident) -> dict[str, Event]:
         """Return the line of the removal for each guest that HA no longer managed when its node failed."""
@@ -175,7 +183,7 @@ class _Narration:
             effects += map(Statement.as_detail, self._general.tell_survivors())
         restarts[:0] = background.tell_holdup(index, incident, guests.failed_starts)
         restarts += background.tell_removals_from_ha(self._teller.find_removals_from_ha(incident))
-        restarts += background.tell_left_out(incident)
+        restarts += background.tell_left_out(index, incident)
         restarts += background.tell_old_replica(index, incident, self._covered)
         aggravations = group_by_key((each.role, each) for each in background.tell_aggravations(incident))
         restarts += aggravations[NarrativeRole.EFFECT]
@@ -189,7 +197,15 @@ class _Narration:
         setbacks += tell_blocked_starts(index, incident)
         if _precedes_trigger(stops, incident):
             events, stops = [*stops, *events], []
-        events += merge_by_time([stops, *chain, effects, *consequences, setbacks, self._tell_recovery(), restarts])
+        circumstances = [
+            [*tell_opening_action(index, incident)],
+            [*tell_unrequested_stops(incident, self._covered)],
+            self._teller.tell_full_storage(index, incident),
+        ]
+        effects += clues.tell_stale_mount(index, incident)
+        events += merge_by_time(
+            [*circumstances, stops, *chain, effects, *consequences, setbacks, self._tell_recovery(), restarts]
+        )
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
         disk_errors = tell_earlier_disk_errors(index, incident, self._covered)
@@ -203,7 +219,7 @@ class _Narration:
     def _tell_chain(self) -> list[list[Statement]]:
         """Return the passages from the first fault to the main failure. Each story may cover earlier ones."""
         view = self._incident.view
-        main = self._tell(view.group)
+        main = [*self._tell(view.group), *clues.tell_failed_hook(self._incident)]
         first = plot.with_equals(view, self._incident.cause.finding)
         between = [self._tell(group) for group in plot.find_steps_between(view, [*self._covered.values(), *first])]
         opening = self._tell(first)

@@ -1,11 +1,13 @@
 """The facts about a node name that pmxcfs could not resolve."""
 
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.setup.dependencies.node_name import management_address
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, first_event
 
 FACTS = {
     "is_name_unresolved": "pmxcfs could not resolve the name of its node.",
+    "other_hostname": "The name that pmxcfs could not resolve, if it is not that of its node.",
     "wrong_name": "The other name that /etc/hosts gives to the node's address.",
     "correct_entry": "The collected /etc/hosts has an entry for the node's name.",
     "lacks_entry": "The collected /etc/hosts has no such entry, apart from loopback addresses.",
@@ -14,10 +16,12 @@ FACTS = {
 
 def find_facts(context: StoryContext) -> StoryFacts:
     """Return what /etc/hosts says about the node, if pmxcfs failed to resolve its name."""
-    errors = (event for event in context.index.events_cited_by(context.finding) if event.kind == "pmxcfs_start_failed")
-    error = next((error for error in errors if error.fields.get("node") == error.node), None)
+    cited = context.index.events_cited_by(context.finding)
+    errors = [event for event in cited if event.kind == "pmxcfs_start_failed" and event.fields.get("node")]
+    error = next((error for error in errors if error.fields["node"] == error.node), None)
     if error is None:
-        return {}
+        is_node_known = bool(errors) and errors[0].node != UNKNOWN_NODE
+        return {"other_hostname": first_event(errors, "node")} if is_node_known else {}
     return {"is_name_unresolved": StoryFact(evidence=error.evidence[:1]), **_read_entries(context, error.node)}
 
 

@@ -1,0 +1,73 @@
+"""Tells the facts that narrow down a cause which no line states."""
+
+from collections.abc import Iterator
+
+from pveforensics.history.storage.sampled_storages import find_exhaustion
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import failure_time, lacks_path_in_hook, quoted_reason
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.metrics.samples import Quantity
+from pveforensics.metrics.store import MetricStore
+from pveforensics.model import CauseBasis, NarrativeRole, NarrativeTopic, cite_sample
+from pveforensics.model.actions import Verb
+from pveforensics.model.outages import Depth
+from pveforensics.model.wording import list_guests
+from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.times import opening_time
+
+
+def tell_failed_hook(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield in which hook the start of a container failed, or what its exit status means."""
+    root = incident.cause.finding
+    hooks = {match.first.fields.get("hook", "") for match in root.facts}
+    if incident.cause.reason or len(hooks) != 1 or not (hook := hooks.pop()):
+        return
+    if quoted_reason(root):
+        yield Statement(
+            NarrativeRole.MECHANISM, f"This error came from a {hook} hook of the container.", lines_of([root])
+        )
+    elif lacks_path_in_hook(root) and not incident.trigger:
+        text = "The exit status of that hook points to a missing path, such as the source of a bind mount."
+        yield Statement(NarrativeRole.MECHANISM, text, lines_of([root]))
+
+
+def tell_full_storage(index: CaseIndex, incident: AssessedIncident, store: MetricStore) -> Iterator[Statement]:
+    """Yield that the storage of a guest had filled up when the guest failed without an error of its own."""
+    root = incident.cause.finding
+    at = failure_time(root)
+    is_unexplained = incident.cause.basis is CauseBasis.UNKNOWN or root.rule == "guest-process-ended"
+    is_of_one_guest = incident.view.depth is Depth.GUEST and len(root.guests) == len(root.nodes) == 1
+    if at is None or not (is_unexplained and is_of_one_guest) or incident.trigger or quoted_reason(root):
+        return
+    guest, node = root.guests[0], root.nodes[0]
+    # After a restore, nothing shows where the disks had been.
+    own = index.case.history.storages_at(guest, at)
+    remark = f" It held a disk of {list_guests([guest])}." if own else ""
+    for storage in store.subjects("storage"):
+        is_candidate = storage.node == node and (own is None or storage.name in own)
+        full = find_exhaustion(store, storage, None, at) if is_candidate else None
+        # A storage that was never seen with free space has not changed.
+        if full and full.persists and full.last_free:
+            since = full.first.at
+            text = f"By {since.utc_words()}, storage {storage.name} on {node} had filled up.{remark}"
+            yield Statement(NarrativeRole.MECHANISM, text, [cite_sample(full.first, Quantity.DISK_USED)], at=since)
+
+
+def tell_stale_mount(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield that a share stayed unusable after its server was back, until somebody unmounted it.
+
+    Proxmox VE looks at the mount only after the server has passed its check (pve-storage:src/PVE/Storage.pm).
+    """
+    root = incident.cause.finding
+    steps = incident.response.steps if incident.response else ()
+    if not any(step.action.verb is Verb.UNMOUNT and step.result.is_credited for step in steps):
+        return
+    cited = [(event.at, event) for event in index.events_cited_by(root) if event.at]
+    last_offline = max((at for at, event in cited if event.kind == "storage.offline"), default=None)
+    unusable = [(at, event) for at, event in cited if event.kind == "storage.unreachable"]
+    if last_offline is None or not unusable:
+        return
+    at, first = min(unusable, key=lambda dated: dated[0])
+    if at > last_offline:
+        text = f"{opening_time(at)}, the server responded again, but the mount stayed unusable, likely because it was stale."
+        yield Statement(NarrativeRole.MECHANISM, text, first.evidence, "stale", at, topic=NarrativeTopic.EXPLANATION)

@@ -1,0 +1,63 @@
+"""The story begins with what was done just before the failure, and leaves out what cannot have to do with it."""
+
+import pytest
+from support.bundles.repair_logs import START, RepairLog
+from support.checks.case_facts import leading_incident
+
+DROP = "iptables -I INPUT -p udp --dport 5405 -j DROP"
+
+
+def log_with_lost_quorum():
+    log = RepairLog()
+    log.say(2000, "corosync[800]:   [KNET  ] link: host: 2 link: 0 is down")
+    log.say(2000, "corosync[800]:   [KNET  ] host: host: 2 has no active links")
+    log.say(2005, "pmxcfs[900]: [status] notice: node lost quorum")
+    log.say(2500, "pmxcfs[900]: [status] notice: node has quorum")
+    return log
+
+
+def causes(report):
+    return [change.at.seconds_since(START) for change in report.history.changes if change.role == "cause"]
+
+
+def told_seconds(report):
+    """Return the times of the lines that the story cites."""
+    narrative = leading_incident(report).narrative
+    return {line.at.seconds_since(START) for sentence in narrative for line in sentence.evidence if line.at}
+
+
+@pytest.mark.parametrize(
+    ("script", "runs", "triggers"),
+    [
+        (DROP, [1999], [1999]),
+        ("/usr/sbin/ip link set eno1 down", [1999], [1999]),
+        (DROP, [799, 1999], []),
+        (DROP, [799], []),
+        (f"ping -c 1 192.0.2.1 || {DROP}", [1999], []),
+        ("iptables -L -n", [1999], []),
+    ],
+)
+def test_a_command_of_cron_is_a_trigger_unless_it_is_conditional_or_has_been_harmless(script, runs, triggers):
+    log = log_with_lost_quorum()
+    for second in runs:
+        log.say(second, f"CRON[991]: (root) CMD ({script})")
+    assert causes(log.analyze()) == triggers
+
+
+@pytest.mark.parametrize(
+    ("unit", "second", "is_told"), [("pveproxy", 1990, True), ("pveproxy", 900, False), ("chrony", 1990, False)]
+)
+def test_the_restart_of_what_failed_opens_the_story(unit, second, is_told):
+    log = RepairLog()
+    log.restart(second, unit)
+    for later in range(2000, 2100, 5):
+        log.say(later, "pveproxy[820]: unable to open log file '/var/log/pveproxy/access.log' - Permission denied")
+    report = log.analyze()
+    assert (second in told_seconds(report)) is is_told
+    assert not causes(report)
+
+
+def test_the_restart_of_another_daemon_does_not_open_a_loss_of_quorum():
+    log = log_with_lost_quorum()
+    log.restart(1980, "pve-ha-crm")
+    assert 1980 not in told_seconds(log.analyze())
