@@ -33,7 +33,9 @@ _LONGEST_HEADING = 200
 _MOST_LINES = 10_000_000
 """The limit on the lines of all parts together, including the blank ones."""
 _MAX_LINES_ABOVE_HEADING = 3
-"""The number of non-blank lines that may precede the first heading, such as the loop itself."""
+"""The number of non-blank lines that may precede a first heading of any form, such as the loop itself."""
+_MAX_LINES_OF_PREFACE = 40
+"""The number of non-blank lines, such as notes on the work, that may precede a first heading that is drawn with marks."""
 
 
 def parts_of_nodes(text: bytes) -> Mapping[str, bytes]:
@@ -121,7 +123,7 @@ def _collect_headings(lines: Sequence[bytes]) -> tuple[dict[str, dict[int, str]]
 
     Both map a line index to the name in that line. The form of a heading such as `== pve1 ==` is its text with a NUL
     character in place of the name, so headings that one loop printed share a form. A form counts only if it first
-    appears near the top. Lines of Ansible, pssh and `ssh` are grouped under the form `asked`.
+    appears near the top, or after a preface. Lines of Ansible, pssh and `ssh` are grouped under the form `asked`.
     """
     forms: dict[str, dict[int, str]] = defaultdict(dict)
     prompts: dict[int, str] = {}
@@ -136,12 +138,18 @@ def _collect_headings(lines: Sequence[bytes]) -> tuple[dict[str, dict[int, str]]
             prompts[index] = prompt
         elif found := _HEADING.match(line):
             form = f"{found['before']}\0{found['after']}"
-            if nonblank_count <= _MAX_LINES_ABOVE_HEADING or form in forms:
+            if form in forms or nonblank_count <= _most_lines_above(found):
                 forms[form][index] = found["host"]
         nonblank_count += 1
-        if nonblank_count > _MAX_LINES_ABOVE_HEADING and not forms and not prompts:
+        if nonblank_count > _MAX_LINES_OF_PREFACE and not forms and not prompts:
             break
     return forms, prompts
+
+
+def _most_lines_above(heading: re.Match[str]) -> int:
+    """Return how far down the first heading of a form can be. Output has bare words and comments, but no such marks."""
+    is_marked = len(heading["drawn"] or "") > 1 or bool(heading["word"])
+    return _MAX_LINES_OF_PREFACE if is_marked else _MAX_LINES_ABOVE_HEADING
 
 
 def _name_nodes(begins: Mapping[int, str], form: str = "", lines: Sequence[bytes] = ()) -> dict[int, str]:

@@ -71,3 +71,17 @@ def test_text_that_programs_add_around_lines_is_removed():
 def test_a_log_above_all_headings_is_not_lost():
     parts = parts_of_nodes(b"Hello\n" + b"a line of a log\n" * 5 + b"root@pve1:~# last\none\nroot@pve2:~# last\ntwo\n")
     assert [(node, len(part.split())) for node, part in parts.items()] == [("", 26), ("pve1", 3), ("pve2", 3)]
+
+
+NOTES = "Power work in rack 4\nTicket 7731\nApproved by the customer\nAll times are local\nSaved before the work\n"
+
+
+@pytest.mark.parametrize("heading", ["##### {} #####", "--- {}: pvecm status ---", "Node: {}", "root@{}:~# last"])
+def test_notes_may_precede_the_first_heading(heading):
+    text = f"{NOTES}{heading.format('pve1')}\none\n{heading.format('pve2')}\ntwo\n"
+    assert list(parts_of_nodes(text.encode())) == ["", "pve1", "pve2"]
+
+
+@pytest.mark.parametrize("heading", ["{}", "{}:", "# {}"])
+def test_bare_names_within_a_text_are_no_headings(heading):
+    assert parts_of_nodes(f"{NOTES}{heading.format('pve1')}\none\n{heading.format('pve2')}\ntwo\n".encode()) == {}
