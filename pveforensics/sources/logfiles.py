@@ -9,6 +9,8 @@ _PACKED = LazyPattern(r"\.(gz|xz|zst|bz2|lz4|lzma|Z)$")
 _NUMBERED = LazyPattern(r"^(?P<stem>.+?)\.(?P<number>\d{1,3})(?P<tail>\.log|\.txt)?$")
 _DATED = LazyPattern(r"^(?P<stem>.+?)[-.](?P<date>20\d{6}(?:-?\d{2,6})?)(?P<tail>\.log|\.txt)?$")
 
+_ARCHIVED_JOURNAL = LazyPattern(r"@[0-9a-f-]+\.journal~?$")
+
 FEWEST_PROGRAMS = 4
 
 SYSTEM_LOG_KINDS = frozenset({"syslog", "journal", "corosync.log", "pacemaker.log"})
@@ -76,6 +78,11 @@ def rotation_of(path: str) -> tuple[str, tuple[int, str]]:
     if found := _NUMBERED.match(name):
         return f"{folder}/{found['stem']}{found['tail'] or ''}", (1, f"{int(found['number']):04}")
     return f"{folder}/{name}", (0, "")
+
+
+def log_of_file(path: str) -> str:
+    """Return the log that a file is a part of. Besides rotated files, these are the journals that journald set aside."""
+    return _ARCHIVED_JOURNAL.sub(".journal", rotation_of(path)[0])
 
 
 def rotations_between(older_path: str, newer_path: str) -> int | None:

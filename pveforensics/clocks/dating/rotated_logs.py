@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.clocks.dating.file_clock import FileClock
 from pveforensics.common.grouping import group_by_key
-from pveforensics.sources.logfiles import is_full_system_log, rotation_of, rotations_between
+from pveforensics.sources.logfiles import is_full_system_log, log_of_file, rotation_of, rotations_between
 from pveforensics.sources.logs.coverage import BACK_US, HOLE_US
 from pveforensics.sources.readings import ScannedLog
 from pveforensics.timebase import Instant
@@ -23,7 +23,7 @@ def rotation_sets(scans: Sequence[ScannedLog]) -> list[list[ScannedLog]]:
 
 def _log_identity(scan: ScannedLog, node_of_path: Mapping[str, str]) -> tuple[str, ...]:
     """Return a key that the files of one log share. `pve.1` and `pve.2` from two nodes are different logs."""
-    return rotation_of(scan.path)[0], scan.kind, node_of_path.get(scan.path, "")
+    return log_of_file(scan.path), scan.kind, node_of_path.get(scan.path, "")
 
 
 def judge_rotation_sets(scans: Sequence[ScannedLog], node_of_path: Mapping[str, str]) -> list[ScannedLog]:

@@ -14,8 +14,8 @@ from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import Evidence, Interval
-from pveforensics.sources.task_types import STARTING_TASKS
-from pveforensics.timebase import MINUTE, Instant, Meaning
+from pveforensics.sources.task_types import REBOOTING_TASKS, STARTING_TASKS
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
 
 _COLLECTION_US = 5 * MINUTE
 """Command output can be this much newer than the last line of the log that was collected with it."""
@@ -33,24 +33,25 @@ def find_first_runs(
     listings = listed_processes(view)
     for guest in dict.fromkeys((*first_downs, *changes_by_guest, *homes)):
         down = first_downs.get(guest)
-        migration = _first_live_migration(changes_by_guest[guest])
+        operations = (_first_live_migration(changes_by_guest[guest]), _first_reboot(view, guest))
+        operation = min(filter(None, operations), key=lambda seen: seen.at, default=None)
         if instance := unlogged_first_instances(view).get(guest):
             sign: GuestChange | None = instance.sighting
         elif down is None:
-            sign = migration or listings.get(guest) or _last_sighting(view, guest, homes.get(guest, ""))
+            sign = operation or listings.get(guest) or _last_sighting(view, guest, homes.get(guest, ""))
         else:
-            sign = _sign_before(down, migration)
+            sign = _sign_before(down, operation)
         run = _run_until(view, sign, changes_by_guest[guest]) if sign else None
         if run is not None:
             yield replace(run, end=down.start) if down else run
 
 
-def _sign_before(down: Interval, migration: GuestChange | None) -> GuestChange | None:
+def _sign_before(down: Interval, operation: GuestChange | None) -> GuestChange | None:
     """Return the first sign that a guest ran before a downtime, which can be the stop itself."""
     if down.start is None:
         return None
-    if migration is not None and migration.at < down.start:
-        return migration
+    if operation is not None and operation.at < down.start:
+        return operation
     if down.fields["state"] == "error":
         return None  # HA also reports this for a guest that never started.
     return _seen(down.start, down.guest, down.fields["node_before"], down.evidence)
@@ -67,6 +68,13 @@ def _first_live_migration(changes: Sequence[GuestChange]) -> GuestChange | None:
         elif change.what in (GuestChangeKind.STARTED, GuestChangeKind.MOVED, GuestChangeKind.MOVE_ABORTED):
             return None
     return None
+
+
+def _first_reboot(view: TimelineIndex, guest: str) -> GuestChange | None:
+    """Return that a guest ran before its first reboot, which is refused otherwise. That of a container may show no stop."""
+    tasks = requests_between(view, guest, 0, FOREVER_US)
+    reboot = next((task for task in tasks if task.type in REBOOTING_TASKS and task.has_succeeded), None)
+    return _seen(reboot.at, guest, reboot.node, reboot.evidence) if reboot else None
 
 
 def _last_sighting(view: TimelineIndex, guest: str, home: str) -> GuestChange | None:

@@ -596,7 +596,7 @@ def _why_coverage_is_insufficient(view: TimelineIndex, life: NodeLife) -> str:
 
     Logs that include shutdown messages must cover both the end of the boot and the start of the next.
     """
-    end, next_boot = life.end, life.next
+    end, next_boot = _end_of_system_log(view, life), life.next
     paths_with_end = _paths_covering(view, life.node, end.us - SECOND, end.us) if end is not None else set()
     if end is None or not paths_with_end:
         return "the logs of that boot may cover only some services or priorities and omit the shutdown messages"
@@ -608,6 +608,18 @@ def _why_coverage_is_insufficient(view: TimelineIndex, life: NodeLife) -> str:
     if not paths_with_start:
         return "no complete log contains the next boot, so the lines before it may be missing"
     return _why_lines_may_be_missing(paths_with_end, paths_with_start, next_boot.at.us - end.us)
+
+
+def _end_of_system_log(view: TimelineIndex, life: NodeLife) -> Instant | None:
+    """Return the end of a boot in its system log, which is often idle while a user's journal or a task has a later line.
+
+    That counts only if the next boot is dated, because only its lines show that the system log was not simply cut off.
+    """
+    if life.end is None or life.next_at is None:
+        return life.end
+    since_us = max(life.end.us - HOLE_US, life.start.us if life.start else 0)
+    logs = filter(_includes_shutdown_messages, view.coverage_between(life.node, since_us, life.end.us))
+    return max((min(log.end, life.end) for log in logs), default=life.end)
 
 
 def _why_lines_may_be_missing(paths_with_end: set[str], paths_with_start: set[str], gap_us: int) -> str:

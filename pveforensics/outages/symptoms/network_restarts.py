@@ -11,7 +11,7 @@ from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Event, History, Interval
+from pveforensics.model import ClosedBy, Event, Evidence, History, Interval
 from pveforensics.model.actions import NETWORKING
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import LiveInterface, NodeNetwork, network_of
@@ -32,6 +32,13 @@ class NetworkRestartPeriod(NamedTuple):
     stopped: Instant
     started: Instant
     event: Event
+
+
+class _GuestStart(NamedTuple):
+    """A start of a guest, which attaches its ports."""
+
+    at: Instant
+    evidence: tuple[Evidence, ...]
 
 
 def with_network_restart(view: TimelineIndex, cut: Interval, ports: Sequence[str]) -> Interval:
@@ -69,21 +76,30 @@ def _lost_ports(
 ) -> Iterator[Interval]:
     network = network_of(view, guest.node)
     listed = network.listing.at if network.listing else None
-    later = requests_between(view, guest.sid, restart.started.us, FOREVER_US)
-    start = next((task for task in later if task.has_succeeded and task.type in _ATTACHING_TASKS), None)
-    end = start.end if start else listed
+    start = _next_start(view, record, restart.started)
+    end = start.at if start else listed
     if end is None or end <= restart.stopped:
         return
     for bridge, port in _silently_attached_ports(view, guest):
         subject = f"bridge:{bridge}@{guest.node}"
         fields = {"bridge": bridge, "guest": guest.sid, "restarted": _UNIT}
         if start and record.was_running_at(restart.stopped) and record.node_at(restart.stopped) == guest.node:
-            lines = distinct_lines(*restart.event.evidence[:1], *start.evidence[-1:])
+            lines = distinct_lines(*restart.event.evidence[:1], *start.evidence)
             yield Interval(subject, "lost_guest", restart.stopped, end, fields | {"closed_by": ClosedBy.STARTED}, lines)
         elif start is None and _is_older_than_bridge(network, port.name, bridge):
             lines = distinct_lines(*restart.event.evidence[:1], network.live[bridge].evidence, port.evidence)
             shown = end.meant_as(Meaning.OUTPUT)
             yield Interval(subject, "lost_guest", restart.stopped, shown, fields | {"closed_by": ClosedBy.DUMP}, lines)
+
+
+def _next_start(view: TimelineIndex, record: GuestRecord, after: Instant) -> _GuestStart | None:
+    """Return the first start of a guest after a time. A container that is rebooted from inside has no task."""
+    later = requests_between(view, record.guest, after.us, FOREVER_US)
+    tasks = (task for task in later if task.has_succeeded and task.type in _ATTACHING_TASKS)
+    if task := next(tasks, None):
+        return _GuestStart(task.end or task.at, task.evidence[-1:])
+    runs = (_GuestStart(run.start, run.evidence[:1]) for run in record.runs if run.start and run.start > after)
+    return next(runs, None)
 
 
 def _silently_attached_ports(view: TimelineIndex, guest: Guest) -> Iterator[tuple[str, LiveInterface]]:

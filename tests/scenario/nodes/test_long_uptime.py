@@ -274,3 +274,77 @@ def test_the_recorder_counts_before_its_first_hourly_summary(tmp_path):
 def test_a_guest_that_the_boot_passed_over_was_not_running_before_the_crash(tmp_path, lines, files):
     case = analyze(tmp_path, [*CRASH, *autostart("09:41", {100: ""}), *lines], vm(100) | vm(101) | files)
     assert {row.subject for row in case.outages if row.kind == "guest"} == {"vm:100"}
+
+
+def restart_of_network(tmp_path, lines):
+    """Return the case of a restart of networking at 09:10, after which the port of CT 200 is on its bridge again."""
+    restart = (
+        "09:10:00 systemd[1]: Stopping networking.service - Network initialization...",
+        "09:10:02 systemd[1]: Stopped networking.service - Network initialization.",
+        "09:10:05 systemd[1]: Finished networking.service - Network initialization.",
+    )
+    link = "{}: {}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue {}state UP group default qlen 1000\n"
+    links = "1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN group default qlen 1000\n"
+    links += link.format(2, "eno1", "master vmbr0 ") + link.format(8, "vmbr0", "")
+    links += "    inet 192.0.2.11/24 scope global vmbr0\n"
+    links += link.format(9, "veth200i0@if2", "master vmbr0 ")
+    files = {
+        "etc/pve/nodes/oak/lxc/200.conf": "rootfs: thin:vm-200-disk-0,size=4G\nnet0: name=eth0,bridge=vmbr0,ip=dhcp\n",
+        "commands/ip-address.txt": output("ip address", links),
+    }
+    return analyze(tmp_path, [*restart, *lines], files)
+
+
+UNIT_ENDS = "systemd[1]: pve-container@200.service: Deactivated successfully."
+UNIT_STARTS = "systemd[1]: Started pve-container@200.service - PVE LXC Container: 200."
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        pytest.param([*task("09:20:00", "vzreboot", 200, UNIT_ENDS, UNIT_STARTS)], id="rebooted"),
+        pytest.param([*task("09:20:00", "vzreboot", 200)], id="rebooted without lines of its unit"),
+        pytest.param(
+            [*task("09:19:00", "vzstop", 200, UNIT_ENDS), *task("09:20:00", "vzstart", 200, UNIT_STARTS)], id="stopped"
+        ),
+        pytest.param([f"09:19:00 {UNIT_ENDS}", *task("09:20:00", "vzstart", 200, UNIT_STARTS)], id="halted inside"),
+        pytest.param([f"09:19:58 {UNIT_ENDS}", f"09:20:00 {UNIT_STARTS}"], id="rebooted inside"),
+    ],
+)
+def test_a_container_that_is_restarted_later_had_lost_its_port_in_a_restart_of_the_network(tmp_path, lines):
+    assert rows_of(restart_of_network(tmp_path, lines), "ct:200")[0][:2] == ("unreachable", "09:10:02")
+
+
+def test_a_container_that_is_only_started_later_had_no_port_to_lose(tmp_path):
+    assert not rows_of(restart_of_network(tmp_path, task("09:20:00", "vzstart", 200, UNIT_STARTS)), "ct:200")
+
+
+FENCE = (
+    "09:30:20 pve-ha-crm[88]: node 'oak': state changed from 'online' => 'unknown'",
+    "09:31:20 pve-ha-crm[88]: node 'oak': state changed from 'unknown' => 'fence'",
+    "09:32:20 pve-ha-crm[88]: fencing: acknowledged - got agent lock for node 'oak'",
+)
+OF_SYSTEM = ("CRON[7]: (root) CMD (true)", "systemd[1]: idle", "chronyd[3]: idle", "smartd[4]: idle")
+OF_USER = {"user-1000.log": ["09:30:00 sudo[77]: pam_unix(sudo:session): session closed for user root"]}
+
+
+@pytest.mark.parametrize(
+    ("old_boot", "rule"),
+    [
+        pytest.param({"system.log": [f"09:28:00 {text}" for text in OF_SYSTEM]} | OF_USER, "boot-without-shutdown"),
+        pytest.param({"system@0006-64f7.journal~": [f"09:30:00 {OF_SYSTEM[0]}"]}, "boot-without-shutdown"),
+        pytest.param({"system.log": [f"07:28:00 {text}" for text in OF_SYSTEM]} | OF_USER, "lost-to-ha"),
+        pytest.param(OF_USER, "lost-to-ha"),
+    ],
+    ids=[
+        "a user logged the last line",
+        "the journal was set aside",
+        "the system log ends hours earlier",
+        "no system log",
+    ],
+)
+def test_a_crash_needs_only_the_last_minutes_of_the_system_log(tmp_path, old_boot, rule):
+    logs = old_boot | {"system.journal": [f"09:40:00 {text}" for text in (BOOT, *OF_SYSTEM)]}
+    texts = {name: "".join(f"{DAY}T{line[:8]}+00:00 oak {line[9:]}\n" for line in own) for name, own in logs.items()}
+    files = {f"oak/{name}": text for name, text in texts.items()} | {"elm/syslog": log(*FENCE, node="elm")}
+    assert main_failure(case_of(tmp_path, files)).rule == rule
