@@ -79,10 +79,7 @@ class GuestPart:
         self._others = [row for row in known if not self._is_restarted(row)]
         self._has_no_guest_started = _has_no_guest_started(known)
         self.failed_starts = _find_failed_starts(incident, self._restarted, covered)
-        # The loss of a node does not explain a refused start. Any other fault has that reason in its own story.
-        is_only_node_loss = incident.view.head.is_node_end and incident.later_fault is None
-        left_down = [row for row in self._others if is_only_node_loss and row.end is None]
-        self._refused_starts = _find_failed_starts(incident, left_down, covered)
+        self._covered = covered
 
     def _is_restarted(self, row: ImpactRow) -> bool:
         """Return whether a row ends with a start. Without a downtime, an earliest end is only the last sign of a failure."""
@@ -116,23 +113,32 @@ class GuestPart:
 
     def tell_still_down(self, described: Collection[str]) -> Iterator[Statement]:
         """Yield why guests were not restarted, unless they have been `described`."""
-        down = (row for row in self._others if row.effect == "down" and row.guest not in described)
-        for wording, rows in group_by_key((self._why_still_down(row), row) for row in down).items():
+        down = [row for row in self._others if row.effect == "down" and row.guest not in described]
+        refusals = self._find_refused_starts(down)
+        yield from (_tell_refused_start(failure, rows) for failure, rows in refusals)
+        explained = {row.guest for _, rows in refusals for row in rows}
+        wordings = ((None if row.guest in explained else self._why_still_down(row), row) for row in down)
+        for wording, rows in group_by_key(wordings).items():
             if wording is None:
-                yield from self._tell_refused_starts(rows)
                 yield from _sum_up(rows)
             else:
                 singular, plural = wording
                 yield _about(rows, (singular if len(rows) == 1 else plural).format(_label(rows)))
 
-    def _tell_refused_starts(self, rows: _Rows) -> Iterator[Statement]:
-        """Yield the logged reason for which each of these guests did not start."""
-        for row in rows:
-            failures = self._refused_starts.get(row.guest)
-            if failures and (reason := stated_reason(failures[0])):
-                text = f"{_label([row])} failed to start{reason}."
-                lines = lines_of(failures[:1])[:2]
-                yield Statement(NarrativeRole.EFFECT, text, lines, "failed to start", topic=NarrativeTopic.EXPLANATION)
+    def _find_refused_starts(self, rows: _Rows) -> list[tuple[Finding, _Rows]]:
+        """Return the first few failed starts that have a reason and are not yet told, with the guests they left down."""
+        # The loss of a node does not explain a refused start. Any other fault has that reason in its own story.
+        if not self._incident.view.head.is_node_end or self._incident.later_fault is not None:
+            return []
+        waiting = {row.guest: row for row in rows if row.end is None}
+        failures = [each for each in _list_failed_starts(self._incident) if stated_reason(each) or quoted_reason(each)]
+        refusals: list[tuple[Finding, _Rows]] = []
+        for failure in sorted(failures, key=lambda each: (each.id not in self._covered, not stated_reason(each))):
+            own = [guest for guest in failure.guests if guest in waiting and _is_during(failure, waiting[guest])]
+            refused = [waiting.pop(guest) for guest in own]
+            if refused and failure.id not in self._covered:
+                refusals.append((failure, refused))
+        return refusals[:_MOST_NAMES]
 
     def _why_still_down(self, row: ImpactRow) -> tuple[str, str] | None:
         if not row.ongoing or row.presumed:
@@ -205,11 +211,21 @@ def _has_no_guest_started(rows: _Rows) -> bool:
     return bool(due_to_start) and all(row.ongoing for row in due_to_start)
 
 
+def _tell_refused_start(failure: Finding, rows: _Rows) -> Statement:
+    reason = stated_reason(failure) or f" with the error “{quoted_reason(failure)}”"
+    text = f"{_label(rows)} failed to start{reason}."
+    lines = lines_of([failure])[:2]
+    return Statement(NarrativeRole.EFFECT, text, lines, "failed to start", topic=NarrativeTopic.EXPLANATION)
+
+
+def _list_failed_starts(incident: AssessedIncident) -> list[Finding]:
+    candidates = {finding.id: finding for finding in (*incident.view.findings, *incident.delays)}.values()
+    return [finding for rule in _FAILED_STARTS for finding in candidates if finding.rule == rule]
+
+
 def _find_failed_starts(incident: AssessedIncident, rows: _Rows, covered: Collection[str]) -> dict[str, list[Finding]]:
     """Return the failed starts in the downtime of each guest, unless they are too many to tell singly."""
-    candidates = {finding.id: finding for finding in (*incident.view.findings, *incident.delays)}.values()
-    failures = [finding for rule in _FAILED_STARTS for finding in candidates if finding.rule == rule]
-    by_guest = group_by_key((failure.guests, failure) for failure in failures)
+    by_guest = group_by_key((failure.guests, failure) for failure in _list_failed_starts(incident))
     found = {}
     for row in rows:
         own = [failure for failure in by_guest.get((row.guest,), ()) if _is_during(failure, row)]
