@@ -1,7 +1,7 @@
 id: oom-kill-in-container
 title: A container reached its memory limit
 rules: guest-out-of-memory
-when: kill.fields.limit=guest
+when: kill.fields.guest
 sentences:
   - role: trigger
     text:

@@ -25,12 +25,12 @@ _LATEST_KILLS = 20
 
 
 def find_memory_limits(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield the position of each OOM kill with the limit of its container, or whether its node was `overcommitted`."""
+    """Yield the position of each OOM kill with the limit of its cgroup, or whether its node was `overcommitted`."""
     of_vms = []
     for position, kill in enumerate(intervals):
         if kill.state != "exhausted" or kill.start is None or not kill.is_about("memory"):
             continue
-        if kill.fields["limit"] == "guest":
+        if kill.fields["limit"]:
             yield position, _describe_limit(view, kill, kill.start)
         # If the largest process was no VM, it may have exhausted the memory whatever the guests had.
         elif (kill.fields["scope"], kill.fields["victim"]) == ("host", "guest") and not kill.fields["numa"]:
@@ -41,12 +41,13 @@ def find_memory_limits(view: TimelineIndex, intervals: Sequence[Interval]) -> It
 
 
 def _describe_limit(view: TimelineIndex, kill: Interval, at: Instant) -> dict[str, str]:
-    """Return the limit that the kernel logged, and the configured one if that is now higher."""
+    """Return the limit that the kernel logged, and the configured one of a guest if that is now higher."""
     logged = view.events_between(kill.node, at.us - SECOND, (kill.end or at).us, "host.oom_limit")
     limits = {int(event.fields["limit_kib"]) * KIB for _, event in logged}
     if len(limits) != 1:
         return {}
-    guest = setup_of(view).guest(kill.fields["guest"], newest_time(view)).value
+    is_of_guest = kill.fields["limit"] == "guest"
+    guest = setup_of(view).guest(kill.fields["guest"], newest_time(view)).value if is_of_guest else None
     limit, configured = limits.pop(), _memory_of(guest) if guest else 0
     return {"size": size_words(limit), "raised_to": size_words(configured) if configured > limit else ""}
 

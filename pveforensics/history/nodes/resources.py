@@ -30,7 +30,10 @@ _GUEST = LazyPattern(
     r"/(?:qemu\.slice/(?P<vm>\d+)\.scope|(?:lxc|lxc\.payload|lxc\.payload\.|lxc/ns)[./](?P<ct>\d+)(?:/|$))"
 )
 _UNIT = LazyPattern(r"/system\.slice/(?:[\w\\-]+\.slice/)?(?P<unit>[\w@.\\-]+?)\.service")
-_LAST_UNIT = LazyPattern(r"/(?P<unit>[^/]+\.service)$")
+_APPLICATION_CONTAINER = LazyPattern(
+    r"/(?P<engine>docker|libpod)[-/](?P<id>[0-9a-f]{12})[0-9a-f]*(?:\.scope)?(?:/\w+)?$"
+)
+_ENGINES = {"docker": "Docker", "libpod": "Podman"}
 _MOUNTED_PATH = LazyPattern(r"(?<![\w.])/(?:mnt|media)/")
 _PATH = LazyPattern(r"(?<![\w.])(?P<path>/[A-Za-z][\w./@+-]*)")
 
@@ -267,17 +270,23 @@ def _owner_of_limit(cgroup: str) -> dict[str, str]:
     """Return whose limit was reached. That cgroup can be any one above the killed process, not only its guest's.
 
     `limit` is `guest`, `service_in_guest`, `group_in_guest`, `service` or `group`, and empty without a cgroup. For
-    example, `/lxc/101` is the limit of a guest. `limit_unit` names the service, if it is one.
+    example, `/lxc/101` is the limit of a guest. `limit_unit` names any other cgroup.
     """
+    if not cgroup:
+        return {"limit": "", "limit_unit": ""}
     guest = _GUEST.search(cgroup)
-    unit = _LAST_UNIT.search(cgroup)
-    if guest is None:
-        limit = "service" if unit else "group" if cgroup else ""
-    elif cgroup[guest.end() :] in ("", "ns"):
-        limit = "guest"
-    else:
-        limit = "service_in_guest" if unit else "group_in_guest"
-    return {"limit": limit, "limit_unit": unit["unit"] if unit else ""}
+    if guest and cgroup[guest.end() :] in ("", "ns"):
+        return {"limit": "guest", "limit_unit": ""}
+    kind = "service" if cgroup.endswith(".service") else "group"
+    return {"limit": f"{kind}_in_guest" if guest else kind, "limit_unit": _name_cgroup(cgroup)}
+
+
+def _name_cgroup(cgroup: str) -> str:
+    """Return the name under which an administrator finds a cgroup, which is the short ID for an application container."""
+    if container := _APPLICATION_CONTAINER.search(cgroup):
+        return f"{_ENGINES[container['engine']]} container {container['id']}"
+    name = cgroup.rpartition("/")[2]
+    return name if name.endswith((".service", ".scope", ".slice")) else f"cgroup {name or cgroup}"
 
 
 def _span_of(shortage: _Shortage) -> tuple[Instant | None, Instant | None]:

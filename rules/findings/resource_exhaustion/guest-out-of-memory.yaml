@@ -14,9 +14,9 @@ phrases:
   kill.fields.limit:
     guest: "{kill.fields.guest}"
     service_in_guest: "{kill.fields.limit_unit} in {kill.fields.guest}"
-    group_in_guest: "A control group in {kill.fields.guest}"
+    group_in_guest: "{kill.fields.limit_unit} in {kill.fields.guest}"
     service: "{kill.fields.limit_unit}"
-    group: "A control group"
+    group: "{kill.fields.limit_unit}"
     "": "A container or service"
 impact: {effect: unknown, text: "Process terminated by the OOM killer"}
 check: "OOM kills at the memory limit of a guest or service"
@@ -32,7 +32,7 @@ diagnose:
   - text: "Check which control group reached its limit"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {kill.start}]] --no-pager | grep oom-kill: | tail"
-    where: {limit: ["", group, group_in_guest]}
+    where: {limit: ""}
     expect: "`oom_memcg=` names the control group. For a container, it is `/lxc/` followed by the container ID. A longer path names a group inside the container."
   - text: "To determine the effect, add the journal of {guests} to the analysis"
     where: {guest: {contains: "ct:"}, has_log: ""}
@@ -49,7 +49,7 @@ fix:
   - text: "Raise the memory limit of the guest or service, or reduce its workload"
     where: {raised_to: "", limit: {not: [service_in_guest, group_in_guest]}}
     aim: prevent
-  - text: "Raise the limit inside {guests}, such as `MemoryMax=` of the service, or reduce the workload. More memory for the container does not raise that limit"
+  - text: "Raise the limit inside {guests}, such as `MemoryMax=` of a service or `--memory` of a Docker container, or reduce the workload. More memory for {guests} does not raise that limit"
     where: {limit: [service_in_guest, group_in_guest]}
     aim: prevent
 why: |
