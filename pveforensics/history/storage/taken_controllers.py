@@ -22,7 +22,7 @@ _NEXT_WRITE_US = MINUTE
 
 
 def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield `controller:<address>@<n>` taken, from the start of the VM until a file system or pool of the node failed.
+    """Yield `controller:<address>@<n>` taken, from the start of the VM until a disk, file system or pool failed.
 
     The passthrough of a controller that the node does not use is normal, and gives no state.
     """
@@ -41,6 +41,8 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
 
 
 def _is_failure_of_local_data(state: Interval) -> bool:
+    if state.qualified_state == "disk.failing":
+        return not state.fields["remote"]
     if state.qualified_state == "filesystem.damaged":
         return state.fields["how"] != "unrepaired"
     is_pool = state.fields.get("kind") in ("zfs", "zfspool")
@@ -73,12 +75,21 @@ def _taken_by(view: TimelineIndex, start: GuestRequest, failures: TimeSequence[I
 def _option_naming(view: TimelineIndex, start: GuestRequest, address: str) -> str:
     """Return the option that passed a PCI function through, such as `hostpci0`. `01:00` has all of its functions."""
     guest = setup_of(view).guest(start.guest, start.at).value
-    (function,) = pci_addresses(address)
+    functions = {function for each in _iommu_group_of(view, start.node, address) for function in pci_addresses(each)}
+    names = functions | {function.partition(".")[0] for function in functions}
     for key, value in guest.options.items() if guest else ():
         passed = pci_addresses(parse_properties(value, "host").get("host", "")) if key.startswith("hostpci") else []
-        if function in passed or function.partition(".")[0] in passed:
+        if not names.isdisjoint(passed):
             return key
     return ""
+
+
+def _iommu_group_of(view: TimelineIndex, node: str, address: str) -> set[str]:
+    """Return a PCI function and the others of its IOMMU group. A VM takes all of them (pve-common:src/PVE/SysFSTools.pm)."""
+    listings = view.snapshots_of(node, "pci_devices")[-1:]
+    groups = {row["address"]: row.get("iommu_group", "") for listing in listings for row in listing.rows}
+    own = groups.get(address)
+    return {address, *(other for other, group in groups.items() if own and group == own)}
 
 
 def _claims_during(view: TimelineIndex, start: GuestRequest, address: str) -> list[Event]:

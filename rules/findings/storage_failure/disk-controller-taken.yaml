@@ -4,7 +4,7 @@ check:
   name: "Disks lost to PCI passthrough"
   fallback: true
 title: "{taken.fields.guest} took disk controller {taken.fields.device} from {node} by PCI passthrough"
-summary: "The start of {taken.fields.guest}[[ at {taken.start}]] passed PCI device {taken.fields.device} through[[ ({taken.fields.option})]]. The boot log of {node} shows that this device is a disk controller. A file system or pool of the node failed[[ at {taken.end}]]."
+summary: "The start of {taken.fields.guest}[[ at {taken.start}]] passed PCI device {taken.fields.device} through[[ ({taken.fields.option})]]. The boot log of {node} shows that this device is a disk controller. A disk, file system or pool of the node failed[[ at {taken.end}]]."
 headline:
   says: "lost disk controller {taken.fields.device}"
   because: "{taken.fields.guest} took it by PCI passthrough"
@@ -13,7 +13,7 @@ criticality: medium
 severity_reason: "the node loses all disks of the controller, and the VM can overwrite them"
 confidence: 0.75
 confidence_when:
-  - {add: 0.15, because: "the failed file system is on a disk of that controller", when: {state: controller.taken, where: {device: "{taken.fields.device}", holds_failed_disk: "yes"}, on: same, between: [taken.start, taken.start]}}
+  - {add: 0.15, because: "a disk of that controller, or a file system on it, failed", when: {state: controller.taken, where: {device: "{taken.fields.device}", holds_failed_disk: "yes"}, on: same, between: [taken.start, taken.start]}}
 course: event
 per: node
 find:
@@ -27,14 +27,14 @@ avoid:
   - text: "Do not format, mount or write to the disks of that controller in {taken.fields.guest}, because they hold data of {node}"
     urgency: overwritten
 fix:
-  - text: "If the controller is bound to vfio-pci, shut down {taken.fields.guest}, remove {taken.fields.device} from its PCI devices[[ ({taken.fields.option})]], and reboot {node}"
+  - text: "If the controller is bound to vfio-pci, shut down {taken.fields.guest}, remove the PCI device that takes {taken.fields.device}[[ ({taken.fields.option})]], and reboot {node}"
     aim: protect_data
     follows_check: true
 prevent:
   - text: "Pass PCI devices through with a resource mapping, which refuses the start if another device has moved to the address"
 why: |
-  A VM takes a PCI device even if the node has mounted its disks. PCI addresses can shift when hardware is added or the
-  firmware is updated, so an unchanged VM can take another device than before.
+  A VM takes a PCI device with its whole IOMMU group, even if the node has mounted its disks. PCI addresses can shift when
+  hardware is added or the firmware is updated, so an unchanged VM can take another device than before.
 not_to_confuse:
   - "A failed disk. The errors come from the missing controller, and the disk is usually intact."
 references:
