@@ -260,10 +260,10 @@ states:
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
     listed: {fields: node status, seen_by: any}
-    error: {fields: sid node source, seen_by: any}
+    error: {fields: sid node source moved_from, seen_by: any}
     flagged: {fields: guest status, seen_by: any}
     excluded: {fields: guest how rule is_group nodes why, seen_by: any}
-    unplaced: {fields: sid node source, seen_by: any}
+    unplaced: {fields: sid node source moved_from, seen_by: any}
     incomplete_snapshot: {fields: guest snapshot lock, shown_by: guest_config}
     restored: {fields: guest vmid name node_before node_after by jobid age age_s last disks data allowed returned overwritten was_due ran_back_by migrated_at blocked saved saved_in volumes_listed shared_disks job_basis diverged_at closed_by, seen_by: any}
     ran_on_replica: {fields: guest vmid name node_before node_after age data jobid diverged_at closed_by, seen_by: any}

@@ -1,9 +1,11 @@
 """Tracks what the HA state files and `ha-manager status` show: stuck services, dead LRMs and last signs of life."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster.ha_daemons import resource_mode, still_disarmed, times_disarmed, watchdog_armed_at
 from pveforensics.history.cluster.membership import unreachable_nodes
 from pveforensics.history.cluster.outdated_copies import has_ended_without_quorum, is_outdated_status
@@ -27,6 +29,7 @@ DEAD = "old timestamp - dead?"
 _LONGEST_WAIT_US = 15 * MINUTE
 """A fence takes two minutes and a reboot rarely ten, so a service that waits longer is stuck."""
 _RECOVERY_US = 2 * MINUTE  # Armed HA would not have recovered a guest sooner.
+_STUCK_STATES = {"error": "error", "recovery": "unplaced"}
 _NOT_TO_RUN = ("stopped", "request_stop", "stopping", "disabled", "ignored", "error")
 
 
@@ -51,19 +54,56 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
 # --- services ----------------------------------------------------------------------------------------
 
 
+class _ListedService(NamedTuple):
+    """The row of a service in one status."""
+
+    dump: Snapshot
+    row: Mapping[str, str]
+    node: str
+
+    @property
+    def state(self) -> str:
+        """`error`, `unplaced`, or an empty string if the service is not stuck in either."""
+        return _STUCK_STATES.get(self.row.get("state") or self.row.get("status", ""), "")
+
+
 def _services(view: TimelineIndex) -> Iterator[Interval]:
     """Yield the HA services that a status shows in the state `error` or `recovery`."""
-    seen: set[tuple[str, str, Instant | None]] = set()
-    for dump in view.dumps("manager_status", "ha_status"):
-        for row in dump.rows:
-            state = {"error": "error", "recovery": "unplaced"}.get(row.get("state") or row.get("status", ""))
-            sid = row.get("name") or row.get("sid", "")
-            if sid and state and row.get("type") == "service" and (sid, state, dump.at) not in seen:
-                seen.add((sid, state, dump.at))
-                node = view.resolve(row.get("node", ""))
-                subject = f"guest:{sid}@{node}" if node else f"guest:{sid}"
-                fields = {"sid": sid, "node": node, "source": dump.kind}
-                yield Interval(subject, state, dump.at, dump.at, fields, lines_of_rows(dump, row))
+    listed = (
+        (row.get("name") or row.get("sid", ""), _ListedService(dump, row, view.resolve(row.get("node", ""))))
+        for dump in view.dumps("manager_status", "ha_status")
+        for row in dump.rows
+        if row.get("type") == "service"
+    )
+    for sid, listings in group_by_key(listed).items():
+        distinct = {(listing.state, listing.dump.at): listing for listing in reversed(listings) if listing.state}
+        if sid:
+            yield from (_stuck_service(view, sid, listing, listings) for listing in reversed(distinct.values()))
+
+
+def _stuck_service(
+    view: TimelineIndex, sid: str, stuck: _ListedService, listings: Sequence[_ListedService]
+) -> Interval:
+    """Return the state of a service. Repeated outputs that show how it got there also date it, and name its old node."""
+    shown_at = _time_of_status(stuck.dump)
+    working = {_time_of_status(each.dump): each for each in listings if not each.state}
+    earlier = [working[time] for time in sorted(working) if "" < time < shown_at]
+    at = stuck.dump.at
+    if at is None and earlier:
+        at = time_of_output(view, stuck.dump)
+    elsewhere = [each for each in earlier if each.node != stuck.node][-1:]
+    fields = {"sid": sid, "node": stuck.node, "source": stuck.dump.kind}
+    fields["moved_from"] = elsewhere[0].node if elsewhere else ""
+    lines = tuple(line for each in (stuck, *elsewhere) for line in lines_of_rows(each.dump, each.row))
+    return Interval(f"guest:{sid}@{stuck.node}" if stuck.node else f"guest:{sid}", stuck.state, at, at, fields, lines)
+
+
+def time_of_output(view: TimelineIndex, status: Snapshot) -> Instant | None:
+    """Return when `ha-manager status` was run. With quorum, its newest timestamp is only seconds older."""
+    if status.at is not None or status.fields.get("quorate") != "yes":
+        return status.at
+    stated = row_time(view, status.node, _time_of_status(status))
+    return stated.meant_as(Meaning.OUTPUT) if stated else None
 
 
 def _services_waiting_for_lost_node(view: TimelineIndex) -> Iterator[Interval]:

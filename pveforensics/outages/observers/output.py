@@ -4,7 +4,7 @@ import math
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from pveforensics.history.cluster.ha_dumps import DEAD
+from pveforensics.history.cluster.ha_dumps import DEAD, time_of_output
 from pveforensics.history.cluster.listed_members import member_rows
 from pveforensics.history.storage.storage_signs import is_healthy_pool
 from pveforensics.index.evidence import line_of_field, lines_of_rows, whole_number
@@ -275,7 +275,8 @@ def _ha_services(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator
         for sid in sids:
             if row := services.get(sid):
                 is_cleared = row.get("status") in _SETTLED_HA_STATES
-                yield _OutputReading(Capability(Aspect.HA_SERVICE, sid), is_cleared, dump.at, lines_of_rows(dump, row))
+                service = Capability(Aspect.HA_SERVICE, sid)
+                yield _OutputReading(service, is_cleared, time_of_output(view, dump), lines_of_rows(dump, row))
 
 
 def _is_held_lock_file(state: Interval) -> bool:

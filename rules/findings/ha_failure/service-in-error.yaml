@@ -8,6 +8,7 @@ headline:
   many: "were in the HA error state"
   now: "is in the HA error state"
   now_many: "are in the HA error state"
+  consequence: "[[HA had moved {error.fields.sid} from {error.fields.moved_from} to {error.fields.node}.]]"
   reason: "HA put {guests} into the error state"
 check: "HA services in the error state"
 component: ha
