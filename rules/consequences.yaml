@@ -73,6 +73,15 @@
   while_it_lasts: true
   because: a node that loses contact with the QDevice loses its vote
 
+- causes: misconfiguration
+  effects: quorum_loss
+  cause_rules: qdevice-client-not-running
+  effect_rules: lost-quorum
+  shared: same
+  within: 10s
+  only_related: true
+  because: a node gets the vote of the QDevice only through its client
+
 - causes: network_failure
   effects: quorum_loss
   effect_rules: [quorum-forced, both-halves, quorate-apart]

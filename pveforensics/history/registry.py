@@ -174,6 +174,7 @@ _FIELD_FINDERS = (
     own_services.find_logged_guests,
     services.find_idle_services,
     services.find_sdn_users,
+    lost_votes.find_failed_qdevice_clients,
     backup_runs.find_guests_of_failed_jobs,
 )
 """Each yields the positions of intervals with further fields for them."""

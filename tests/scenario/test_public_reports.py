@@ -1,6 +1,9 @@
 """Kinds of fault from public reports that depend on more than one rule or file, each with a harmless twin."""
 
+from datetime import datetime
+
 import pytest
+from support.bundles.query_outputs import query_output
 from support.checks.case_facts import (
     cause_rule,
     fields_of,
@@ -8,6 +11,9 @@ from support.checks.case_facts import (
     leading_incident,
     main_failure,
     missing_from,
+    rules_of,
+    sentences_about,
+    time_of_day,
 )
 
 from pveforensics.model import Options
@@ -169,3 +175,133 @@ def test_a_kernel_warning_just_before_a_reset_is_mentioned_but_is_not_its_cause(
 def test_denied_files_of_a_backup_server_are_told_from_those_of_its_client(error, is_of_server):
     known = look_up_error(error)
     assert (known is not None and known.meaning.id == "datastore-not-writable") is is_of_server
+
+
+def story_of(case):
+    return sentences_about(leading_incident(case))
+
+
+def start_task(time, kind, vmid, result="OK"):
+    start_s = int(datetime.fromisoformat(f"2026-03-14T{time}+00:00").timestamp())
+    upid = f"UPID:alpha:{vmid:08X}:00000C00:{start_s:08X}:{kind}:{vmid}:root@pam:"
+    yield f"{time} pvedaemon[1501]: <root@pam> starting task {upid}"
+    yield f"{time} pvedaemon[1501]: <root@pam> end task {upid} {result}"
+
+
+WITH_QDEVICE = """totem {\n cluster_name: duo\n}\nquorum {\n device {\n model: net\n votes: 1\n }\n}\nnodelist {
+node {\n name: alpha\n nodeid: 1\n ring0_addr: 192.0.2.11\n}\nnode {\n name: beta\n nodeid: 2\n ring0_addr: 192.0.2.12\n}\n}\n"""
+
+
+@pytest.mark.parametrize(
+    ("repair", "is_cause", "needs_repair"), [("", True, True), ("02:20:00", True, False), ("01:50:00", False, False)]
+)
+def test_a_failed_qdevice_client_belongs_to_the_quorum_that_it_cost(tmp_path, repair, is_cause, needs_repair):
+    lines = [
+        "01:40:00 systemd[1]: corosync-qdevice.service: Failed with result 'exit-code'.",
+        f"02:00:00 {CRON}",
+        "02:13:07 corosync[1532]:   [TOTEM ] A new membership (1.2a) was formed. Members left: 2",
+        "02:13:07 corosync[1532]:   [QUORUM] Members[1]: 1",
+        "02:13:07 pmxcfs[1400]: [status] notice: node lost quorum",
+        "02:16:00 corosync[1532]:   [TOTEM ] A new membership (1.2e) was formed. Members joined: 2",
+        "02:16:00 corosync[1532]:   [QUORUM] Members[2]: 1 2",
+        "02:16:00 pmxcfs[1400]: [status] notice: node has quorum",
+        f"02:30:00 {CRON}",
+    ]
+    lines += [f"{repair} systemd[1]: Started corosync-qdevice.service - Corosync Qdevice daemon."] if repair else []
+    case = case_of(tmp_path, *sorted(lines), files={"etc/pve/corosync.conf": WITH_QDEVICE})
+    assert [loss["qdevice"] for loss in fields_of(case, "votes_lost")] == ["down" if is_cause else ""]
+    steps = [step for step in case.steps if "qdevice-client-not-running" in rules_of(case, step.findings)]
+    assert any(step.purpose == "now" for step in steps) is needs_repair
+
+
+@pytest.mark.parametrize(("vmids", "time"), [((100,), "02:33"), ((100, 101, 102, 103), "02:33"), ((100, 101), "01:20")])
+def test_the_error_of_a_start_after_a_crash_is_told(tmp_path, vmids, time):
+    error = "iSCSI helper could not reach its portal"
+    running = [line for vmid in vmids for line in start_task("01:30:00", "qmstart", vmid)]
+    failing = [line for vmid in vmids for line in start_task(f"{time}:00", "qmstart", vmid, error)]
+    others = ("01:00:30 pvestatd[1820]: starting server", f"02:30:00 {CRON}", f"02:32:00 {BOOT}", f"02:50:00 {CRON}")
+    files = {f"{GUESTS}/qemu-server/{vmid}.conf": "memory: 512\nonboot: 1\n" for vmid in vmids}
+    lines = sorted((f"01:00:00 {BOOT}", *running, *failing, *others), key=lambda line: line[:8])
+    case = case_of(tmp_path, *lines, files=files)
+    assert story_of(case).count(error) == (1 if time > "02:32" else 0)
+
+
+def ha_status(time, node, state):
+    stamp = f"Sat Mar 14 {time} 2026"
+    lrms = "".join(f"lrm {name} (active, {stamp})\n" for name in ("alpha", "beta"))
+    return f"quorum OK\nmaster alpha (active, {stamp})\n{lrms}service ct:200 ({node}, {state})\n\n"
+
+
+@pytest.mark.parametrize("last_state", ["error", "started"])
+def test_repeated_outputs_date_a_failover_into_the_error_state(tmp_path, last_state):
+    runs = (("02:10:00", "beta", "started"), ("02:12:00", "alpha", "error"), ("02:20:00", "alpha", last_state))
+    (tmp_path / "watch.txt").write_text("".join(ha_status(*run) for run in runs))
+    case = analyze([str(tmp_path)], PACK, Options(logs=False))
+    assert (main_failure(case).guests, time_of_day(main_failure(case).start)) == (("ct:200",), "02:12:00")
+    assert [error["moved_from"] for error in fields_of(case, "error")] == ["beta"]
+    assert (leading_incident(case).status == "recovered") is (last_state == "started")
+
+
+@pytest.mark.parametrize("folders", [("pre", "post"), ("monday", "tuesday")])
+def test_the_folders_of_outputs_with_headings_are_no_nodes(tmp_path, folders):
+    notes = "Drill\nStarted 2026-03-14 02:09:00 UTC\nPull the power of beta\nRun on all nodes\nAsk before a reset\n\n"
+    for folder, time in zip(folders, ("02:10:00", "02:20:00"), strict=True):
+        outputs = (f"##### {node} #####\n{ha_status(time, 'alpha', 'started')}" for node in ("alpha", "beta"))
+        (tmp_path / folder).mkdir()
+        (tmp_path / folder / "state.txt").write_text(notes + "".join(outputs))
+    assert [node.name for node in analyze([str(tmp_path)], PACK, Options(logs=False)).nodes] == ["alpha", "beta"]
+
+
+DOCKER_ID = "3f2a1b4c5d6e" + "0" * 52
+
+
+@pytest.mark.parametrize(
+    ("cgroup", "name"),
+    [
+        (f"/lxc/101/ns/system.slice/docker-{DOCKER_ID}.scope", "Docker container 3f2a1b4c5d6e in CT 101"),
+        (f"/lxc/101/ns/docker/{DOCKER_ID}", "Docker container 3f2a1b4c5d6e in CT 101"),
+        ("/lxc/101/ns/user.slice/run-r51.scope", "run-r51.scope in CT 101"),
+        ("/lxc/101", "CT 101"),
+    ],
+)
+def test_an_oom_kill_names_the_cgroup_whose_limit_was_reached(tmp_path, cgroup, name):
+    victim = cgroup if "/ns/" in cgroup else f"{cgroup}/ns/system.slice/docker-{DOCKER_ID}.scope"
+    case = case_of(
+        tmp_path,
+        "02:13:07 kernel: memory: usage 262144kB, limit 262144kB, failcnt 20",
+        f"02:13:07 kernel: oom-kill:constraint=CONSTRAINT_MEMCG,oom_memcg={cgroup},task_memcg={victim},task=java,pid=7",
+        files={f"{GUESTS}/lxc/101.conf": "arch: amd64\nmemory: 4096\n"},
+    )
+    assert case.summary.headline.startswith(name)
+    assert "256 MiB" in story_of(case)
+    assert bool(fields_of(case, "exhausted")[0]["raised_to"]) is (name == "CT 101")
+
+
+def lost_disk(tmp_path, passed, error_time="02:13:09", group_of_gpu="15"):
+    """Return the case of I/O errors on the disk of a SATA controller, around the start of a VM with a PCI device."""
+    groups = {"0000:03:00.0": "14", "0000:04:00.0": group_of_gpu}
+    devices = [{"address": address, "iommu_group": group} for address, group in groups.items()]
+    lines = (
+        f"02:00:00 {BOOT}",
+        "02:00:01 kernel: ahci 0000:03:00.0: AHCI 0001.0301 32 slots 6 ports 6 Gbps 0x3f impl SATA mode",
+        "02:00:01 kernel: scsi host0: ahci",
+        "02:00:02 kernel: sd 0:0:0:0: [sdb] Attached SCSI disk",
+        *start_task("02:13:05", "qmstart", 100),
+        f"{error_time} kernel: I/O error, dev sdb, sector 81920 op 0x1:(WRITE) flags 0x0 phys_seg 1 prio class 2",
+        f"02:30:00 {CRON}",
+    )
+    files = {
+        f"{GUESTS}/qemu-server/100.conf": f"memory: 512\nhostpci0: {passed}\n",
+        "commands/pci-devices.txt": query_output("alpha", "pci_devices", devices, "2026-03-14T02:31:00+0000"),
+    }
+    return case_of(tmp_path, *sorted(lines, key=lambda line: line[:8]), files=files)
+
+
+@pytest.mark.parametrize(("passed", "group"), [("03:00", "15"), ("04:00", "14")], ids=["itself", "its IOMMU group"])
+def test_a_passthrough_explains_the_errors_of_the_disks_that_it_took(tmp_path, passed, group):
+    assert cause_rule(lost_disk(tmp_path, passed, group_of_gpu=group)) == "disk-controller-taken"
+
+
+@pytest.mark.parametrize(("passed", "time"), [("04:00", "02:13:09"), ("03:00", "02:12:00")], ids=["other", "later"])
+def test_a_passthrough_explains_no_other_disk_errors(tmp_path, passed, time):
+    assert not fields_of(lost_disk(tmp_path, passed, time), "taken")

@@ -1,7 +1,8 @@
 """Tracks which votes a node was missing when it lost quorum, and what had happened to the nodes that held them."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, index_intervals, span_of_times
 from pveforensics.history.cluster.membership import losses_by_start, unreachable_nodes
 from pveforensics.history.cluster.quorum import windows_without_quorum
@@ -30,16 +31,50 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
     `lost` names the nodes that left last, and `how` says why: `planned`, `down` (their logs end there without a
     shutdown), `running` (at least one was still running) or `unknown`. `away` (planned) and `absent` (not planned)
-    name nodes that had left earlier and whose votes would have kept quorum, as `qdevice` does for the QDevice.
+    name nodes that had left earlier and whose votes would have kept quorum, as `qdevice` does for the QDevice: it
+    was `lost`, or its client on this node was `down`.
     """
-    departures = (ring for ring in ring_memberships(view, node) if ring.departed and ring.members)
-    by_time = TimeSequence(departures, lambda ring: ring.settled or ring.at)
     for window in windows_without_quorum(view, node):
         at = window.start
         if at is None or window.fields["opened_by"] != "lost":
             continue
-        if rings := by_time.between(at.us - _SLACK_US, at.us + _SLACK_US):
+        if rings := _departures(view, node).between(at.us - _SLACK_US, at.us + _SLACK_US):
             yield _describe_loss(view, rings[0], at, window.end)
+
+
+def find_failed_qdevice_clients(
+    view: TimelineIndex, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the losses of quorum that the vote of the QDevice would have prevented, had its client been running."""
+    outages = group_by_key((state.node, state) for state in intervals if _is_outage_of_qdevice_client(state))
+    for position, loss in enumerate(intervals if outages else ()):
+        if loss.state != "votes_lost" or loss.start is None:
+            continue
+        was_down = any(_spans(outage, loss.start) for outage in outages[loss.node])
+        if was_down and _needed_only_qdevice(view, loss.node, loss.start):
+            yield position, {"qdevice": "down", "faults": "several"}
+
+
+def _is_outage_of_qdevice_client(state: Interval) -> bool:
+    return state.qualified_state == "service.down" and state.fields.get("unit") == "corosync-qdevice"
+
+
+def _needed_only_qdevice(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether a node lacked only the vote of a QDevice. The client also fails where none is configured."""
+    if not setup_of(view).votes(at).or_else(Cluster()).qdevice:
+        return False
+    return any(map(_is_one_vote_short, _departures(view, node).between(at.us - _SLACK_US, at.us + _SLACK_US)))
+
+
+def _is_one_vote_short(ring: RingMembership) -> bool:
+    """If more nodes left than remained, one more vote from the QDevice would not have kept quorum."""
+    return len(ring.departed) <= len(ring.members)
+
+
+@remembered
+def _departures(view: TimelineIndex, node: str) -> TimeSequence[RingMembership]:
+    rings = (ring for ring in ring_memberships(view, node) if ring.departed and ring.members)
+    return TimeSequence(rings, lambda ring: ring.settled or ring.at)
 
 
 def _describe_loss(view: TimelineIndex, ring: RingMembership, at: Instant, end: Instant | None) -> Interval:
@@ -106,7 +141,7 @@ def _all_losses(view: TimelineIndex) -> SpanIndex[Interval]:
 
 
 def _spans(loss: Interval, at: Instant) -> bool:
-    """Return whether a node had been lost before that time and had not returned yet."""
+    """Return whether a node or a service had been lost before that time and had not returned yet."""
     return loss.start is not None and loss.start.us < at.us and (loss.end is None or at.us <= loss.end.us)
 
 
@@ -116,8 +151,7 @@ def _qdevice_errors(view: TimelineIndex, ring: RingMembership, how: str) -> list
     `ring` is the corosync membership with which the node lost quorum, and `how` says why the peers left it. Only errors
     that were still being logged in the five minutes before that membership count.
     """
-    # If more nodes left than remained, one more vote from the QDevice would not have kept quorum.
-    if len(ring.departed) > len(ring.members):
+    if not _is_one_vote_short(ring):
         return []
     # An isolated node loses its peers and the QDevice together, so the errors must begin earlier.
     last_us = ring.at.us if how in ("planned", "down") else ring.at.us - _SEPARATE_US

@@ -14,6 +14,7 @@ from pveforensics.timebase import SECOND
 
 _MECHANISMS: dict[str, dict[str, str]] = read_table(__file__, "fences.toml")
 WITHOUT_QUORUM = ("no_quorum", "stalled_then_no_quorum")
+_FAULTS_OF_QDEVICE = {"lost": "the QDevice was unreachable", "down": "the QDevice client was not running"}
 _RESET_NOTICED_WITHIN_US = 45 * SECOND
 """A finding may be dated this long after the last line of the node, when its peers noticed the reset."""
 
@@ -179,7 +180,7 @@ def _earlier_faults(loss: Mapping[str, str]) -> str:
     faults = [
         f"{list_nodes(away)} {_was(away)} {state}" if away else "",
         f"{list_nodes(absent)} {_was(absent)} unreachable" if absent else "",
-        "the QDevice was unreachable" if loss["qdevice"] else "",
+        _FAULTS_OF_QDEVICE.get(loss["qdevice"], ""),
     ]
     return " and ".join(filter(None, faults))
 
