@@ -286,7 +286,7 @@ def _name_cgroup(cgroup: str) -> str:
     if container := _APPLICATION_CONTAINER.search(cgroup):
         return f"{_ENGINES[container['engine']]} container {container['id']}"
     name = cgroup.rpartition("/")[2]
-    return name if name.endswith((".service", ".scope", ".slice")) else f"cgroup {name or cgroup}"
+    return name if name.endswith((".service", ".scope", ".slice")) else f"Control group {name or cgroup}"
 
 
 def _span_of(shortage: _Shortage) -> tuple[Instant | None, Instant | None]:

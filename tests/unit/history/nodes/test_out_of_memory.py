@@ -29,9 +29,9 @@ def test_merged_events_lead_with_the_worst():
     [
         ("/lxc/210", "ct:210"),
         ("/lxc/210/ns/system.slice/web.service", "web.service in ct:210"),
-        ("/lxc/210/ns/docker/0a1b", "A control group in ct:210"),
+        ("/lxc/210/ns/docker/0a1b", "Control group 0a1b in ct:210"),
         ("/system.slice/web.service", "web.service"),
-        ("/system.slice/web.service/workers", "A control group"),
+        ("/system.slice/web.service/workers", "Control group workers"),
     ],
 )
 def test_a_memory_limit_belongs_to_the_cgroup_that_reached_it(cgroup, owner):
