@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import Span, SpanIndex
 from pveforensics.history.actions import cluster, collected, commands, edits, nodes, tasks, web
+from pveforensics.history.actions.ha_rules import with_guests_of_rule
 from pveforensics.history.actions.logins import sole_login
 from pveforensics.history.actions.operation_traces import OperationTraces
 from pveforensics.history.actions.resources import vmids_in
@@ -97,6 +98,7 @@ def find_actions(view: TimelineIndex, changes: Sequence[Change]) -> tuple[Action
     traces = [trace for trace in traces if trace.at.us <= collected_us]
     traces.sort(key=lambda trace: (_latest_us(trace), trace.trace))
     joined = [tasks.with_refusal(view, action) for action in _join_traces(traces, operations)]
+    joined = [with_guests_of_rule(view, action) for action in joined]
     actions = sorted(_without_side_effects(joined), key=lambda action: action.at.us)
     return tuple(_with_inferred_actor(view, action) for action in mark_scheduled(view, actions))
 

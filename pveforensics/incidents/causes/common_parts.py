@@ -7,7 +7,7 @@ from pveforensics.incidents.causes.root_cause import RootCause, has_disrupted_cl
 from pveforensics.incidents.causes.triggers import Origin
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import CauseBasis
+from pveforensics.model import LIKELY, CauseBasis
 from pveforensics.model.outages import Depth
 from pveforensics.timebase import MINUTE
 
@@ -25,7 +25,9 @@ class CommonPart(Enum):
 def find_common_part(view: IncidentView, cause: RootCause, origin: Origin) -> CommonPart | None:
     """Return the part outside the nodes to which their simultaneous failure points."""
     head = view.head
-    if cause.basis is not CauseBasis.UNKNOWN or origin.trigger or origin.correction or head.start is None:
+    is_only_guessed = cause.basis is CauseBasis.WEIGHED and (cause.confidence or 0) < LIKELY
+    is_open = cause.basis is CauseBasis.UNKNOWN or is_only_guessed
+    if not is_open or origin.trigger or origin.correction or head.start is None:
         return None
     if head.rule == "nodes-fall-with-guest":
         return None  # This finding has several nodes, but the time of only the first.

@@ -51,6 +51,7 @@ _AGE = LazyPattern(r"([0-9]{1,5})([mhd]?)")
 _SECONDS_OF_UNIT = {"": 1, "m": 60, "h": 3600, "d": 86_400}
 
 _MOST_NAME_SERVERS = 3  # The resolver of glibc ignores any further ones.
+_VPN_INTERFACES = ("tailscale", "tun", "wg", "zt")
 _TAILSCALE_DNS = ("100.100.100.100", "fd7a:115c:a1e0::53")
 
 
@@ -320,7 +321,9 @@ def _check_gateway(view: TimelineIndex, node: str, facts: dict[str, str], *, is_
         facts = {**facts, "last_reply": _age_of_reply(view, node, gateway)}
         return NodeDefect(DefectKind.DOWN, "REACHABLE", neighbor["state"], evidence=lines, problem=problem, facts=facts)
     if silent and not is_gateway_responding(view, node) and not find_own_traffic_drop(view, node):
-        return NodeDefect(DefectKind.DOWN, evidence=silent, problem="suspect", facts={**facts, "basis": "suspected"})
+        tunnel = next((name for name in network_of(view, node).live if name.startswith(_VPN_INTERFACES)), "")
+        facts = {**facts, "basis": "suspected", "tunnel": tunnel}
+        return NodeDefect(DefectKind.DOWN, evidence=silent, problem="suspect", facts=facts)
     return None
 
 

@@ -38,7 +38,7 @@ headline:
   now: "is cut off from {route.fields.extent}"
   now_many: "are cut off from {route.fields.extent}"
   because: "{route.fields.problem}"
-  lead: "[[ifupdown2 reported “{route.fields.error}”.]][[The gateway last responded to a time request {route.fields.last_reply} before the collection.]][[ {route.fields.perhaps} on the same bridge may be affected too.]]"
+  lead: "[[ifupdown2 reported “{route.fields.error}”.]][[The gateway last responded to a time request {route.fields.last_reply} before the collection.]][[ {route.fields.perhaps} on the same bridge may be affected too.]][[The cause was not determined. The routes of the VPN interface {route.fields.tunnel} are the first thing to check.]]"
   reason: "{route.fields.problem}"
   weight: 20
 impact: {effect: unreachable, text: "Running without its gateway", interrupts: cluster}
