@@ -19,6 +19,10 @@ from pveforensics.timebase import SECOND, Instant, Meaning, TimeBasis, parse_mom
 
 Value = TypeVar("Value", bound=msgspec.Struct)
 
+_OPTIONAL_INSTANT = Instant | None
+_PLAIN_TYPES = frozenset({str, bool, int, float, str | None, float | None})
+"""Most fields have one of these types, whose values are stored as they are."""
+
 
 class StoredFinding(model.Finding, frozen=True, dict=True):
     """A finding that keeps its stored id, which cannot be computed again from times in milliseconds."""
@@ -120,8 +124,9 @@ def _instant(time: str | None) -> Instant | None:
 
 
 @functools.cache
-def _field_types(kind: type[msgspec.Struct]) -> dict[str, Any]:
-    return {field.name: field.type for field in msgspec.structs.fields(kind)}
+def _shared_fields(kind: type[msgspec.Struct], stored: type[msgspec.Struct]) -> dict[str, Any]:
+    """Return the type of each field of a model class that its stored twin has too."""
+    return {field.name: field.type for field in msgspec.structs.fields(kind) if field.name in stored.__struct_fields__}
 
 
 class _Restorer:
@@ -132,8 +137,12 @@ class _Restorer:
 
     def twin(self, kind: type[Value], stored: msgspec.Struct, /, **given: Any) -> Value:
         """Return a model value with the fields that it shares with its stored twin, and those that are given."""
-        shared = (name for name in _field_types(kind) if name in stored.__struct_fields__ and name not in given)
-        return kind(**{name: self._value(_field_types(kind)[name], getattr(stored, name)) for name in shared}, **given)
+        values = {
+            name: getattr(stored, name) if field in _PLAIN_TYPES else self._value(field, getattr(stored, name))
+            for name, field in _shared_fields(kind, type(stored)).items()
+            if name not in given
+        }
+        return kind(**values, **given)
 
     def twins(self, kind: type[Value], stored: Iterable[msgspec.Struct]) -> tuple[Value, ...]:
         """Return the twins of a list."""
@@ -203,7 +212,7 @@ class _Restorer:
         Times are parsed, lists become tuples, and structs become their twins. An unknown enum value becomes the first
         member of its enum. Any other value is returned unchanged.
         """
-        if kind == Instant | None:
+        if kind == _OPTIONAL_INSTANT:
             return _instant(stored)
         if typing.get_origin(kind) is tuple and isinstance(stored, list):
             return self._items(typing.get_args(kind)[0], stored)

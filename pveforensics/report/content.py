@@ -171,6 +171,7 @@ class ReportContent:
         self.timelines = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
         self.outages = group_by_key((row.incident or "", row) for row in doc.outages or ())
+        self._rows_by_incident: dict[str, list[OutageRow]] = {}
         self.repairs, self.actions = self._read_advice()
         self.first_repairs = select_repairs(self.repairs)
 
@@ -489,7 +490,10 @@ class ReportContent:
 
     def rows_of(self, incident: str) -> list[OutageRow]:
         """Return the outages of an incident as the model has them, with the bounds that are close taken for times."""
-        return list(map(as_estimate, join_restarts(restore_rows(self.outages_of(incident)))))
+        if incident not in self._rows_by_incident:  # The brief of each incident asks for those of the others.
+            rows = join_restarts(restore_rows(self.outages_of(incident)))
+            self._rows_by_incident[incident] = list(map(as_estimate, rows))
+        return list(self._rows_by_incident[incident])
 
     def recovery_of(self, incident: schema.IncidentSummary | None) -> Instant | None:
         """Return when an incident was over. For the owner of a guest that was out, only its return counts."""
