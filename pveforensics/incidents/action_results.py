@@ -1,18 +1,18 @@
-"""Gives an action the result that a line shows. One that merely preceded the recovery has none."""
+"""Gives each attempt the result that a line shows. Which change was the fix is decided in `incidents/fix/`."""
 
 from collections.abc import Iterator, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.incidents.bearing import VERBS_OF_JOBS, Bearing, BearingTest
+from pveforensics.incidents.bearing import VERBS_OF_JOBS, Bearing
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult
 from pveforensics.setup.service_table import COROSYNC
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 RESTARTS = frozenset({Verb.START, Verb.RESTART, Verb.RELOAD, Verb.REBOOT, Verb.RESET, Verb.RESUME, Verb.BOOT})
 STOPS = (Verb.STOP, Verb.SHUT_DOWN)
@@ -26,6 +26,7 @@ _OTHER_RETURNS = {
     Aspect.REACHABLE: (Verb.ATTACH,),
     Aspect.STORAGE: (Verb.MOUNT,),
     Aspect.UNLOCKED: (Verb.UNLOCK,),
+    Aspect.UNPAUSED: (Verb.ABORT,),
 }
 """Apart from a restart, these bring a function back or are its use."""
 _NO_CHANGES = RESTARTS | {*STOPS, Verb.ABORT, Verb.BACK_UP, Verb.MIGRATE}
@@ -40,6 +41,10 @@ class JudgedAction(Struct, frozen=True):
     result: ActionResult = ActionResult.UNKNOWN
     is_final_change: bool = False
     """Whether it changed something that was needed, and the next use succeeded. That alone earns no credit."""
+    is_indispensable: bool = False
+    """Whether a later success would have been impossible without it."""
+    repaired: tuple[Disruption, ...] = ()
+    """Everything whose recovery it prepared."""
     is_likely_fix: bool = False
     """Whether it is `prepared` only as the last edit that can bear on the failure."""
     is_harmful: bool = False
@@ -58,9 +63,7 @@ def list_action(action: Action, disruption: Disruption, bearing: Bearing) -> Jud
     return JudgedAction(action, disruption, bearing, result)
 
 
-def grade_actions(
-    disruption: Disruption, steps: Sequence[JudgedAction], test: BearingTest, first_sign: Instant
-) -> Iterator[JudgedAction]:
+def grade_actions(disruption: Disruption, steps: Sequence[JudgedAction], first_sign: Instant) -> Iterator[JudgedAction]:
     """Yield the steps of a disruption, which are in order of time, with their results."""
     tries = [step.action for step in steps if tries_again(step.action, disruption)]
     failed_us = max((attempt.at.us for attempt in tries if attempt.has_succeeded is False), default=0)
@@ -76,7 +79,7 @@ def grade_actions(
         elif _was_futile_restart(step, last_error_us):
             yield replace(step, result=ActionResult.NO_EFFECT)
         elif action.at.us >= failed_us and _is_final_change(step, restarts):
-            yield _grade_final_change(step, test)
+            yield _grade_final_change(step)
         else:
             yield step
 
@@ -92,14 +95,12 @@ def _find_ending(disruption: Disruption, tries: Sequence[Action], failed_us: int
     return successes[-1] if disruption.is_lasting else successes[0]
 
 
-def _grade_final_change(step: JudgedAction, test: BearingTest) -> JudgedAction:
+def _grade_final_change(step: JudgedAction) -> JudgedAction:
     """Return a change after which the next use succeeded. A recorded edit can itself be the return of a guest's link."""
     action, disruption = step.action, step.disruption
-    result = ActionResult.PREPARED if test.addresses_error(action) else ActionResult.UNKNOWN
     is_own_edit = action.change is not None and action.resource == disruption.resource
-    if is_own_edit and disruption.is_cut_off and action.at.us == disruption.end_us:
-        result = ActionResult.ENDED
-    return replace(step, result=result, is_final_change=True)
+    is_return = is_own_edit and disruption.is_cut_off and action.at.us == disruption.end_us
+    return replace(step, result=ActionResult.ENDED if is_return else ActionResult.UNKNOWN, is_final_change=True)
 
 
 def tries_again(action: Action, disruption: Disruption) -> bool:
@@ -140,7 +141,8 @@ def _is_followed_by(sign_us: int, action: Action) -> bool:
     """Return whether a sign of failure came after an action had had the time to take effect."""
     resource = action.resource
     is_daemon = resource is not None and resource.kind is ResourceKind.SERVICE and resource.name != NETWORKING
-    is_prompt = bool(action.guest) or (is_daemon and action.end is not None)
+    is_job = resource is not None and resource.kind is ResourceKind.JOB
+    is_prompt = bool(action.guest) or is_job or (is_daemon and action.end is not None)
     return sign_us > action.last_us + (_RESTART_US if is_prompt else REACTION_US)
 
 
@@ -148,7 +150,11 @@ def _was_futile_restart(step: JudgedAction, last_error_us: int) -> bool:
     """Return whether the error was logged again after a restart."""
     action, disruption = step.action, step.disruption
     is_repeated = disruption.start_us <= action.at.us and not disruption.is_side_effect
-    is_restart = action.verb in RESTARTS and action.verb is not Verb.BOOT and not action.is_unconfirmed_start
+    if action.verb is Verb.BOOT:
+        # A boot that halts in emergency mode again leaves its node out.
+        is_of_halted_node = disruption.aspect is Aspect.PRESENT and tries_again(action, disruption)
+        return is_of_halted_node and is_repeated and action.at.us + STARTUP_US < disruption.end_us < FOREVER_US
+    is_restart = action.verb in RESTARTS and not action.is_unconfirmed_start
     return is_restart and is_repeated and _is_followed_by(last_error_us, action)
 
 

@@ -126,7 +126,16 @@ class BearingTest:
             return self.says("locked") or any(failure.class_ == "stuck_lock" for failure in self.failures)
         if action.guest:
             return self.says(*action.options) or self.has_value_in_error(action) or self._is_needed(action, None)
-        return action.resource in self.failed or self.is_in_error(action) or any(map(self._is_quoted, action.operands))
+        if action.resource in self.failed or self.is_in_error(action) or self._has_replaced_named_value(action):
+            return True
+        return any(map(self._is_quoted, action.operands))
+
+    def _has_replaced_named_value(self, action: Action) -> bool:
+        """Return whether an edit took away a value that the errors name, such as the port that a bridge lacked."""
+        change = action.change
+        if change is None or change.kind != "config":
+            return False
+        return any(self.says(term) for term in terms_in(change.old) - terms_in(change.new) if not term.isdecimal())
 
     def has_deleted_named_volume(self, action: Action) -> bool:
         """Return whether an action deleted a guest, and with it a volume that the errors name."""
@@ -138,6 +147,12 @@ class BearingTest:
         vmids = vmids_in([name for path in self._quoted_paths for name in path[-1:]])
         owners = (Resource(ResourceKind.GUEST, f"{type_}:{vmid}") for vmid in sorted(vmids) for type_ in ("vm", "ct"))
         return [owner for owner in owners if owner not in self.failed]
+
+    @cached_property
+    def obstructing_guests(self) -> list[Resource]:
+        """The guests for whose startup delay others waited."""
+        waits = (match.first.fields.get("waits_for") for failure in self.failures for match in failure.facts)
+        return [Resource(ResourceKind.GUEST, guest) for guest in dict.fromkeys(waits) if guest]
 
     def has_value_in_error(self, action: Action) -> bool:
         """Return whether the errors name an option that a command set, or its value."""
@@ -212,7 +227,8 @@ class BearingTest:
             return disruption is not None and disruption.resource.node == action.node
         if action.guest:
             has_freed = action.has_freed_space and not self._full_storages.isdisjoint(self._storages_before(action))
-            return has_freed or self.has_deleted_named_volume(action)
+            is_of_delay = action.resource in self.obstructing_guests and "startup" in action.options
+            return has_freed or is_of_delay or self.has_deleted_named_volume(action)
         operands = (name for name in action.operands if self._is_within_reach(name, action.node))
         is_quoted = self.is_in_error(action) or any(map(self._is_quoted, operands))
         is_needed = is_quoted or self.is_named(action) or self._sets_up(action, disruption)
@@ -242,6 +258,8 @@ class BearingTest:
             return False
         if vmids := vmids_in(action.operands):
             return any(failed.name.partition(":")[2] in vmids for failed in self.failed)
+        if resource.kind is ResourceKind.NODE and action.part:
+            return bool(self._parts.intersection((PARTS["cluster"], PARTS["ha"])))  # Its maintenance mode is HA's.
         if resource.kind is ResourceKind.NODE:
             return resource.name in self.nodes or PARTS["cluster"] in self._parts
         if resource in (QUORUM, HA_STACK):

@@ -5,15 +5,18 @@ from enum import Enum, auto
 
 from msgspec import Struct
 
+from pveforensics.findings.matched_facts import matches_of
+from pveforensics.history.actions.resources import guest_resource
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.disruptions import Disruption
+from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.index.sorted_times import SortedTimes
-from pveforensics.model import Evidence, Interval, OutageRow
+from pveforensics.model import Ending, Evidence, Finding, Interval, OutageRow
 from pveforensics.model.actions import Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Capability, Effect
 from pveforensics.model.response import ActionResult
+from pveforensics.model.wording import list_guests
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _NOTICED_US = 30 * SECOND
@@ -32,6 +35,8 @@ class ComebackKind(Enum):
     """A node booted and joined the cluster."""
     SERVICES = auto()
     """A node booted, which started its services."""
+    BOOT = auto()
+    """A node continued the boot that had halted in emergency mode."""
     LINK = auto()
     UPLINK = auto()
     QDEVICE = auto()
@@ -39,6 +44,8 @@ class ComebackKind(Enum):
     WRITES = auto()
     """A pool or a file system accepted I/O again."""
     SPACE = auto()
+    ONE_INSTANCE = auto()
+    """One of the two instances of a guest ended."""
 
     @property
     def is_of_storage(self) -> bool:
@@ -48,7 +55,12 @@ class ComebackKind(Enum):
     @property
     def is_boot(self) -> bool:
         """Whether the logs show all of it. Somebody may have repaired a link or a server."""
-        return self in (ComebackKind.NODE, ComebackKind.SERVICES)
+        return self is ComebackKind.NODE or self.is_only_start
+
+    @property
+    def is_only_start(self) -> bool:
+        """Whether something started that could not before, which does not show what had been in its way."""
+        return self in (ComebackKind.SERVICES, ComebackKind.BOOT)
 
 
 _OF_CONNECTIONS = (ComebackKind.LINK, ComebackKind.UPLINK, ComebackKind.SERVER)
@@ -70,16 +82,32 @@ class Comeback(Struct, frozen=True):
 
 
 def find_comebacks(
-    index: CaseIndex, disruptions: Sequence[Disruption], steps: Sequence[JudgedAction], rows: Sequence[OutageRow]
+    index: CaseIndex,
+    failures: Sequence[Finding],
+    disruptions: Sequence[Disruption],
+    steps: Sequence[JudgedAction],
+    rows: Sequence[OutageRow],
 ) -> list[Comeback]:
     """Return the comebacks in order of time. A share that only hung behind the network of its node has none."""
     ended = {step.disruption for step in steps if step.result is ActionResult.ENDED and _is_own_return(step)}
     found = list(filter(None, (_find_comeback(index, one) for one in disruptions if one not in ended)))
     found += list(_of_rows(rows, found))
+    found += list(_of_nics(index, failures, disruptions, found))
     links = _lost_links(disruptions, found)
     reboots = [step for step in steps if step.action.verb in (Verb.BOOT, Verb.REBOOT) and not step.action.guest]
     own = [back for back in found if not _was_behind(links, back) and not _only_ends_reboot(back, reboots)]
     return sorted(_without_links_over_uplinks(own), key=lambda back: back.at.us)
+
+
+def find_ended_instances(index: CaseIndex, failures: Sequence[Finding]) -> Iterator[Comeback]:
+    """Yield when each guest that had been started twice was down to one instance. That repairs nothing else."""
+    doubled = [failure for failure in failures if failure.rule == "running-on-two-nodes"]
+    evidence = [line for failure in doubled for line in failure.evidence]
+    for twice in matches_of(doubled, "twice"):
+        if twice.start and twice.end and (lines := index.lines_at(twice.end, evidence)):
+            guest = guest_resource(twice.fields["guest"])
+            period = Disruption(guest, Aspect.OTHER, twice.start.us, twice.start.us, twice.end)
+            yield Comeback(ComebackKind.ONE_INSTANCE, list_guests([guest.name]), twice.end, lines[:1], period)
 
 
 def _without_links_over_uplinks(comebacks: Sequence[Comeback]) -> Iterator[Comeback]:
@@ -94,7 +122,7 @@ def _without_links_over_uplinks(comebacks: Sequence[Comeback]) -> Iterator[Comeb
 def _of_rows(rows: Sequence[OutageRow], known: Sequence[Comeback]) -> Iterator[Comeback]:
     """Yield the returns that only the table has: of free space, and of the uplink behind which a share had hung."""
     kinds = {back.kind for back in known}
-    last_return_us = _last_return_of_guests_us(rows)
+    last_return_us = _last_return_us(rows)
     for row in {row.subject: row for row in rows}.values():
         end = row.end
         if end is None or row.end_bound == "earliest" or end.meaning is Meaning.OUTPUT:
@@ -109,9 +137,26 @@ def _of_rows(rows: Sequence[OutageRow], known: Sequence[Comeback]) -> Iterator[C
             yield Comeback(ComebackKind.SPACE, name, end, row.evidence[-1:], full)
 
 
-def _last_return_of_guests_us(rows: Sequence[OutageRow]) -> int:
-    """Return when all guests were back. A later sample of free space does not date what let them continue."""
-    return max((row.end_us for row in rows if row.kind == "guest"), default=0)
+def _last_return_us(rows: Sequence[OutageRow]) -> int:
+    """Return when all guests and services were back. A later sample of free space does not date what let them continue."""
+    return max((row.end_us for row in rows if row.kind in ("guest", "service")), default=0)
+
+
+def _of_nics(
+    index: CaseIndex, failures: Sequence[Finding], disruptions: Sequence[Disruption], known: Sequence[Comeback]
+) -> Iterator[Comeback]:
+    """Yield the logged recovery of a NIC with which guests were connected again. Their node may have no row."""
+    if any(back.kind is ComebackKind.UPLINK for back in known):
+        return
+    cut_off = [disruption for disruption in disruptions if disruption.is_cut_off]
+    for failure in failures:
+        end = failure.end
+        if end is None or failure.ending is not Ending.RECOVERY or not failure.is_about("card"):
+            continue
+        ended = next((one for one in cut_off if abs(one.end_us - end.us) <= ROUNDING_US), None)
+        lines = index.lines_at(end, reversed(failure.evidence))
+        if ended and lines:
+            yield Comeback(ComebackKind.UPLINK, failure.nodes[0], end, lines[:1], ended)
 
 
 def _was_behind(links: Sequence[Disruption], back: Comeback) -> bool:
@@ -159,6 +204,9 @@ def _find_comeback(index: CaseIndex, disruption: Disruption) -> Comeback | None:
 def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[Comeback]:
     """Yield what can have given a node its quorum or its network back, the best explanation first."""
     node = disruption.resource.name
+    for halt in index.intervals(f"node:{node}", "emergency"):
+        if halt.end and halt.end.us == end.us and not _boot_before(index, node, disruption, end):
+            yield Comeback(ComebackKind.BOOT, node, end, halt.evidence[-1:], disruption)
     for name in (node, *index.nodes):
         if _boot_before(index, name, disruption, end) and not _was_rebooted_during(index, name, disruption):
             joins = index.joins_of(name).around(end, _NOTICED_US)

@@ -7,15 +7,21 @@ from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import CONFIGURATION
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
+from pveforensics.incidents.action_index import INTERRUPTIONS
 from pveforensics.incidents.action_results import STOPS, JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.disruptions import Disruption
-from pveforensics.model import Event, Finding, Interval
+from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
+from pveforensics.model import Event, Finding, Interval, OutageRow
+from pveforensics.model.action_wording import name_resource
 from pveforensics.model.actions import Action, ActionTrace, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.model.response import ActionResult
 from pveforensics.timebase import DAY, Instant, Meaning
 
 DIVERGED_REPLICA = "the diverged replica"
+_HOSTNAME = Resource(ResourceKind.FUNCTION, "the hostname")
+_NAMES_NODE = ("pmxcfs_started", "pmxcfs_start_failed")
 
 
 def with_implied_actions(
@@ -38,7 +44,8 @@ def _insert(implied: JudgedAction, steps: list[JudgedAction]) -> list[JudgedActi
         return steps
     # If the configuration was saved last by this action, the time of that file dates it.
     for position, step in enumerate(steps):
-        if step.is_final_change and step.action.guest and step.action.trace is ActionTrace.FILE_TIME:
+        is_save = step.action.trace is ActionTrace.FILE_TIME and step.action.at <= implied.action.at
+        if step.is_final_change and step.action.guest and is_save:
             deed = implied.action
             named = replace(step.action, verb=deed.verb, part=deed.part, detail=deed.detail, phrase=None)
             return [*steps[:position], replace(implied, action=named), *steps[position + 1 :]]
@@ -53,7 +60,11 @@ def _find_unlock(index: CaseIndex, failures: Sequence[Finding], success: JudgedA
     if refusal is None or any(index.intervals(f"lock:{guest}@{node}", "set") for node in index.nodes):
         return None
     unlock = replace(_before(success.action, Verb.UNLOCK), evidence=refusal.proof[:1])
-    return JudgedAction(unlock, success.disruption, result=ActionResult.PREPARED, is_final_change=True)
+    return _as_indispensable(unlock, success.disruption)
+
+
+def _as_indispensable(action: Action, disruption: Disruption) -> JudgedAction:
+    return JudgedAction(action, disruption, is_final_change=True, is_indispensable=True)
 
 
 def _has_met_lock(failure: Finding) -> bool:
@@ -66,10 +77,17 @@ def _find_move(index: CaseIndex, ending: JudgedAction) -> JudgedAction | None:
     start = ending.action
     earlier = index.actions.on_resource(start.resource, 0, start.at.us - 1)
     tasks = list(filter(_shows_node, earlier))
+    # The first attempts on the new node can have failed for another reason.
+    while tasks and tasks[-1].has_succeeded is False and (tasks[-1].verb, tasks[-1].node) == (Verb.START, start.node):
+        start = tasks.pop()
     if not tasks or tasks[-1].verb is Verb.MIGRATE or tasks[-1].node in ("", start.node):
         return None
     # HA moves a guest by itself, and a request to HA can be made on any node.
-    if start.trace is not ActionTrace.TASK or tasks[-1].has_succeeded is None:
+    if (
+        start.at.us < ending.disruption.start_us
+        or start.trace is not ActionTrace.TASK
+        or tasks[-1].has_succeeded is None
+    ):
         return None
     move = replace(_before(start, Verb.MOVE), part=CONFIGURATION, detail=f"from {tasks[-1].node} to {start.node}")
     lines = (*tasks[-1].evidence[:1], *start.evidence[-1:])
@@ -84,6 +102,55 @@ def _shows_node(task: Action) -> bool:
 def _before(success: Action, verb: Verb) -> Action:
     at = success.at.meant_as(Meaning.DETECTED)
     return Action(at, success.node, verb, success.resource, ActionTrace.EFFECT, is_inferred=True)
+
+
+def find_restored_hostname(
+    index: CaseIndex, failures: Sequence[Finding], disruptions: Sequence[Disruption]
+) -> Iterator[JudgedAction]:
+    """Yield that a node got its own name back, if the failure cites a start of pmxcfs under another one."""
+    cited = (event for failure in failures for event in index.events_cited_by(failure) if event.kind in _NAMES_NODE)
+    misnamed = next((event for event in cited if event.fields.get("node", event.node) != event.node), None)
+    ended = [disruption for disruption in disruptions if disruption.end and not disruption.is_side_effect]
+    if misnamed is None or misnamed.at is None or not ended:
+        return
+    node, first = misnamed.node, min(ended, key=lambda disruption: disruption.end_us)
+    starts = (start for start in index.events(node, "pmxcfs_started") if start.fields.get("node") == node)
+    named = next((start for start in starts if start.at and start.at > misnamed.at), None)
+    if named is None or named.at is None or named.at.us > first.end_us + ROUNDING_US:
+        return
+    # The name is read at a boot, unless somebody sets it on the running node.
+    boots = index.series(f"node:{node}", "running").starts.touching(misnamed.at.us, named.at.us)
+    at = (boots[-1].start if boots else None) or named.at
+    phrase = EditPhrase("change", _HOSTNAME.name, f"back from {misnamed.fields['node']} to {node}")
+    rename = Action(at.meant_as(Meaning.DETECTED), node, Verb.RENAME, _HOSTNAME, ActionTrace.EFFECT, named.evidence[:1])
+    yield _as_indispensable(replace(rename, phrase=phrase, is_inferred=True), first)
+
+
+def find_ended_processes(
+    index: CaseIndex, rows: Sequence[OutageRow], disruptions: Sequence[Disruption]
+) -> Iterator[JudgedAction]:
+    """Yield the end of each hung VM that no task and no end of its node accounts for."""
+    hang_ends = {(row.subject, row.end_us) for row in rows if row.effect == "hung"}
+    has_lost_node = any(row.kind == "node" and row.effect == "down" for row in rows)
+    stops = (row for row in rows if row.effect == "down" and (row.subject, row.start_us) in hang_ends)
+    for stop in () if has_lost_node else stops:
+        own = (one for one in disruptions if one.guest == stop.subject and one.start_us <= stop.start_us <= one.end_us)
+        outage = next(own, None)
+        if outage is None or stop.start is None or not stop.subject.startswith("vm:"):
+            continue
+        tasks = index.actions.on_resource(outage.resource, outage.start_us, stop.start_us + ROUNDING_US)
+        lines = index.lines_at(stop.start, stop.evidence)[:1]
+        if lines and not any(_can_have_stopped(task, stop.start_us) for task in tasks):
+            phrase = EditPhrase(
+                "terminate", f"the hung QEMU process of {name_resource(outage.resource)}", "without a task"
+            )
+            end = Action(stop.start, lines[0].node, Verb.STOP, outage.resource, ActionTrace.EFFECT, lines)
+            yield JudgedAction(replace(end, phrase=phrase, part="the QEMU process", is_inferred=True), outage)
+
+
+def _can_have_stopped(task: Action, stopped_us: int) -> bool:
+    has_failed_before = task.has_succeeded is False and task.last_us + ROUNDING_US < stopped_us
+    return (task.verb in INTERRUPTIONS or task.is_ha_request or task.verb is Verb.MIGRATE) and not has_failed_before
 
 
 def _removal_of_replica(index: CaseIndex, failures: Sequence[Finding], job: Disruption) -> Iterator[JudgedAction]:
@@ -103,7 +170,7 @@ def _removal_of_replica(index: CaseIndex, failures: Sequence[Finding], job: Disr
             at.meant_as(Meaning.DETECTED), trace.node, verb, job.resource, ActionTrace.EFFECT, trace.evidence[:1]
         )
         removal = replace(action, part=DIVERGED_REPLICA, is_inferred=True)
-        yield JudgedAction(removal, job, result=ActionResult.PREPARED, is_final_change=True)
+        yield _as_indispensable(removal, job)
 
 
 def find_set_aside_disks(index: CaseIndex, divergence: Finding) -> list[Interval]:

@@ -5,7 +5,7 @@ from itertools import chain
 
 from pveforensics.history.storage.storages import QUIET_US
 from pveforensics.incidents.action_index import INTERRUPTIONS
-from pveforensics.incidents.action_results import REACTION_US, STOPS, JudgedAction, list_action, tries_again
+from pveforensics.incidents.action_results import REACTION_US, STOPS, JudgedAction, is_change, list_action, tries_again
 from pveforensics.incidents.bearing import Bearing, BearingTest, is_restart_of_daemon
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
@@ -47,14 +47,15 @@ class ActionSelection:
         first_us = max(self._start_of_response_us(disruption), self._onset_us(disruption))
         if disruption.resource.kind is ResourceKind.SERVICE and self._first_sign.meaning.is_latest:
             first_us -= ROUNDING_US  # The command of a restart precedes the stop that shows a hang.
-        for action in self._index.actions.around_resources([disruption.resource], first_us, last_us + lag_us):
-            if not self._is_step(action) or self._is_of_other_node(action, disruption):
+        resources = [disruption.resource, *self._test.obstructing_guests]
+        for action in self._index.actions.around_resources(resources, first_us, last_us + lag_us):
+            if not self._is_step(action) or self._is_beside_guest(action, disruption):
                 continue
             has_brought_it_back = action.change is not None and action.at.us == disruption.start_us
             least = Bearing.POSSIBLE if action.at.us <= out_until_us else Bearing.NEEDED
             bearing = self._test.bearing_of(action, disruption)
             is_foreign = bearing is Bearing.POSSIBLE and self._repairs_other_incident(action)
-            if bearing >= least and not (has_brought_it_back or is_foreign):
+            if bearing >= least and not (has_brought_it_back or is_foreign or has_begun_downtime(action, disruption)):
                 yield list_action(action, disruption, bearing)
 
     def around(self, disruptions: Sequence[Disruption]) -> Iterator[JudgedAction]:
@@ -85,13 +86,14 @@ class ActionSelection:
 
     def _list_operations(self, outage: Disruption, first_us: int, last_us: int) -> Iterator[JudgedAction]:
         for action in filter(self._is_step, self._operations_on(outage, first_us, last_us)):
-            is_response = action.at.us >= first_us and _is_since(outage, action)
+            is_needless = action.verb is Verb.START and action.has_succeeded is False and action.at.us > outage.end_us
+            is_response = action.at.us >= first_us and not (is_needless or self._is_chore(action, outage))
             yield list_action(action, outage, Bearing.DIRECT if is_response else Bearing.NONE)
 
     def _is_chore(self, action: Action, own_outage: Disruption | None) -> bool:
         """Return whether a guest was stopped or started that the failure had not affected, and that had no part in it."""
         if own_outage:
-            return not _is_since(own_outage, action)
+            return not _is_since(own_outage, action) or has_begun_downtime(action, own_outage)
         return bool(action.guest) and not self._test.can_involve(action.guest)
 
     def _operations_on(self, outage: Disruption, first_us: int, last_us: int) -> Iterator[Action]:
@@ -158,6 +160,8 @@ class ActionSelection:
         if is_of_service and action.verb is Verb.RESTART and self._first_sign.meaning.is_latest:
             return False  # The restart only brought a hang to light.
         lag_us = _STATUS_INTERVAL_US if is_of_service and action.verb is Verb.STOP else 0
+        if action.command and is_change(action):
+            lag_us = ROUNDING_US  # Nobody responds that fast, and the first sign may be dated only to the second.
         return not action.is_automatic and 0 <= action.at.us - self._first_sign.us <= lag_us
 
     def _is_boot_after_reset(self, action: Action) -> bool:
@@ -167,12 +171,23 @@ class ActionSelection:
         resets = (boot for boot in self._index.actions.resets.around(action.at, MINUTE) if boot.node == action.node)
         return any(boot.end and action.at.us - boot.end.us <= _LONGEST_BOOT_US for boot in resets)
 
-    def _is_of_other_node(self, action: Action, disruption: Disruption) -> bool:
-        """Return whether a node was booted or shut down that did not have the guest. That reaches it only through quorum."""
+    def _is_beside_guest(self, action: Action, disruption: Disruption) -> bool:
+        """Return whether the boot or shutdown of a node was no attempt to bring back a guest."""
         if not disruption.is_downtime or action.resource is None or action.resource.kind is not ResourceKind.NODE:
             return False
+        if action.verb is Verb.SHUT_DOWN and self._is_pause_of_node(action, disruption):
+            return True
+        # Another node reaches a guest only through quorum.
         hosts = self._index.record_of(disruption.guest).nodes_between(Instant(disruption.start_us), disruption.end)
         return bool(hosts) and action.resource.name not in hosts
+
+    def _is_pause_of_node(self, shutdown: Action, outage: Disruption) -> bool:
+        """Return whether a node stayed off for longer than a power cycle, and its guest did not come back with it."""
+        boot = self._index.returns_of(shutdown.node).after(shutdown.at.us)
+        if boot is None or boot.us - shutdown.last_us <= _LONGEST_BOOT_US:
+            return False
+        later = self._index.actions.on_resource(outage.resource, boot.us, outage.end_us)
+        return outage.end_us > boot.us + _LONGEST_BOOT_US or any(task.has_succeeded is False for task in later)
 
     def _start_of_response_us(self, disruption: Disruption) -> int:
         """Return the first sign. A task is dated to the second, in which an edit can have come before it."""
@@ -225,6 +240,15 @@ def _is_since(outage: Disruption, action: Action) -> bool:
     """Return whether an action was not yet over when its guest went out. A stop without a logged end can take minutes."""
     lag_us = ROUNDING_US if action.end else _SHUTDOWN_US
     return action.last_us + lag_us >= outage.start_us
+
+
+def has_begun_downtime(action: Action, outage: Disruption) -> bool:
+    """Return whether somebody stopped a guest that had been working until then."""
+    down_us = outage.down_from_us
+    if down_us is None or action.verb not in STOPS or action.resource != outage.resource or action.is_automatic:
+        return False
+    was_working = outage.aspect is Aspect.RUNNING and action.at.us - ROUNDING_US <= outage.start_us
+    return was_working and action.has_succeeded is True and down_us <= action.last_us + ROUNDING_US
 
 
 def _is_start_by_migration(action: Action, failure: Finding) -> bool:

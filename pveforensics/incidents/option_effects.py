@@ -3,18 +3,22 @@
 from collections.abc import Sequence
 from enum import IntEnum
 from fnmatch import fnmatchcase
+from typing import Literal
 
 from msgspec import Struct, convert
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.failures import is_failed_start, is_only_observed
-from pveforensics.model import Finding
+from pveforensics.model import Change, Finding
 from pveforensics.model.outages import Aspect
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error
 
 _WITHOUT_EFFECT = frozenset({"onboot", "startup"})
 """These decide when a guest is started, and not whether it then works."""
+_OPTIONS_OF_SNIPPETS = frozenset({"cicustom", "hookscript"})
+_MISSING_VOLUME = LazyPattern(r"volume '(?P<volume>[^']+)' does not exist")
 
 
 class OptionGroup(Struct, frozen=True, forbid_unknown_fields=True):
@@ -25,6 +29,8 @@ class OptionGroup(Struct, frozen=True, forbid_unknown_fields=True):
     rules: tuple[str, ...] = ()
     aspects: tuple[Aspect, ...] = ()
     is_shared: bool = False
+    amounts: tuple[str, ...] = ()
+    needs: Literal["", "less", "more"] = ""
 
 
 OPTION_GROUPS = convert(read_table(__file__, "option_effects.toml"), dict[str, OptionGroup])
@@ -56,6 +62,37 @@ def fit_of_options(options: Sequence[str], failures: Sequence[Finding], outage: 
     return _fit_of_groups(options, groups)
 
 
+def is_against_error(
+    options: Sequence[str], changes: Sequence[Change], failures: Sequence[Finding], guest: str
+) -> bool:
+    """Return whether an edit concerns another volume than the missing one, or moves an amount the wrong way."""
+    own = [failure for failure in failures if guest in failure.guests and not failure.is_node_end]
+    answered = _last_refusal(own) or own
+    missing = next(filter(None, map(_MISSING_VOLUME.search, _errors_of(answered))), None)
+    if missing and options:
+        return not _can_detach(missing["volume"], options, changes)
+    groups = _groups_of(answered, Aspect.OTHER)
+    helps = [_has_helped(change, group) for group in groups for change in changes if change.key in group.amounts]
+    return bool(helps) and not any(helps) and len(changes) == len(options)
+
+
+def _can_detach(volume: str, options: Sequence[str], changes: Sequence[Change]) -> bool:
+    """Return whether one of the edited options can have referred to a volume."""
+    is_snippet = ":snippets/" in volume
+    possible = {option for option in options if (option in _OPTIONS_OF_SNIPPETS) == is_snippet}
+    # The tools of a storage have other names for a volume than the configuration does, but its file name stays.
+    name = volume.rpartition("/")[2].rpartition(":")[2]
+    others = {change.key for change in changes if ":" in change.old and name not in change.old}
+    return bool(possible - others)
+
+
+def _has_helped(change: Change, group: OptionGroup) -> bool:
+    """Return False if both values of an amount are known, and the new one is no nearer to what was needed."""
+    if not (change.old.isdecimal() and change.new.isdecimal()):
+        return True
+    return int(change.new) > int(change.old) if group.needs == "more" else int(change.new) < int(change.old)
+
+
 def _last_refusal(failures: Sequence[Finding]) -> list[Finding]:
     logged = (failure for failure in failures if is_failed_start(failure) and not is_only_observed(failure))
     return sorted(logged, key=lambda refusal: refusal.start.us if refusal.start else 0)[-1:]
@@ -71,16 +108,18 @@ def _fit_of_groups(options: Sequence[str], groups: Sequence[OptionGroup]) -> Edi
 
 def is_held_by_others(failures: Sequence[Finding]) -> bool:
     """Return whether something was lacking that any other guest of the node can have been using."""
-    shortages = [failure for failure in failures if failure.rule != "guest-out-of-memory"]  # That is its own limit.
-    return any(group.is_shared for group in _groups_of(shortages, Aspect.OTHER))
+    return any(group.is_shared for group in _groups_of(failures, Aspect.OTHER))
+
+
+def _errors_of(failures: Sequence[Finding]) -> list[str]:
+    steps = (step for failure in failures for match in failure.facts for step in match.steps.values())
+    texts = {text for step in steps for text in step.fields.values() if " " in text}
+    return sorted(texts.union(failure.headline.detail for failure in failures))
 
 
 def _groups_of(failures: Sequence[Finding], aspect: Aspect) -> list[OptionGroup]:
     """Return the groups of options that these failures, or the loss of a function, point to."""
-    steps = (step for failure in failures for match in failure.facts for step in match.steps.values())
-    texts = {text for step in steps for text in step.fields.values() if " " in text}
-    texts.update(failure.headline.detail for failure in failures)
-    errors = {known.meaning.id for known in map(look_up_error, texts) if known}
+    errors = {known.meaning.id for known in map(look_up_error, _errors_of(failures)) if known}
     rules = {failure.rule for failure in failures}
     return [
         group

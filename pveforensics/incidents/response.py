@@ -6,17 +6,18 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.incidents.action_index import ActionIndex
-from pveforensics.incidents.action_results import JudgedAction, grade_actions, tries_again
+from pveforensics.incidents.action_results import JudgedAction, grade_actions
 from pveforensics.incidents.alerts import find_notification
 from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.comebacks import Comeback, ComebackKind, find_comebacks
+from pveforensics.incidents.comebacks import Comeback, find_comebacks, find_ended_instances
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption, find_disruptions
-from pveforensics.incidents.failures import is_failed_start, is_failure
-from pveforensics.incidents.fixes import mark_fixes
-from pveforensics.incidents.implied_actions import with_implied_actions
+from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.fix.conclusion import Fix, conclude_fix
+from pveforensics.incidents.fix.credit import mark_fixes
+from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.incidents.listed_actions import ActionSelection, is_first_failure
+from pveforensics.incidents.listed_actions import ActionSelection, has_begun_downtime, is_first_failure
 from pveforensics.model import Finding, OutageRow, Status
 from pveforensics.model.actions import (
     Action,
@@ -48,7 +49,7 @@ class IncidentResponse(Struct, frozen=True):
     revealing_request: Action | None = None
     notification: Notification | None = None
     comebacks: Sequence[Comeback] = ()
-    was_start_refused: bool = False
+    fix: Fix = Fix()
 
     @property
     def steps(self) -> list[JudgedAction]:
@@ -62,22 +63,15 @@ class IncidentResponse(Struct, frozen=True):
 
     @property
     def opening_stop(self) -> Action | None:
-        """The last stop or reboot of an affected guest before the first sign, unless that is what failed."""
+        """The last stop or reboot of an affected guest that began the outage, unless that is what failed."""
         sign = self.milestones.first_sign
-        earlier = [stop for stop in self.other_work if sign and stop.at < sign and stop.has_succeeded is not False]
-        return earlier[-1] if earlier else None
-
-    @property
-    def is_fix_known(self) -> bool:
-        """Whether a step shows what removed the fault. A start does not if the same start had failed before."""
-        results = {judged.result for judged in self.actions}
-        if ActionResult.PREPARED in results or any(back.kind is not ComebackKind.SERVICES for back in self.comebacks):
-            return True
-        if any(judged.action.verb is Verb.FORCE and judged.result is ActionResult.ENDED for judged in self.actions):
-            return True
-        futile = (judged for judged in self.actions if judged.result is ActionResult.NO_EFFECT)
-        was_refused = self.was_start_refused or any(tries_again(step.action, step.disruption) for step in futile)
-        return ActionResult.ENDED in results and not was_refused
+        others = (judged for judged in self.actions if judged.bearing is Bearing.NONE)
+        openings = [
+            stop.action
+            for stop in others
+            if (sign and stop.action.at < sign) or has_begun_downtime(stop.action, stop.disruption)
+        ]
+        return next((stop for stop in reversed(openings) if stop.has_succeeded is not False), None)
 
 
 def find_response(
@@ -94,9 +88,11 @@ def find_response(
     selection = ActionSelection(index, view, test, first_sign, is_ongoing=status is Status.ONGOING)
     graded = list(selection.around(disruptions))
     for disruption in disruptions:
-        steps = grade_actions(disruption, list(selection.during(disruption)), test, first_sign)
+        steps = grade_actions(disruption, list(selection.during(disruption)), first_sign)
         graded += with_implied_actions(index, failures, disruption, list(steps))
-    comebacks = find_comebacks(index, disruptions, graded, rows)
+    graded += find_restored_hostname(index, failures, disruptions)
+    graded += find_ended_processes(index, rows, disruptions)
+    comebacks = find_comebacks(index, failures, disruptions, graded, rows)
     actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, comebacks, test)))
     notification = find_notification(index, failures, first_sign)
     return IncidentResponse(
@@ -105,8 +101,8 @@ def find_response(
         disruptions=disruptions,
         revealing_request=_find_revealing_request(index.actions, disruptions, first_sign),
         notification=notification,
-        comebacks=comebacks,
-        was_start_refused=any(map(is_failed_start, failures)),
+        comebacks=sorted([*comebacks, *find_ended_instances(index, failures)], key=lambda back: back.at.us),
+        fix=conclude_fix(view, status, actions, comebacks),
     )
 
 

@@ -121,6 +121,8 @@ class Action(Struct, frozen=True):
     """Whether it can neither break nor repair anything, like a new tag."""
     is_harmless: bool = False
     """Whether it left the usual state, so that it can have repaired something but broken nothing."""
+    is_reversal: bool = False
+    """Whether it put an earlier copy of a file back in its place."""
     is_inferred: bool = False
     """Whether the action itself is concluded from its effect."""
     is_scheduled: bool = False

@@ -41,7 +41,8 @@ def close_repairs(doc: schema.Document, fixed: Collection[str]) -> schema.Docume
 def _with_known_fix(incident: schema.IncidentSummary) -> schema.IncidentSummary:
     # The fix can be added to a stored report, which has the resolution only as one text.
     resolution = incident.resolution.replace(UNKNOWN_FIX, "").replace(UNKNOWN_ATTEMPT, "")
-    return replace(incident, resolution=" ".join(resolution.split()))
+    steps = [replace(step, short=step.short.removesuffix(f" {UNKNOWN_FIX}")) for step in incident.response]
+    return replace(incident, resolution=" ".join(resolution.split()), response=steps)
 
 
 def _closed_summary(summary: schema.Summary, explained: Mapping[str, schema.Annotation]) -> schema.Summary:

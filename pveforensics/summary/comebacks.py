@@ -12,12 +12,14 @@ _MOST_STEPS = 6
 _MOST_NAMES = 4
 _CLAUSES = {
     ComebackKind.NODE: "{names} finished booting and rejoined the cluster",
-    ComebackKind.SERVICES: "the boot of {names} restarted the failed services",
+    ComebackKind.SERVICES: "the services that had failed started when {names} booted",
+    ComebackKind.BOOT: "{names} left emergency mode and finished booting",
     ComebackKind.LINK: "the corosync connection of {names} came back",
     ComebackKind.UPLINK: "the network connection of {names} came back",
     ComebackKind.QDEVICE: "{names} reached the QDevice again",
     ComebackKind.WRITES: "storage{s} {names} became usable again",
     ComebackKind.SPACE: "storage{s} {names} had free space again",
+    ComebackKind.ONE_INSTANCE: "one of the two instances of {names} ended",
     ComebackKind.SERVER: "storage{s} {names} came back online",
 }
 
@@ -31,7 +33,7 @@ def write_comebacks(comebacks: Sequence[Comeback]) -> Iterator[ResponseStep]:
         sentence = clause if _CLAUSES[last.kind].startswith("{") else clause[0].upper() + clause[1:]
         yield ResponseStep(
             at=last.at,
-            node=last.disruption.resource.node or last.name,
+            node=last.disruption.resource.node or _node_of(last),
             actor=None,
             text=f"{sentence} by this time." if is_bound else f"{sentence}.",
             result=ActionResult.ENDED,
@@ -40,6 +42,10 @@ def write_comebacks(comebacks: Sequence[Comeback]) -> Iterator[ResponseStep]:
             automatic=True,
             routine=last.kind is ComebackKind.NODE,
         )
+
+
+def _node_of(back: Comeback) -> str:
+    return back.evidence[0].node if back.kind is ComebackKind.ONE_INSTANCE else back.name
 
 
 def describe_last_comeback(comebacks: Sequence[Comeback]) -> str:

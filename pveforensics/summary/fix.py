@@ -3,57 +3,59 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import JudgedAction
+from pveforensics.incidents.fix.conclusion import Fix, FixKind
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Status
+from pveforensics.model import join_names
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
-from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import list_guests
-from pveforensics.summary.response import in_brief
+from pveforensics.summary.response import in_brief, key_of_deed
+
+_MOST_DEEDS = 3
 
 
 class FixWords(NamedTuple):
-    """The sentence, and the action if the sentence calls it the fix of the fault."""
+    """The sentence, and the actions that it calls the fix of the fault."""
 
     text: str = ""
-    action: Action | None = None
+    actions: Sequence[Action] = ()
 
 
 def word_fix(incident: AssessedIncident) -> FixWords:
     """Return what somebody changed to end an incident. A boot, a failover or a restart is no such change."""
-    response = incident.response
-    if response is None or incident.status is Status.ONGOING:
+    fix = incident.response.fix if incident.response else Fix()
+    if fix.kind not in (FixKind.CHANGE, FixKind.AFTERMATH):
         return FixWords()
-    fixes = [step for step in response.steps if step.result is ActionResult.PREPARED and not step.action.is_automatic]
-    if not fixes:
-        return FixWords()
-    first = min(fixes, key=lambda step: (step.disruption.is_of_job, step.disruption.start_us))
-    alike = [step for step in fixes if _deed_of(step) == _deed_of(first)]
-    deed = describe_deed(*map(in_brief, alike))
-    if incident.trigger and _has_same_words(incident.trigger.action, first.action):
-        deed += " again"
-    if _is_of_aftermath(incident, first.action):
-        return FixWords(_describe_return(alike, deed))
-    return FixWords(f"The fault was {'likely ' if first.is_likely_fix else ''}fixed when {deed}.", first.action)
+    deeds = _describe_changes(fix.changes)
+    if incident.trigger and _has_same_words(incident.trigger.action, fix.changes[-1].action):
+        deeds += " again"
+    if fix.kind is FixKind.AFTERMATH:
+        return FixWords(_describe_return(fix.changes, deeds))
+    likely = "likely " if fix.is_likely else ""
+    return FixWords(f"The fault was {likely}fixed when {deeds}.", [change.action for change in fix.changes])
 
 
-def _is_of_aftermath(incident: AssessedIncident, fix: Action) -> bool:
-    """Return whether an edit cannot have repaired the main failure, such as a crash or the loss of a link."""
-    has_other_return = bool(fix.guest and incident.response and incident.response.comebacks)
-    return incident.view.head.is_node_end or has_other_return or bool(incident.view.failures_under_repair)
+def _describe_changes(changes: Sequence[JudgedAction]) -> str:
+    """Return one clause for each kind of work. Somebody who did several things in a row is named once."""
+    groups = list(group_by_key((key_of_deed(action), action) for action in map(in_brief, changes)).values())
+    shown = groups[-_MOST_DEEDS:]
+    has_one_node = len({change.action.node for change in changes}) == 1
+    clauses = []
+    previous_actor = ""
+    for group in shown:
+        actor = group[0].actor
+        clause = describe_deed(*group, names_node=group is shown[-1] or not has_one_node)
+        clauses.append(clause.removeprefix(f"{actor} ") if actor == previous_actor else clause)
+        previous_actor = actor
+    return join_names(clauses)
 
 
 def _has_same_words(trigger: Action, fix: Action) -> bool:
     """Return whether both are edits of one thing whose values the sentences do not have."""
     are_vague = all(edit.verb is Verb.CHANGE and not (edit.detail or edit.phrase) for edit in (trigger, fix))
     return are_vague and (trigger.resource, trigger.part) == (fix.resource, fix.part)
-
-
-def _deed_of(step: JudgedAction) -> tuple[object, ...]:
-    """Return a key that is equal for the same work on several guests."""
-    action = step.action
-    return (action.actor, action.verb, action.part, action.detail) if action.guest else (action,)
 
 
 def _describe_return(steps: Sequence[JudgedAction], deed: str) -> str:

@@ -92,7 +92,7 @@ def summarize_incident(
     if incident.response is None:
         return summary
     fix = word_fix(incident)
-    summary = add_response(replace(summary, fix=fix.text), incident.response, incident.totals, fix.action)
+    summary = add_response(replace(summary, fix=fix.text), incident.response, incident.totals, fix.actions)
     # Without a logged failure, there is no first sign to detect and no fault to remove.
     has_fault = is_failure(view.head) and not is_only_ticket(view.head)
     return summary if has_fault or not incident.tickets else replace(summary, detection="", resolution="")

@@ -1,21 +1,23 @@
 """Words the response to an incident: its steps, how it was detected, and how it ended."""
 
 from collections.abc import Hashable, Sequence
+from itertools import takewhile
 
 from msgspec.structs import replace
 
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
+from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.incidents.implied_actions import DIVERGED_REPLICA
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.incidents.totals import Totals
-from pveforensics.model import IncidentSummary, Status
-from pveforensics.model.action_wording import describe_actions, describe_deed, name_attempt, name_command
+from pveforensics.model import IncidentSummary, Status, join_names
+from pveforensics.model.action_wording import describe_actions, describe_deed, name_attempt, name_command, name_resource
 from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Verb
-from pveforensics.model.dependencies import Resource
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
-from pveforensics.model.wording import count_words
+from pveforensics.model.wording import count_words, sort_names
 from pveforensics.summary.comebacks import describe_last_comeback, write_comebacks
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, duration_words
 
@@ -23,6 +25,7 @@ UNKNOWN_FIX = "What removed the fault was not determined."
 UNKNOWN_ATTEMPT = "Whether anybody attempted a repair was not determined."
 _MOST_SINGLE_STEPS = 12
 _MOST_STEPS = 30
+_MOST_NAMES = 3
 _LINES_PER_ACTION = 3
 _LINES_PER_STEP = 8
 _TOGETHER_US = 15 * SECOND
@@ -45,11 +48,11 @@ _Group = list[JudgedAction]
 
 
 def add_response(
-    summary: IncidentSummary, response: IncidentResponse, totals: Totals, fix: Action | None = None
+    summary: IncidentSummary, response: IncidentResponse, totals: Totals, fix: Sequence[Action] = ()
 ) -> IncidentSummary:
     """Return the summary of an incident with its response, whose first and last milestones are those of the rows.
 
-    The brief has its own sentence on the `fix`, so the short form of that step has no verdict.
+    The brief has its own sentence on the `fix`, so the short forms of those steps have no verdict.
     """
     first_sign = response.milestones.first_sign
     if first_sign and totals.start and totals.start.us <= first_sign.us + ROUNDING_US:
@@ -66,7 +69,7 @@ def add_response(
     )
 
 
-def _write_steps(response: IncidentResponse, fix: Action | None) -> tuple[ResponseStep, ...]:
+def _write_steps(response: IncidentResponse, fix: Sequence[Action]) -> tuple[ResponseStep, ...]:
     """Return the actions in order of time, with equal ones as one step."""
     groups = _group_actions(response.steps, _TOGETHER_US)
     if len(groups) > _MOST_SINGLE_STEPS:
@@ -74,13 +77,26 @@ def _write_steps(response: IncidentResponse, fix: Action | None) -> tuple[Respon
     if len(groups) > _MOST_STEPS:
         groups = _group_actions(response.steps, FOREVER_US)
     ranked = sorted(groups, key=lambda group: (not group[0].result.is_credited, -group[0].bearing))
-    steps = [_write_step(group, fix) for group in groups if any(group is shown for shown in ranked[:_MOST_STEPS])]
+    listed = (group for group in groups if any(group is shown for shown in ranked[:_MOST_STEPS]))
+    steps = [_write_step(group, response.fix.kind, fix) for group in listed]
     steps += write_comebacks(response.comebacks)
     if omitted := [judged.action for group in ranked[_MOST_STEPS:] for judged in group]:
         first = min(omitted, key=lambda action: action.at.us)
         text = f"From this time on, the list leaves out {count_words(len(omitted), 'other action')}."
         steps.append(ResponseStep(first.at, "", None, text, evidence=first.evidence[:1]))
-    return tuple(sorted(steps, key=lambda step: step.at.us if step.at else 0))
+    steps.sort(key=lambda step: step.at.us if step.at else 0)
+    return tuple(_with_open_fix(steps) if response.fix.kind is FixKind.UNSEEN_CORRECTION else steps)
+
+
+def _with_open_fix(steps: Sequence[ResponseStep]) -> list[ResponseStep]:
+    """Return the steps with a remark on the first lasting success, which the brief would otherwise pass off as the fix."""
+    after_failures = takewhile(lambda step: step.result is not ActionResult.NO_EFFECT, reversed(steps))
+    successes = [step for step in after_failures if step.result.is_credited]
+    notable = [step for step in successes if not step.routine] or successes[:1]
+    return [
+        replace(step, short=f"{step.short or step.text} {UNKNOWN_FIX}") if step in notable[-1:] else step
+        for step in steps
+    ]
 
 
 def _group_actions(actions: Sequence[JudgedAction], pause_us: int) -> list[_Group]:
@@ -110,46 +126,45 @@ def _group_actions(actions: Sequence[JudgedAction], pause_us: int) -> list[_Grou
     return groups
 
 
-def _wording_key(judged: JudgedAction) -> Hashable:
-    action = judged.action
+def key_of_deed(action: Action) -> Hashable:
+    """Return a key that is equal for the actions that one clause can describe."""
     kind = action.resource.kind if action.resource else None
     quoted = action.command if action.verb is Verb.RUN else ""
+    return action.actor, action.verb, kind, action.part, action.phrase or action.detail, quoted
+
+
+def _wording_key(judged: JudgedAction) -> Hashable:
+    action = judged.action
     origin = action.login.address if action.login else None
     has_failed = action.has_succeeded is False
     outcome = (has_failed, action.is_unconfirmed_migration, action.is_unconfirmed_start)
-    return (
-        judged.result,
-        action.actor,
-        origin,
-        action.verb,
-        kind,
-        action.part,
-        action.phrase or action.detail,
-        quoted,
-        outcome,
-    )
+    return judged.result, key_of_deed(action), origin, outcome
 
 
-def _write_step(group: _Group, fix: Action | None) -> ResponseStep:
+def _write_step(group: _Group, kind: FixKind, fix: Sequence[Action]) -> ResponseStep:
     first = group[0].action
     actions = [judged.action for judged in group]
     sentence = _describe_deed(actions) + name_command(actions)
     if len(group) > 1 and len({(action.resource, action.node) for action in actions}) == 1:
         times = "twice" if len(group) == 2 else f"{len(group):,} times"
         sentence += f" ({times}, last at {_time_after(first.at, actions[-1].at)})"
+    # The edit of a guest shows by itself what it was for.
+    is_partial = kind is FixKind.PARTIAL and group[0].repaired and (group[0].is_likely_fix or not first.guest)
+    outcome = _describe_part(group) if is_partial else _what_followed(group)
+    is_outcome_told = group[0].result is ActionResult.ENDED or first in fix
     lines = (*first.evidence[:_LINES_PER_ACTION], *(line for action in actions[1:] for line in action.evidence[:1]))
     is_inferred = first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME
     return ResponseStep(
         at=first.at,
         node=first.node,
         actor=first.actor or None,
-        text=f"{sentence}. {_what_followed(group)}".rstrip(),
+        text=f"{sentence}. {outcome}".rstrip(),
         result=group[0].result,
         basis="inferred" if is_inferred else "logged",
         evidence=tuple(dict.fromkeys(lines))[:_LINES_PER_STEP],
         automatic=first.is_automatic,
         routine=_is_routine(first),
-        short=_shorten_step(group, fix),
+        short=_shorten_step(group, "" if is_outcome_told else outcome),
         attempt=name_attempt(actions) if group[0].result is ActionResult.NO_EFFECT and not _is_harmful(group) else "",
     )
 
@@ -169,22 +184,36 @@ def _is_routine(action: Action) -> bool:
     return action.is_automatic and action.verb in (Verb.SHUT_DOWN, Verb.STOP, Verb.MIGRATE)
 
 
-def _shorten_step(group: _Group, fix: Action | None) -> str:
+def _shorten_step(group: _Group, outcome: str) -> str:
     """Return a step for a reader who has the time of each recovery in a table."""
-    deed = _describe_deed([judged.action if judged.action.is_automatic else in_brief(judged) for judged in group])
-    outcome = "" if group[0].result is ActionResult.ENDED or group[0].action == fix else _what_followed(group)
+    actions = [judged.action if judged.action.is_automatic else in_brief(judged) for judged in group]
+    deed = _describe_deed(actions)
     return f"{deed}. {outcome}".rstrip()
+
+
+def _describe_part(group: _Group) -> str:
+    """Return what a change restored in an incident that goes on."""
+    repaired = [subject for judged in group for subject in judged.repaired]
+    names = join_names(sort_names(set(map(_name_subject, repaired))), _MOST_NAMES)
+    return f"This {'likely ' if group[0].is_likely_fix else ''}restored {names}, but did not end the incident."
+
+
+def _name_subject(disruption: Disruption) -> str:
+    resource = disruption.resource
+    if resource.kind is ResourceKind.NODE and disruption.aspect is Aspect.REACHABLE:
+        return f"the network connection of {resource.name}"
+    return name_resource(resource)
 
 
 def _what_followed(group: _Group) -> str:
     first = group[0]
     if first.action.has_succeeded is False:
-        return "It failed." if len(group) == 1 else "All attempts failed."
+        return {1: "It failed.", 2: "Both attempts failed."}.get(len(group), "All attempts failed.")
     if _is_harmful(group):
         return "This made the outage worse."
     if first.result is ActionResult.NO_EFFECT:
-        # A daemon that hangs logs no errors.
-        is_silent = first.disruption.aspect in (Aspect.WORK, Aspect.WEB) and first.disruption.is_lasting
+        # A daemon that hangs logs no errors, and neither does a node that has halted.
+        is_silent = first.disruption.aspect in (Aspect.WORK, Aspect.WEB, Aspect.PRESENT) and first.disruption.is_lasting
         return "The outage continued." if is_silent else "The errors continued."
     if first.is_likely_fix:
         return "This was likely the fix."
@@ -238,7 +267,7 @@ def _describe_detection(response: IncidentResponse) -> str:
 def _describe_resolution(response: IncidentResponse, *, is_over: bool) -> str:
     """Return with what the outage ended, and how long it all took."""
     sentences = [_describe_ending(response)]
-    if is_over and not response.is_fix_known:
+    if is_over and not response.fix.is_known:
         sentences.append(UNKNOWN_FIX)
     elif not (response.steps or response.comebacks):
         sentences.append(UNKNOWN_ATTEMPT)

@@ -18,6 +18,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
 from pveforensics.model.actions import CRON_JOB, START_AT_BOOT, Action, ActionTrace, Login, Verb
 from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.resources import read_table
 from pveforensics.timebase import HOUR, MINUTE, Instant
 
@@ -31,6 +32,9 @@ class _CommandForm(Struct, frozen=True, forbid_unknown_fields=True):
     name: str = ""
     part: str = ""
     detail: str = ""
+    says: tuple[str, str, str] | None = None
+    """A closer verb, its object and the rest, in which `{name}` is the resource."""
+    is_reversal: bool = False
     is_routine: bool = False
     is_of_cluster: bool = False
     """Whether it changes its resource for all nodes."""
@@ -155,7 +159,8 @@ def _apply_form(view: TimelineIndex, action: Action, form: _CommandForm, found: 
     groups = found.groupdict()
     word = groups.get("verb", form.verb)
     verb = Verb(_TABLE["verbs"].get(word, word))
-    action = replace(action, verb=verb, detail=found.expand(form.detail), is_routine=form.is_routine)
+    action = replace(action, verb=verb, detail=found.expand(form.detail))
+    action = replace(action, is_routine=form.is_routine, is_reversal=form.is_reversal)
     program = action.command.partition(" ")[0]
     node = "" if form.is_of_cluster else action.node
     default_name = action.node if form.kind is ResourceKind.NODE else form.name
@@ -163,7 +168,8 @@ def _apply_form(view: TimelineIndex, action: Action, form: _CommandForm, found: 
         is_vmid = form.kind is ResourceKind.GUEST and name.isdigit()
         resource = resource_on(node, form.kind, name_guest(view, name, program) if is_vmid else name)
         is_guest_file = resource.kind is not form.kind
-        yield replace(action, resource=resource, part=CONFIGURATION if is_guest_file else form.part)
+        phrase = EditPhrase(*(words.format(name=name) for words in form.says)) if form.says else None
+        yield replace(action, resource=resource, part=CONFIGURATION if is_guest_file else form.part, phrase=phrase)
 
 
 def find_unlocks(view: TimelineIndex) -> Iterator[Action]:

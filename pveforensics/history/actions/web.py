@@ -3,6 +3,8 @@
 import re
 from collections.abc import Iterator, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.history.actions.cluster import IN_HA
 from pveforensics.history.actions.resources import resource_on
 from pveforensics.index.by_node import remembered
@@ -10,7 +12,13 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
+from pveforensics.setup.dated import setup_of
+from pveforensics.timebase import MINUTE, SECOND
 
+_SAVE_US = 2 * SECOND
+"""A request is logged when it has ended, and both it and the file are dated to the second."""
+_POLL_US = MINUTE
+"""A round of pvestatd takes this long at most, even with a storage that times out."""
 _HA_GUEST = r"cluster/ha/resources/((?:vm|ct):\d+)"
 _REQUESTS = (
     (rf"DELETE {_HA_GUEST}", Verb.REMOVE, ResourceKind.GUEST, "from HA"),
@@ -31,7 +39,21 @@ _REQUESTS = (
 @remembered
 def find_web_requests(view: TimelineIndex) -> Sequence[Action]:
     """Return the requests that only the access log attributes to a user."""
-    return list(_interpret_requests(view))
+    return [_with_known_content(view, request) for request in _interpret_requests(view)]
+
+
+def _with_known_content(view: TimelineIndex, edit: Action) -> Action:
+    """Return the last save of storage.cfg as what disabled a storage, if that is so now and was still being polled."""
+    if edit.resource is None or edit.resource.kind is not ResourceKind.STORAGE:
+        return edit
+    setup, name = setup_of(view), edit.resource.name
+    saved = setup.storages(edit.at.plus(-_SAVE_US / SECOND - 1)).rewritten
+    storage = setup.storages(None).or_else({}).get(name)
+    if saved is None or storage is None or not storage.disabled or abs(saved.us - edit.at.us) > _SAVE_US:
+        return edit
+    errors = view.events_of_all_with("storage", name, "storage.offline")
+    was_polled = any(0 <= edit.at.us - at.us <= _POLL_US for at, _ in errors)
+    return replace(edit, verb=Verb.DISABLE) if was_polled else edit
 
 
 def _interpret_requests(view: TimelineIndex) -> Iterator[Action]:

@@ -12,6 +12,7 @@ from pveforensics.model.changes import SECTION_KEY, Change
 from pveforensics.setup.versions.baselines import baseline_versions, time_of_collection
 from pveforensics.setup.versions.collected_versions import current_versions, earlier_versions
 from pveforensics.setup.versions.differences import FileComparison, FileVersion
+from pveforensics.setup.versions.recorded_versions import edits_of_uncollected_network
 from pveforensics.setup.versions.running_state import NIC_NAMES, PACKAGES, RUNNING_GUESTS
 from pveforensics.setup.versions.settings import HOSTS, LINE_SEPARATOR
 from pveforensics.timebase import Instant
@@ -33,6 +34,8 @@ def find_edits(view: TimelineIndex) -> Sequence[Change]:
         if file.path != RUNNING_GUESTS:
             comparison = FileComparison(file, _with_plausible_times(versions, time_of_collection(view)))
             edits += filter(None, map(_with_wording, comparison.changes))
+    for file, pair in edits_of_uncollected_network(view, current):
+        edits += filter(None, map(_with_wording, FileComparison(file, pair).changes))
     return edits
 
 

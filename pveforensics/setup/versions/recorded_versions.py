@@ -11,6 +11,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.changes import ValueSource
 from pveforensics.setup.versions.differences import FileVersion
 from pveforensics.setup.versions.settings import (
+    INTERFACES,
     LINE_SEPARATOR,
     UNSET,
     FileId,
@@ -18,6 +19,7 @@ from pveforensics.setup.versions.settings import (
     Settings,
     SettingValue,
     file_of_guest,
+    gather_settings,
     properties_of,
 )
 from pveforensics.timebase import Instant
@@ -39,6 +41,23 @@ def recorded_versions(
         if file in current:
             newest_first = sorted(own, key=lambda edit: edit.at, reverse=True)[:_MOST_EDITS]
             yield from ((file, version) for version in _undo_edits(current[file], newest_first))
+
+
+def edits_of_uncollected_network(
+    view: TimelineIndex, current: Mapping[FileId, FileVersion]
+) -> Iterator[tuple[FileId, Sequence[FileVersion]]]:
+    """Yield each edit of a network file that the bundle lacks, as two versions that have only its key."""
+    files = (FileId(INTERFACES, node) for node in view.nodes)
+    for file in (file for file in files if file not in current):
+        edits = [edit for edit in recorded_edits(view, file.node) if edit.name == file.path]
+        for edit in edits[-_MOST_EDITS:]:
+            before = FileVersion(ValueSource.RECORDER, _option_in(edit, "old"), None, edit.at.plus(-_POLL_S))
+            yield file, (before, FileVersion(ValueSource.RECORDER, _option_in(edit, "new"), edit.at))
+
+
+def _option_in(edit: RecordedLine, side: str) -> Settings:
+    section, option, value = (edit.fields.get(name, "") for name in ("section", "option", side))
+    return gather_settings([(f"interface:{section}", option, value, edit.evidence[0])] if section and value else [])
 
 
 def _file_of(edit: RecordedLine, node: str) -> FileId:

@@ -1,6 +1,13 @@
-"""Marks the edits that removed a fault although no error names them. Their own subject must have recovered."""
+"""Marks the steps that removed a fault.
 
-from collections.abc import Iterator, Sequence
+For each subject, the first of these that applies decides:
+
+1. A change addressed what the error names, or the recovery was impossible without it.
+2. An edit can bear on the failure, and nothing else explains the recovery.
+3. A stopped unit that the subject needs was started.
+"""
+
+from collections.abc import Container, Iterator, Sequence
 from itertools import product
 from typing import NamedTuple
 
@@ -16,11 +23,13 @@ from pveforensics.incidents.causes.prerequisites import PARTS
 from pveforensics.incidents.comebacks import Comeback, ComebackKind
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.failures import runs_twice
-from pveforensics.incidents.option_effects import EditFit, fit_of_options
+from pveforensics.incidents.option_effects import EditFit, fit_of_options, is_against_error
+from pveforensics.model import Change
 from pveforensics.model.actions import Action, Verb
+from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.response import ActionResult
-from pveforensics.timebase import MINUTE, Meaning
+from pveforensics.timebase import DAY, MINUTE, Meaning
 
 _NOTICED_US = MINUTE
 """What an edit repairs works again within this time. NFS, the slowest, retries once a minute."""
@@ -37,24 +46,70 @@ _PARTS_OF_CONNECTIONS = {
 """Only an edit of these parts can bring each connection back."""
 
 
-class _FittingEdit(NamedTuple):
+class _Credit(NamedTuple):
     action: Action
     fit: EditFit
+    subject: Disruption
 
 
 def mark_fixes(
     index: CaseIndex, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback], test: BearingTest
 ) -> list[JudgedAction]:
-    """Return the graded steps of all disruptions with the edits marked that prepared a recovery."""
-    credited = {step.action for step in steps if step.result.is_credited}
-    fixes = sorted(_EditSearch(index, steps, comebacks, test).find_all(), key=lambda fix: fix.fit)
-    fits = {fix.action: fix.fit for fix in fixes if fix.action not in credited}
-    return [
-        replace(step, result=ActionResult.PREPARED, is_likely_fix=fits[step.action] is EditFit.OPEN)
-        if step.action in fits
-        else step
-        for step in steps
-    ]
+    """Return the graded steps of all disruptions with those marked that prepared a recovery or put that into effect."""
+    search = _EditSearch(index, steps, comebacks, test)
+    endings = {step.action for step in steps if step.result is ActionResult.ENDED}
+    found = group_by_key((credit.action, credit) for credit in search.find_all() if credit.action not in endings)
+    marked = [_with_credit(step, found[step.action]) if step.action in found else step for step in steps]
+    return list(_with_restarts_judged(marked, comebacks))
+
+
+def _with_credit(step: JudgedAction, found: Sequence[_Credit]) -> JudgedAction:
+    repaired = tuple(dict.fromkeys(credit.subject for credit in found))
+    is_likely = all(credit.fit is EditFit.OPEN for credit in found)
+    return replace(step, result=ActionResult.PREPARED, repaired=repaired, is_likely_fix=is_likely)
+
+
+def _with_restarts_judged(steps: Sequence[JudgedAction], comebacks: Sequence[Comeback]) -> Iterator[JudgedAction]:
+    """Yield the steps with credit for the boots that applied a fix or brought back a vote, and for no earlier reboot."""
+    fixes = [step for step in steps if step.result is ActionResult.PREPARED and not step.action.is_automatic]
+    boots = sorted(filter(_is_boot_of_node, steps), key=lambda step: step.action.at.us)
+    applying = {_boot_that_applied(fix, boots) for fix in fixes}
+    for back in comebacks:
+        applying.update(_boots_before_join(back, boots) if back.kind is ComebackKind.NODE else ())
+    for step in steps:
+        if step.action in applying and step.result is ActionResult.UNKNOWN:
+            yield replace(step, result=ActionResult.ENDED)
+        elif step.result is ActionResult.ENDED and _is_reboot_before_fix(step, fixes):
+            yield replace(step, result=ActionResult.UNKNOWN)
+        else:
+            yield step
+
+
+def _is_boot_of_node(step: JudgedAction) -> bool:
+    return step.action.verb in (Verb.BOOT, Verb.REBOOT) and not step.action.guest
+
+
+def _boot_that_applied(fix: JudgedAction, boots: Sequence[JudgedAction]) -> Action | None:
+    """Return the first boot of a node after it was changed, if what the change repaired came back with that boot."""
+    change = fix.action
+    own = (step.action for step in boots if step.action.node == change.node and not change.guest)
+    boot = next((boot for boot in own if boot.last_us + ROUNDING_US >= change.at.us), None)
+    if boot is None or not all(boot.last_us <= subject.end_us for subject in fix.repaired):
+        return None
+    return boot if any(subject.end_us <= boot.last_us + STARTUP_US for subject in fix.repaired) else None
+
+
+def _boots_before_join(back: Comeback, boots: Sequence[JudgedAction]) -> Iterator[Action]:
+    """Yield the last boot of each node that was off while a vote was missing, and was starting up when it returned."""
+    since_us = max(back.disruption.start_us, back.at.us - STARTUP_US)
+    recent = (step.action for step in boots if since_us <= step.action.at.us <= back.at.us + _NOTICED_US)
+    return (boot for boot in {boot.node: boot for boot in recent}.values() if boot.verb is Verb.BOOT)
+
+
+def _is_reboot_before_fix(step: JudgedAction, fixes: Sequence[JudgedAction]) -> bool:
+    """Return whether a guest was only repaired while it was rebooting, so that the reboot alone would not have helped."""
+    later = (fix for fix in fixes if fix.action.at.us > step.action.at.us + ROUNDING_US)
+    return step.action.verb is Verb.REBOOT and any(step.disruption in fix.repaired for fix in later)
 
 
 class _EditSearch:
@@ -74,23 +129,68 @@ class _EditSearch:
         victims = {subject.guest for subject in self._by_subject}
         self._named_stops = [stop for stop in stops if stop.guest not in victims and test.names_guest(stop.guest)]
         self._returns = [step for step in steps if step.result is ActionResult.ENDED and not step.action.guest]
+        self._ended_units = {step.action for step in self._returns}
 
-    def find_all(self) -> Iterator[_FittingEdit]:
-        """Yield the fixes of each subject, unless a step has changed the very thing that its error names."""
+    def find_all(self) -> Iterator[_Credit]:
+        """Yield the fixes of each subject."""
+        proven = [_Credit(step.action, EditFit.CLOSE, step.disruption) for step in self._steps if self._is_proven(step)]
+        yield from proven
+        repaired = {credit.subject for credit in proven}
         for subject, own in self._by_subject.items():
-            if not (subject.is_side_effect or any(step.result is ActionResult.PREPARED for step in own)):
-                changes = [step.action for step in own if step.is_final_change]
-                yield from self._choose([*changes, *self._stops_of_rivals(subject)], subject)
+            if subject.is_side_effect:
+                continue
+            changes = [step.action for step in own if step.is_final_change]
+            if subject in repaired:
+                yield from self._choose(list(filter(self._undoes_edit, changes)), subject)
+            else:
+                edits = list(self._choose([*changes, *self._stops_of_rivals(subject)], subject))
+                yield from edits or self._find_started_units(subject)
         # An uplink or a full storage can have a row without being a subject of any step.
         for back in self._comebacks:
             if back.disruption not in self._by_subject:
-                yield from self._find_for_row(back.disruption)
+                yield from self._find_for_row(back.disruption, {credit.action for credit in proven})
 
-    def _find_for_row(self, subject: Disruption) -> Iterator[_FittingEdit]:
-        needed = (step for step in self._steps if step.bearing >= Bearing.NEEDED and not step.action.guest)
-        edits = [step for step in needed if is_change(step.action) and step.action.at.us <= subject.end_us]
-        if not any(edit.result is ActionResult.PREPARED for edit in edits):
-            yield from self._choose([edit.action for edit in edits], subject)
+    def _is_proven(self, step: JudgedAction) -> bool:
+        if not step.is_final_change or step.result is ActionResult.ENDED:
+            return False
+        if step.is_indispensable:
+            return True
+        change = step.action
+        return self._test.addresses_error(change) and not self._is_against_error(change)
+
+    def _is_against_error(self, change: Action) -> bool:
+        """Return whether the values of a guest's edit show that it cannot have removed the error."""
+        if not change.guest:
+            return False
+        return is_against_error(_options_of(change), self._settings_changed_by(change), self._failures, change.guest)
+
+    def _settings_changed_by(self, edit: Action) -> list[Change]:
+        own = (change for change in self._index.case.history.changes if change.guest == edit.guest and change.key)
+        return [change for change in own if change == edit.change or not set(change.evidence).isdisjoint(edit.evidence)]
+
+    def _undoes_edit(self, change: Action) -> bool:
+        """Return whether a file was put back as it had been before an edit of the last day."""
+        if not change.is_reversal:
+            return False
+        return any(
+            map(is_change, self._index.actions.on_resource(change.resource, change.at.us - DAY, change.at.us - 1))
+        )
+
+    def _find_started_units(self, subject: Disruption) -> Iterator[_Credit]:
+        """Yield the last start of a unit that a subject needs, if the subject came back after that."""
+        needed = (step.action for step in self._by_subject[subject] if step.bearing is Bearing.NEEDED)
+        starts = [action for action in needed if _is_start_of_unit(action) and action not in self._ended_units]
+        for start in starts[-1:]:
+            has_failed_since = self._last_refusal_us(subject) > start.at.us
+            if not has_failed_since and self._has_led_to_recovery(start, subject):
+                is_immediate = abs(subject.end_us - start.last_us) <= ROUNDING_US
+                yield _Credit(start, EditFit.CLOSE if is_immediate else EditFit.OPEN, subject)
+
+    def _find_for_row(self, subject: Disruption, proven: Container[Action]) -> Iterator[_Credit]:
+        needed = (step.action for step in self._steps if step.bearing >= Bearing.NEEDED and not step.action.guest)
+        edits = [action for action in needed if is_change(action) and action.at.us <= subject.end_us]
+        if not any(edit in proven for edit in edits):
+            yield from self._choose(edits, subject)
 
     def _stops_of_rivals(self, subject: Disruption) -> Iterator[Action]:
         """Yield the stops of other guests that the errors name, such as one with the same address or device."""
@@ -99,9 +199,9 @@ class _EditSearch:
             if stop.guest != subject.guest and since_us < stop.at.us <= subject.end_us:
                 yield stop
 
-    def _choose(self, changes: Sequence[Action], subject: Disruption) -> Iterator[_FittingEdit]:
+    def _choose(self, changes: Sequence[Action], subject: Disruption) -> Iterator[_Credit]:
         """Yield the changes that fit the failure closely and were still in effect, or else the last that can bear on it."""
-        rated = (_FittingEdit(change, self._fit_of(change, subject)) for change in changes)
+        rated = (_Credit(change, self._fit_of(change, subject), subject) for change in changes)
         fixes = [fix for fix in rated if fix.fit and self._has_led_to_recovery(fix.action, subject)]
         close = {(fix.action.resource, fix.action.part): fix for fix in fixes if fix.fit is EditFit.CLOSE}
         # One command can change several files.
@@ -112,7 +212,7 @@ class _EditSearch:
             return EditFit.NONE
         if change.at.us <= subject.start_us + ROUNDING_US:
             return EditFit.NONE  # It belongs to the fault.
-        if change.verb in STOPS:
+        if change.verb in STOPS or self._undoes_edit(change):
             return EditFit.CLOSE
         if change.resource != subject.resource or not change.guest:
             return EditFit.OPEN
@@ -122,6 +222,8 @@ class _EditSearch:
         if _is_move_of_guest(change):
             has_doubled = any(change.guest in failure.guests for failure in filter(runs_twice, self._failures))
             return EditFit.NONE if has_doubled else EditFit.CLOSE
+        if self._is_against_error(change):
+            return EditFit.NONE
         if options := _options_of(change):
             return fit_of_options(options, self._failures, subject)
         if change.is_of_snapshot and self._was_only_left_stopped(subject):
@@ -222,6 +324,11 @@ class _EditSearch:
 def _can_have_enabled(edit: Action, success: Action) -> bool:
     """Return whether a service or a storage can owe its return to an edit. A boot and forced quorum need none."""
     return not edit.guest and edit.at <= success.at and success.verb not in (Verb.BOOT, Verb.FORCE)
+
+
+def _is_start_of_unit(action: Action) -> bool:
+    is_of_unit = action.resource is not None and action.resource.kind is ResourceKind.SERVICE
+    return is_of_unit and action.verb is Verb.START and action.has_succeeded is True and not action.is_automatic
 
 
 def _is_move_of_guest(action: Action) -> bool:

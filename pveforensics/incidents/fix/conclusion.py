@@ -1,0 +1,104 @@
+"""Concludes from the marked steps what fixed an incident, and how far that went. The sentences only word this record."""
+
+from collections.abc import Sequence
+from enum import Enum, auto
+
+from msgspec import Struct
+
+from pveforensics.incidents.action_results import JudgedAction, tries_again
+from pveforensics.incidents.comebacks import Comeback
+from pveforensics.incidents.failures import is_failed_start, is_failure
+from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.model import Status
+from pveforensics.model.actions import Verb
+from pveforensics.model.response import ActionResult
+
+
+class FixKind(Enum):
+    """What is known about the end of a fault."""
+
+    UNKNOWN = auto()
+    CHANGE = auto()
+    """The changes removed the fault."""
+    AFTERMATH = auto()
+    """The changes cannot have repaired the main failure, such as a crash. They only brought its victims back."""
+    PARTIAL = auto()
+    """The changes restored something, but the incident goes on."""
+    RETURN = auto()
+    """What had failed came back or was started, and nothing shows that this took more."""
+    UNSEEN_CORRECTION = auto()
+    """A start had been refused and later worked. Trying again removes no cause, so something else did."""
+
+
+class Fix(Struct, frozen=True):
+    """What fixed an incident. `changes` are the steps of people that did it, in order of time."""
+
+    kind: FixKind = FixKind.UNKNOWN
+    changes: Sequence[JudgedAction] = ()
+
+    @property
+    def is_known(self) -> bool:
+        """Whether the steps show what removed the fault."""
+        return self.kind not in (FixKind.UNKNOWN, FixKind.UNSEEN_CORRECTION)
+
+    @property
+    def is_likely(self) -> bool:
+        """Whether only their place in the order of events points to all the changes."""
+        return all(change.is_likely_fix for change in self.changes)
+
+
+def conclude_fix(
+    view: IncidentView, status: Status, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback]
+) -> Fix:
+    """Return the fix of an incident whose steps have their final results."""
+    prepared = [step for step in steps if step.result is ActionResult.PREPARED]
+    changes = [step for step in prepared if not step.action.is_automatic]
+    if not changes:
+        return Fix(FixKind.RETURN if prepared else _kind_without_change(view, status, steps, comebacks))
+    if status is Status.ONGOING:
+        return Fix(FixKind.PARTIAL, changes)
+    # Jobs fail because something else is out, and what failed first is nearest to the cause.
+    main = min(changes, key=lambda step: (step.disruption.is_of_job, step.disruption.start_us))
+    has_other_return = bool(main.action.guest and comebacks)
+    if view.head.is_node_end or has_other_return or view.failures_under_repair:
+        return Fix(FixKind.AFTERMATH, [step for step in changes if _is_same_work(step, main)])
+    return Fix(FixKind.CHANGE, [step for step in changes if _belongs_with(step, main)])
+
+
+def _is_same_work(step: JudgedAction, main: JudgedAction) -> bool:
+    """Return whether a step is the main one, or does the same to another guest."""
+    action, other = step.action, main.action
+    if not (action.guest and other.guest):
+        return action == other
+    return (action.actor, action.verb, action.part, action.detail) == (
+        other.actor,
+        other.verb,
+        other.part,
+        other.detail,
+    )
+
+
+def _belongs_with(step: JudgedAction, main: JudgedAction) -> bool:
+    """Return whether a change repaired the same subject as the main one, or did the same elsewhere."""
+    if step.is_likely_fix and not main.is_likely_fix:
+        return False
+    is_alike = (step.action.verb, step.action.part) == (main.action.verb, main.action.part)
+    return is_alike or step.disruption.resource == main.disruption.resource
+
+
+def _kind_without_change(
+    view: IncidentView, status: Status, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback]
+) -> FixKind:
+    endings = [step for step in steps if step.result is ActionResult.ENDED]
+    is_forced = any(step.action.verb is Verb.FORCE for step in endings)
+    if is_forced or any(not back.kind.is_only_start for back in comebacks):
+        return FixKind.RETURN
+    futile = [
+        step for step in steps if step.result is ActionResult.NO_EFFECT and tries_again(step.action, step.disruption)
+    ]
+    has_failed_start = any(map(is_failed_start, filter(is_failure, view.problems)))
+    was_refused = has_failed_start or any(step.action.verb in (Verb.START, Verb.RESTART, Verb.BOOT) for step in futile)
+    has_come_back = bool(endings or comebacks) and status is Status.RECOVERED
+    if was_refused and has_come_back and not view.head.is_node_end:
+        return FixKind.UNSEEN_CORRECTION
+    return FixKind.RETURN if endings and not (futile or has_failed_start) else FixKind.UNKNOWN

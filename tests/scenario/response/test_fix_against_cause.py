@@ -1,0 +1,125 @@
+"""The fix is judged against the cause: a mere restart cures no lasting fault, and a useless edit gets no credit."""
+
+import pytest
+from support.bundles.pve import case
+from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
+from support.checks.case_facts import leading_incident
+from support.shared_cases import recording_case
+
+from pveforensics.case.document import make_document
+from pveforensics.report.statements import close_repairs
+from pveforensics.summary.response import UNKNOWN_FIX
+
+BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC"
+NO_SNIPPET = "volume 'local:snippets/user.yaml' does not exist"
+NO_IMAGE = "volume 'local:iso/debian.iso' does not exist"
+NO_MEMORY = "cannot set up guest memory 'pc.ram': Cannot allocate memory"
+
+
+def results(incident):
+    return {round(step.at.seconds_since(START)): step.result for step in incident.response}
+
+
+def credited(incident, result="prepared"):
+    return [step.text for step in incident.response if step.result == result]
+
+
+def has_open_fix(incident):
+    return any(UNKNOWN_FIX in step.short for step in incident.response)
+
+
+def refused_start(error):
+    log = RepairLog()
+    log.update(10, 100, "-memory 2048 -cores 8")
+    log.task(20, "qmstart", 100)
+    log.task(180, "qmshutdown", 100)
+    log.task(200, "qmstart", 100, status=error)
+    log.task(960, "qmstart", 100)
+    return log
+
+
+@pytest.mark.parametrize(
+    ("error", "edit", "result"),
+    [
+        (NO_SNIPPET, "-delete cicustom", "prepared"),
+        (NO_SNIPPET, "-ide0 none,media=cdrom", "unknown"),
+        (NO_IMAGE, "-ide0 none,media=cdrom", "prepared"),
+        (NO_IMAGE, "-delete hookscript", "unknown"),
+        (NO_MEMORY, "-memory 1024", "prepared"),
+        (NO_MEMORY, "-memory 4096", "unknown"),
+        (TOO_MANY_CORES, "-cores 2", "prepared"),
+        (TOO_MANY_CORES, "-cores 16", "unknown"),
+    ],
+)
+def test_an_edit_of_known_content_must_be_able_to_remove_the_error(error, edit, result):
+    log = refused_start(error)
+    log.update(900, 100, edit)
+    incident = leading_incident(log.analyze())
+    assert results(incident)[900] == result
+    assert has_open_fix(incident) == (not incident.fix) == (result == "unknown")
+
+
+def test_a_stated_fix_closes_the_question():
+    document = make_document(refused_start(TOO_MANY_CORES).analyze())
+    closed = close_repairs(document, [document.summary.incident])
+    assert [has_open_fix(each.summary.incidents[0]) for each in (document, closed)] == [True, False]
+
+
+@pytest.mark.parametrize("wrong_name", ["debian", "alpha"])
+def test_a_later_start_under_the_own_name_shows_that_the_hostname_was_restored(wrong_name):
+    log = RepairLog()
+    log.say(400, f"pmxcfs[70]: [main] crit: Unable to resolve node name '{wrong_name}' to a non-loopback IP address")
+    log.say(400, "systemd[1]: pve-cluster.service: Failed with result 'exit-code'.")
+    log.say(400, "systemd[1]: Failed to start pve-cluster.service - The Proxmox VE cluster filesystem.")
+    log.say(900, "pmxcfs[80]: [main] notice: resolved node name 'alpha' to '192.0.2.1' for default node IP address")
+    log.say(901, "systemd[1]: Started pve-cluster.service - The Proxmox VE cluster filesystem.")
+    assert ["debian" in text for text in credited(leading_incident(log.analyze()))] == [True] * (wrong_name != "alpha")
+
+
+@pytest.mark.parametrize(("is_edited", "result"), [(True, "prepared"), (False, "unknown")])
+def test_a_restored_file_is_part_of_the_fix_if_it_had_been_edited(is_edited, result):
+    log = refused_start("unable to activate storage 'ssd' - directory is expected to be a mount point: '/mnt/ssd'")
+    if is_edited:
+        log.sudo(100, "sed -i.bak /ssd/d /etc/fstab")
+    log.say(200, "pvestatd[900]: storage 'ssd' is not online")
+    log.sudo(880, "mv /etc/fstab.bak /etc/fstab")
+    log.sudo(900, "mount /mnt/ssd")
+    incident = leading_incident(log.analyze())
+    assert (results(incident)[880], results(incident)[900]) == (result, "prepared")
+    assert ("fstab" in incident.fix, "/mnt/ssd" in incident.fix) == (is_edited, True)
+
+
+@pytest.mark.parametrize(("booted", "is_step"), [(400, True), (2000, False)])
+def test_a_shutdown_of_the_node_is_an_attempt_only_as_a_power_cycle(booted, is_step):
+    log = RepairLog()
+    log.task(200, "qmstart", 100, status=TOO_MANY_CORES)
+    log.say(300, "systemd-logind[90]: System is powering down.")
+    log.say(320, "systemd[1]: Reached target poweroff.target - System Power Off.")
+    log.say(booted, BOOT)
+    log.task(2500, "qmstart", 100, status=TOO_MANY_CORES)
+    log.update(2600, 100, "-cores 2")
+    log.task(2700, "qmstart", 100)
+    assert (300 in results(leading_incident(log.analyze()))) == is_step
+
+
+def test_a_known_fix_leaves_no_question():
+    assert not has_open_fix(leading_incident(case(failed_start().files())))
+
+
+@pytest.mark.parametrize(
+    ("recording", "result", "name"),
+    [
+        ("bridge-port-wrong", "prepared", "enp2s0"),
+        ("networking-disabled", "prepared", "network"),
+        ("qmeventd-not-running", "prepared", "qmeventd"),
+        ("startup-delay-holds-others", "prepared", "VM 137"),
+        ("emergency-mode", "ended", "emergency"),
+        ("root-full-of-backups", "ended", "space"),
+        ("both-copies-run-collected", "ended", "instances"),
+        ("too-few-nodes", "ended", "pve-b"),
+        ("qemu-freezes", "unknown", "QEMU"),
+        ("storage-only-disabled", "unknown", "disabled"),
+    ],
+)
+def test_recorded_steps_have_their_result(recording, result, name):
+    assert any(name in text for text in credited(leading_incident(recording_case(recording)), result))
