@@ -173,10 +173,12 @@ class ActionSelection:
 
     def _is_beside_guest(self, action: Action, disruption: Disruption) -> bool:
         """Return whether the boot or shutdown of a node was no attempt to bring back a guest."""
-        if not disruption.is_downtime or action.resource is None or action.resource.kind is not ResourceKind.NODE:
+        if not disruption.guest or action.resource is None or action.resource.kind is not ResourceKind.NODE:
             return False
         if action.verb is Verb.SHUT_DOWN and self._is_pause_of_node(action, disruption):
             return True
+        if not disruption.is_downtime:
+            return False
         # Another node reaches a guest only through quorum.
         hosts = self._index.record_of(disruption.guest).nodes_between(Instant(disruption.start_us), disruption.end)
         return bool(hosts) and action.resource.name not in hosts

@@ -166,7 +166,7 @@ class _EditSearch:
 
     def _settings_changed_by(self, edit: Action) -> list[Change]:
         own = (change for change in self._index.case.history.changes if change.guest == edit.guest and change.key)
-        return [change for change in own if change == edit.change or not set(change.evidence).isdisjoint(edit.evidence)]
+        return [change for change in own if change == edit.change or _is_made_by(change, edit)]
 
     def _undoes_edit(self, change: Action) -> bool:
         """Return whether a file was put back as it had been before an edit of the last day."""
@@ -324,6 +324,11 @@ class _EditSearch:
 def _can_have_enabled(edit: Action, success: Action) -> bool:
     """Return whether a service or a storage can owe its return to an edit. A boot and forced quorum need none."""
     return not edit.guest and edit.at <= success.at and success.verb not in (Verb.BOOT, Verb.FORCE)
+
+
+def _is_made_by(change: Change, edit: Action) -> bool:
+    """Return whether an edit set the new value of a change. Its further lines show the old one."""
+    return any(line in edit.evidence for line in change.evidence[:1])
 
 
 def _is_start_of_unit(action: Action) -> bool:

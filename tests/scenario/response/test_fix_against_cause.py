@@ -30,7 +30,8 @@ def has_open_fix(incident):
 
 def refused_start(error):
     log = RepairLog()
-    log.update(10, 100, "-memory 2048 -cores 8")
+    log.update(10, 100, "-memory 2048")
+    log.update(12, 100, "-cores 8")
     log.task(20, "qmstart", 100)
     log.task(180, "qmshutdown", 100)
     log.task(200, "qmstart", 100, status=error)
