@@ -1524,7 +1524,7 @@
 
 - causes: network_failure
   effects: network_failure
-  cause_rules: no-route-out
+  cause_rules: [no-route-out, corosync-address-missing]
   effect_rules: guests-without-network
   shared: same
   within: 10m

@@ -47,7 +47,7 @@ def find_proofs(report: ReportContent, incident: schema.IncidentSummary, recover
     of_cause = [line for line in _prove_cause(report, incident, of_failure) if line not in of_recovery]
     of_faults = [_select_logged(report, lines) for lines in (of_cause, of_failure)]
     if not any(of_faults):
-        of_faults = [list(filter(_shows_faulty_state, lines)) for lines in (of_cause, of_failure)]
+        of_faults = [[row for row in rows if _stands_alone(report, row)] for rows in (of_cause, of_failure)]
     return [*of_faults, _select_logged(report, of_recovery)] if any(of_faults) else []
 
 
@@ -115,14 +115,16 @@ def _select_logged(report: ReportContent, lines: _Lines) -> _Lines:
 
 
 def _is_logged(report: ReportContent, line: schema.Evidence) -> bool:
-    return _TASK_FOLDER in line.path or line.path in report.log_paths
+    return _TASK_FOLDER in line.path or (bool(line.written) and line.path in report.log_paths)
 
 
-def _shows_faulty_state(line: schema.Evidence) -> bool:
-    """Return whether a row of a file means something without its heading. Others are cited for what the file lacks."""
-    if line.derived or line.text.startswith(_STATUS_RECORD):
+def _stands_alone(report: ReportContent, row: schema.Evidence) -> bool:
+    """Return whether an undated line means something without its heading. Others are cited for what their file lacks."""
+    if not _is_quotable(row) or row.text.startswith(_STATUS_RECORD):
         return False
-    return is_trouble(line.text) or bool(_FAULTY_STATE.search(line.text) or _GUEST_CONFIGURATION.search(line.path))
+    if _GUEST_CONFIGURATION.search(row.path):
+        return ",ip=" not in row.text  # The brief hides the address that it is about.
+    return row.path in report.log_paths or is_trouble(row.text) or bool(_FAULTY_STATE.search(row.text))
 
 
 def _is_at(line: schema.Evidence, us: int, report: ReportContent) -> bool:
