@@ -850,7 +850,7 @@
   because: "guest {error.fields.vmid} did not exist"
   sample: "unable to find VM '418'"
   fix:
-    - text: "Remove guest {error.fields.vmid} from the backup job"
+    - text: "Remove guest {error.fields.vmid}, which does not exist, from the backup job"
 
 - id: mount-source-missing
   means: missing

@@ -2,13 +2,15 @@
 
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import AdvisedStep, Remedy
+from pveforensics.model import AdvisedStep, Remedy, join_names
 from pveforensics.model.actions import Delivery
+from pveforensics.model.wording import list_guests, list_nodes, sort_names
 from pveforensics.timebase import duration_words
 
 ALERTS = "alerts"
-_MONITOR = "Monitor for this failure, unless an alert already covers it"
-_ADD_TARGET = "Set up monitoring and a notification target"
+_MONITOR = "Add an alert for failures of {subject}, unless one exists"
+_ADD_TARGET = "Set up monitoring of {subject} with a notification target"
+_MOST_NAMED = 3
 
 
 def advise_on_alerts(lead: AssessedIncident | None) -> list[AdvisedStep]:
@@ -26,5 +28,18 @@ def advise_on_alerts(lead: AssessedIncident | None) -> list[AdvisedStep]:
         return []
     reason = "The first logged repair attempt came after" if milestones.first_action else "No repair is logged for"
     # The reason is a sentence of its own, which the brief leaves out: the logs do not show all that people did.
-    text = f"{_ADD_TARGET if has_no_target else _MONITOR}. {reason} {duration_words(delay_s)}"
+    measure = (_ADD_TARGET if has_no_target else _MONITOR).format(subject=_name_subject(lead))
+    text = f"{measure}. {reason} {duration_words(delay_s)}"
     return [AdvisedStep(Remedy(text, "later", goal=ALERTS), "later", (lead.view.head.id,))]
+
+
+def _name_subject(lead: AssessedIncident) -> str:
+    """Return what an alert would have had to watch."""
+    head = lead.view.head
+    if head.storages:
+        noun = "storage" if len(head.storages) == 1 else "storages"
+        return f"{noun} {join_names(sort_names(head.storages), _MOST_NAMED)}"
+    if 0 < len(head.guests) <= _MOST_NAMED and not head.is_node_end:
+        return list_guests(head.guests)
+    nodes = {node for failure in lead.view.group for node in failure.nodes}
+    return list_nodes(nodes) if nodes else "the nodes"

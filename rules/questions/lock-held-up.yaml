@@ -9,7 +9,7 @@ hypotheses:
     for:
       - {weight: 2.5, because: "the node had corosync or NIC errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}
       - {weight: 0.5, because: "the node also had no quorum", all: [{state: node.inquorate, on: same, between: [close.start - 2m, close.end]}, {state: node.network_trouble, where: {explained_by: ""}, on: same, between: [close.start - 2m, close.end]}]}
-    decided_by: "the switch logs and the corosync log for that time"
+    decided_by: "the switch logs for that time"
   - name: storage-stall
     cause: storage_stall
     prior: -0.5

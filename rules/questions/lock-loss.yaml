@@ -126,6 +126,7 @@ hypotheses:
       - {weight: 3.0, because: "the clock was stepped, and watchdog-mux uses the wall clock", event: [clock_stepped, clock_jump], on: same, between: [end.start - 3m, end.start]}
       - {weight: 4.0, because: "the clock was stepped forward by more than 50 seconds, which can be enough to expire the watchdog", event: clock_stepped, where: {seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
       - {weight: 7.0, stated: true, because: "the clock was manually set forward by more than 50 seconds, which can be enough to expire the watchdog", state: clock.stepped, where: {shown_by: typed, seconds: {above: 50}}, on: same, between: [end.start - 3m, end.start]}
+    asks_for: node_log
     decided_by: "the log of chrony or systemd-timesyncd"
   - name: operator
     cause: operator

@@ -1,6 +1,12 @@
 id: check-health
-goal: Check whether the failure is over, because the logs do not show it.
-goal_many: Check whether the failures are over, because the logs do not show it.
+goal: Check whether the failure[[ on {node}]] is over, because the logs do not show it.
+goal_many: Check whether the failures[[ on {every_node}]] are over, because the logs do not show it.
+goal_when:
+  - {when: aspect=quorum, text: "Check whether {every_node} {every_node:has|have} quorum again, because the logs do not show it."}
+  - {when: aspect=pmxcfs, text: "Check whether /etc/pve responds again on {every_node}, because the logs do not show it."}
+  - {when: aspect=storage, text: "Check whether {every_storage:storage|storages} {every_storage} {every_storage:is|are} active again, because the logs do not show it."}
+  - {when: aspect=unlocked, text: "Check whether {every_guest} {every_guest:is|are} still locked, because the logs do not show it."}
+  - {when: aspect=unpaused, text: "Check whether {every_guest} {every_guest:is|are} still paused, because the logs do not show it."}
 steps:
   - role: check
     text: Check the quorum on {node}.
@@ -24,7 +30,7 @@ steps:
     otherwise: Stop, and collect again. The new report then has the repair.
     when: aspect=storage
   - role: check
-    text: Check whether replication job {job} works again. That is not confirmed, because a successful run is not logged.
+    text: Check whether replication job {job} works again, because a successful run is not logged.[[ If it still fails, correct the cause. {only_fix}.]]
     on: "{source}"
     command: pvesr status --guest {vmid}
     expect: "`FailCount` is 0."

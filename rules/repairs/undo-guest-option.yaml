@@ -1,6 +1,6 @@
 id: undo-guest-option
 stage: guests
-goal: Undo the change of `{key}` of {label}.
+goal: Undo the change of the option `{key}` of {label}.
 steps:
   - role: check
     text: Check that the previous path still exists.

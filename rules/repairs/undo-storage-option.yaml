@@ -1,6 +1,6 @@
 id: undo-storage-option
 stage: storage
-goal: Undo the change of `{key}` of storage {name}.
+goal: Undo the change of the option `{key}` of storage {name}.
 steps:
   - role: check
     text: Confirm that storage {name} is still meant to be used as before.

@@ -357,4 +357,7 @@ def _facts_of_cause(job: str, cause: str, findings: Sequence[Finding]) -> dict[s
     explained = [
         fixes for finding in findings if finding.rule in _RULES_WITH_ERRORS and (fixes := fix_records(finding))
     ]
-    return {"cause": cause, "fixes": explained[-1] if explained else [], "needs_log": bool(job) and not explained}
+    fixes = explained[-1] if explained else []
+    # A check can name a fix only if that is complete without further steps or cautions.
+    only_fix = fixes[0]["fix"] if len(fixes) == 1 and not fixes[0]["warning"] else ""
+    return {"cause": cause, "fixes": fixes, "only_fix": only_fix, "needs_log": bool(job) and not explained}

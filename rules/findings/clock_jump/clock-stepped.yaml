@@ -40,7 +40,7 @@ causes:
     prior: -2.0
     for:
       - {weight: 3.0, because: "the time service stepped the clock instead of slewing it", event: clock_stepped, on: same, between: [step.start - 5s, step.end + 5s]}
-    decided_by: "the log of the time service (`journalctl -u chrony -u systemd-timesyncd`) and its `makestep` setting"
+    decided_by: "the `makestep` setting and the sources of the time service"
   - name: typed
     cause: operator
     prior: -2.0
@@ -53,7 +53,7 @@ causes:
     for:
       - {weight: 2.0, because: "corosync reported a scheduling pause within two minutes of the jump", event: [corosync_sched_miss], on: same, between: [step.start - 2m, step.end + 2m]}
     decided_by: "whether the machine was suspended, paused by its hypervisor, or live-migrated"
-  - {name: unknown, cause: unknown, prior: 1.0, decided_by: "the log of the time service (`journalctl -u chrony -u systemd-timesyncd`)"}
+  - {name: unknown, cause: unknown, prior: 1.0, asks_for: node_log, decided_by: "the log of the time service (`journalctl -u chrony -u systemd-timesyncd`)"}
 diagnose:
   - text: "Check whether the time service stepped the clock"
     on: "{node}"

@@ -26,7 +26,7 @@ phrases:
 guests: "{outage.fields.guests}"
 impact: {effect: unreachable, text: "Unreachable, because the uplink of its node failed"}
 diagnose:
-  - text: "Check the link state and the error counters of the NICs"
+  - text: "Check the link state and the error counters of the NICs on {node}"
     on: "{node}"
     command: "ip -s -s link"
     expect: "the uplink is `UP`, and its carrier counter has not changed since the boot. Otherwise, check its cable and switch."

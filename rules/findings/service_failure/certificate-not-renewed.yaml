@@ -25,7 +25,7 @@ diagnose:
     command: "openssl x509 -in /etc/pve/local/pve-ssl.pem -noout -dates; pvenode cert info"
 avoid: []
 fix:
-  - text: "Renew the certificate"
+  - text: "Renew the certificate[[ of {node}]]"
     aim: restore
     on: "{node}"
     command: "pvecm updatecerts --force && systemctl restart pveproxy"

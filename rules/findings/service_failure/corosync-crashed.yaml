@@ -60,7 +60,7 @@ causes:
     prior: 0.5
     for:
       - {weight: 2.0, because: "systemd reported a failed service at that time", event: service_failed, on: same, between: [stop.start - 10s, stop.start + 30s]}
-    decided_by: "the commands and core dumps on the node at the time when corosync exited"
+    decided_by: "the shell history and the core dumps of {node} for the time when corosync exited"
   - name: configuration
     cause: configuration
     prior: -1.0

@@ -22,7 +22,7 @@ find:
   - {as: join, state: node.join_aborted, on: same}
   - {as: unstated, absence: {event: [corosync_config_version_mismatch, corosync_started], on: same, between: [join.start - 1m, join.start + 10s]}, coverage: best_effort}
 causes:
-  - {name: configuration, cause: configuration, prior: 1.2, decided_by: "the journal of corosync on the node that left"}
+  - {name: configuration, cause: configuration, prior: 1.2, asks_for: node_log, decided_by: "the journal of corosync on the node that left"}
   - {name: unknown, cause: unknown, prior: 0.0, asks_for: node_log, decided_by: "the journal of corosync on the node that left"}
 diagnose:
   - text: "Check why corosync exited on {node}"

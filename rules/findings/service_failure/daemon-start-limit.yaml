@@ -67,6 +67,7 @@ causes:
     cause: daemon_crash
     where: {began: crash}
     prior: 0.0
+    asks_for: node_log
     decided_by: "the backtrace in the journal of {svc.fields.unit}"
   - {name: unknown, cause: unknown, prior: 0.3, asks_for: node_log, decided_by: "the last message of the service before each exit"}
   - name: disk-full

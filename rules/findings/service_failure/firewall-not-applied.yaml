@@ -18,7 +18,7 @@ merge: 1d
 find:
   - {as: error, event: service.firewall_not_applied, on: same}
 diagnose:
-  - text: "Check why the firewall update fails"
+  - text: "Check which firewall rule or file {node} cannot apply"
     on: "{node}"
     command: "pve-firewall compile; journalctl -u pve-firewall -n 30 --no-pager"
 avoid: []

@@ -45,13 +45,14 @@ causes:
       - {weight: 3.0, because: "a storage was unavailable, slow or degraded around that time", state: [storage.offline, storage.slow, storage.degraded], where: {kind: {not: pbs}}, on: same, between: [silent.start - 10m, silent.end + 1m]}
       - {weight: 3.0, because: "the backup server became unavailable during a backup of the VM", state: storage.offline, where: {kind: pbs, backing_up: "{silent.fields.guest}"}, on: same, between: [silent.start - 10m, silent.end + 1m]}
       - {weight: 3.0, because: "Ceph was blocking I/O at that time", state: ceph.blocked, on: any, between: [silent.start - 1m, silent.start + 1m]}
-    decided_by: "whether the QEMU process is blocked in the kernel (state `D`), and in which function"
+    decided_by: "the disk latency of the VM at that time, and the state of its QEMU process if it hangs again"
   - {name: unknown, cause: unknown, prior: 0.3, decided_by: "the load of the node and whether a backup of the guest was running at that time"}
 diagnose:
   - text: "Check whether any QEMU process is blocked in the kernel"
     on: "{node}"
     command: "ps -eo pid,stat,wchan:32,comm | grep kvm"
     expect: "no process shows `D` in the second column. State `D` usually means that the VM is waiting for storage I/O."
+    while: lasting
 avoid:
   - text: "Do not force-stop a VM that is waiting for its storage, because it resumes when the storage responds again"
 fix:

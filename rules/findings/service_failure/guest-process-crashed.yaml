@@ -21,7 +21,7 @@ diagnose:
     command: "qm list"
 avoid: []
 fix:
-  - text: "Start the affected VM"
+  - text: "Start the VM whose process crashed[[ on {node}]]"
     aim: restore
     while: lasting
 prevent:

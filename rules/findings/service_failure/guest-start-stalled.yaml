@@ -23,6 +23,8 @@ find:
 guests: "{miss.fields.guest}"
 diagnose:
   - text: "Check what the start of {guests} was waiting for in the log of its task, such as a disk, a device or a hook script"
+    on: "{node}"
+    command: "pvenode task list --limit 10[[ --vmid {vmid}]]"
 why: |
   A start waits for the disks of a guest, its devices and its hook script. It logs nothing while it waits, and succeeds when they are ready.
 not_to_confuse:

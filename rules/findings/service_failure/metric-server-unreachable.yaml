@@ -24,13 +24,10 @@ find:
     threshold: {event: service.status_error, where: {metric_server: {not: ""}}, on: same}
     count: 2
     within: 10m
-diagnose:
-  - text: "Check the address and port of the metric server"
-    on: "any node"
-    command: "pvesh get /cluster/metrics/server"
+diagnose: []
 avoid: []
 fix:
-  - text: "Restore the metric server {error.fields.metric_server} or the network path to it, or disable it under Datacenter > Metric Server"
+  - text: "Restore the metric server {error.fields.metric_server} or the network path to it, or correct or disable it under Datacenter > Metric Server"
     aim: restore
     while: lasting
 why: |

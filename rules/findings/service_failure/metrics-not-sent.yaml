@@ -19,13 +19,10 @@ per: node
 merge: 10m
 find:
   - {as: error, threshold: {event: service.metrics_not_sent, on: same}, count: 3, in_excerpt: 1, within: 10m}
-diagnose:
-  - text: "Check the address and port of the metric server"
-    on: "any node"
-    command: "pvesh get /cluster/metrics/server"
+diagnose: []
 avoid: []
 fix:
-  - text: "Restore the metric server {error.fields.exporter} or the network path to it, or disable it under Datacenter > Metric Server"
+  - text: "Restore the metric server {error.fields.exporter} or the network path to it, or correct or disable it under Datacenter > Metric Server"
     aim: restore
     while: lasting
 why: |

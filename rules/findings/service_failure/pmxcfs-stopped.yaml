@@ -36,7 +36,7 @@ causes:
     cause: operator
     prior: 1.5
     decided_by: "the shell history and the logins on the node at that time"
-  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "the journal of the node just before the stop"}
+  - {name: unknown, cause: unknown, prior: 0.0, asks_for: node_log, decided_by: "the journal of the node just before the stop"}
 diagnose: []
 avoid: []
 fix: []

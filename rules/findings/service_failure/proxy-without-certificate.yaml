@@ -32,16 +32,19 @@ diagnose:
     command: "systemctl status pve-cluster --no-pager; ls -l /etc/pve/local/"
     expect: "`pve-ssl.pem` and `pve-ssl.key` are listed. If the directory is empty or missing, start pve-cluster first."
     where: {file: [/etc/pve/local/pve-ssl.pem, /etc/pve/local/pve-ssl.key]}
+    while: lasting
   - text: "Check the custom or ACME certificate {error.fields.file}"
     on: "{node}"
     command: "openssl x509 -noout -subject -dates -in {error.fields.file}"
     expect: "a subject and two dates. An error means that the file is empty, damaged or not in PEM format."
     where: {part: certificate, file: {not: /etc/pve/local/pve-ssl.pem}}
+    while: lasting
   - text: "Check the custom or ACME key {error.fields.file}"
     on: "{node}"
     command: "openssl pkey -noout -check -in {error.fields.file}"
     expect: "`Key is valid`. An error means that the key is missing or damaged. pveproxy also cannot use a key that asks for a password."
     where: {part: private key, file: {not: /etc/pve/local/pve-ssl.key}}
+    while: lasting
 avoid: []
 fix:
   - text: "Regenerate the certificate of {node} and restart pveproxy"

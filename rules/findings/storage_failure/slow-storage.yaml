@@ -40,7 +40,7 @@ causes:
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 diagnose:
-  - text: "Check the current I/O pressure"
+  - text: "Check whether processes on {node} still wait for I/O"
     on: "{node}"
     command: "cat /proc/pressure/io"
     expect: "`full avg300` is near 0. A value above 20 means that all active processes wait for I/O more than 20% of the time. If that happens only during backups or scrubs, reschedule them."

@@ -31,7 +31,7 @@ diagnose:
     command: "pvenode task list --typefilter vzdump --limit 10"
     where: {guest: ""}
 fix:
-  - {text: "Run the backup again", where: {pending: ""}, acts: ["retry backup"], aim: protect_data}
+  - {text: "Run the backup[[ on {node}]] again", where: {pending: ""}, acts: ["retry backup"], aim: protect_data}
 why: |
   vzdump backs up one guest after another. If its process is killed, it sends no notification, leaves the current guest
   locked, and does not reach the remaining guests. The task list then shows `unexpected status`.

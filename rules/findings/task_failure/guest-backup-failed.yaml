@@ -34,8 +34,9 @@ fix:
     aim: restore
     acts: [vzdump]
     explained: false
-  - text: "Run the backup again once the cause is fixed"
+  - text: "Run the backup[[ of {guests}]] again once the cause is fixed"
     aim: restore
+    where: {reason: {lacks: unable to find VM}}
     acts: [vzdump]
     explained: true
 why: |

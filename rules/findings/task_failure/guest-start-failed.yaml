@@ -22,7 +22,7 @@ find:
   - {as: task, state: task.failed, where: {how: start, ordinary: ""}, on: same}
 guests: "{task.fields.guest}"
 diagnose:
-  - text: "Review the complete task log"
+  - text: "Read the task log of the failed start[[ of {task.fields.guest}]]"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
     where: {upid: {not: ""}, blocked_by: ""}

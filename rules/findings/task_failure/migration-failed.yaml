@@ -25,7 +25,7 @@ find:
   - {as: task, state: task.failed, where: {how: migration, ordinary: ""}, on: same}
 guests: "{task.fields.guest}"
 diagnose:
-  - text: "Review the complete task log"
+  - text: "Read the task log of the failed migration[[ of {task.fields.guest}]]"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
     where: {upid: {not: ""}}
@@ -36,7 +36,7 @@ diagnose:
     where: {upid: "", reason: ""}
 avoid: []
 fix:
-  - text: "Check which node has the guest and each of its disks before you retry the migration"
+  - text: "Check which node has {guests} and each of its disks before you retry the migration"
     aim: restore
     where: {left_paused: ""}
 why: |

@@ -125,7 +125,7 @@ find:
   - {as: task, state: task.failed, where: {how: [other, restore], ordinary: ""}, on: same}
 guests: "{task.fields.guest}"
 diagnose:
-  - text: "Review the complete task log"
+  - text: "Read the log of the failed task[[ of {guests}]]"
     on: "{node}"
     command: "pvenode task log {task.fields.upid}"
     where: {upid: {not: ""}}
@@ -136,7 +136,7 @@ diagnose:
     where: {upid: "", reason: ""}
 avoid: []
 fix:
-  - text: "Run the task again once the cause is fixed"
+  - text: "Run the task[[ of {guests}]] again once the cause is fixed"
     aim: restore
     explained: true
 why: |

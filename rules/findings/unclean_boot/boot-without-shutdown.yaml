@@ -68,7 +68,8 @@ fix:
   - text: "[[Reduce the memory assigned to the guests of {node}. Its memory usage began to rise at about {burden.start}]]"
     aim: prevent
     urgency: again
-  - text: "[[If {node} shares a power supply (UPS, PDU, circuit breaker) with {end.fields.booted_with}, check it]]"
+  - text: "If the nodes that went down together share a UPS, PDU or circuit breaker, give them separate power feeds"
+    where: {end.fields.booted_with: {not: ""}}
     aim: prevent
     goal: "shared power supply"
     urgency: cause
