@@ -16,6 +16,7 @@ _LIST_BLOCKED_PROCESSES = "ps -eo pid,stat,wchan:32,comm |"
 _FIND_LOCK_HOLDER = ("lslocks ", "fuser -v /var/lock/", "fuser -v /run/lock/")
 _NAMES_LOCK_HOLDER = "lock-held-by-task"
 _TIME_LIMIT = LazyPattern(r"^timeout -k \d+ \d+ ")
+_READ_PAST_JOURNAL = LazyPattern(r"journalctl [^;>|]*(?:--since|--until|-b) [^;>]*")
 
 
 def without_answered_checks(case: Case, nodes_with_quoted_process: Collection[str]) -> tuple[AdvisedStep, ...]:
@@ -57,6 +58,24 @@ def _quotes_output(finding: Finding, command: str, node: str) -> bool:
     return any(line.node == node and PurePosixPath(line.path).name == f"{name}.txt" for line in finding.evidence)
 
 
+def without_reading_of_known_logs(steps: Sequence[AdvisedStep], context: StateContext) -> list[AdvisedStep]:
+    """Return the steps without those that only print a part of a journal that the bundle has in full."""
+    guarded = {key for step in steps if step.remedy.follows_check for key in step.findings}
+
+    def is_in_bundle(finding: Finding, node: str) -> bool:
+        if finding.start is None or finding.class_ == "evidence_gap" or finding.id in guarded:
+            return False
+        return context.view.covered(node, finding.start, finding.start)
+
+    def is_needless(step: AdvisedStep) -> bool:
+        if step.remedy.step != "look" or not _READ_PAST_JOURNAL.fullmatch(step.remedy.command):
+            return False
+        findings = context.index.look_up(step.findings)
+        return bool(findings) and all(is_in_bundle(finding, step.remedy.node) for finding in findings)
+
+    return [step for step in steps if not is_needless(step)]
+
+
 def without_search_for_known_causes(steps: Sequence[AdvisedStep], context: StateContext) -> tuple[AdvisedStep, ...]:
     """Return the steps without the diagnosis of what works again and is explained. A check before a change stays."""
     explained = {
@@ -86,7 +105,7 @@ def _find_cut_by_firewall(context: StateContext) -> set[str]:
         incident for incident in context.incidents if incident.trigger and incident.trigger.action.verb is Verb.BLOCK
     )
     findings = (
-        finding for incident in blocked if incident.status is Status.RECOVERED for finding in incident.view.findings
+        finding for incident in blocked for finding in incident.view.findings if not context.gate.is_open(finding)
     )
     return {finding.id for finding in findings if finding.class_ in ("network_failure", "quorum_loss")}
 

@@ -20,7 +20,6 @@ from pveforensics.model import (
     GuestState,
     NodeState,
     Remedy,
-    Repair,
     RepairStage,
 )
 from pveforensics.model.advice import FixAim
@@ -151,9 +150,9 @@ def protects_data(need: Need, procedure: Procedure) -> bool:
     return need.unsaved is not None or (need.stage or procedure.stage) is RepairStage.DATA
 
 
-def is_lone_check(repair: Repair) -> bool:
+def is_lone_check(procedure: str, stage: RepairStage) -> bool:
     """Return whether a repair has shrunk to its check, and no other repair or guest waits for the result."""
-    return repair.procedure == _CHECK and repair.stage.can_wait
+    return procedure == _CHECK and stage.can_wait
 
 
 def may_return_by_itself(finding: Finding) -> bool:

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.alerting import ALERTS
 from pveforensics.incidents.causes.certainty import claimed_causes
+from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, AdvisedStep, Finding, Purpose, Remedy
 from pveforensics.model.actions import Verb
@@ -15,6 +16,7 @@ from pveforensics.model.wording import list_nodes
 SECOND_LINK = "redundant link"
 BONDED_UPLINK = "bonded uplink"
 _NODE_FAULTS = frozenset({"unclean_boot", "kernel_crash"})
+_REFUSING_A_FAILOVER = ("device-in-the-way", "local-file-in-the-way", "started-without-its-disk")
 
 
 def choose_prevention(
@@ -31,7 +33,7 @@ def choose_prevention(
         bond, steps = _bond_uplink(steps, lead)
         return _show_only(steps, [bond, *alerts])
     others = [step for step in steps if step not in alerts]
-    return _show_only(steps, [*_choose_measures(others, lead), *alerts])
+    return _show_only(steps, [*_choose_measures(others, lead), *_measures_for_failed_starts(others, lead), *alerts])
 
 
 def _choose_measures(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> list[AdvisedStep]:
@@ -47,6 +49,15 @@ def _choose_measures(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> li
     chosen = [step for step in measures if step.immediate]
     standalone = [step for step in measures if step.remedy.step == "later" and not step.remedy.follows_check]
     return chosen or standalone[:1]
+
+
+def _measures_for_failed_starts(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> list[AdvisedStep]:
+    """Return the first measure against what kept HA from starting a guest on another node, unless a repair has it."""
+    failed = {guest for finding in filter(is_failed_start, lead.view.findings) for guest in finding.guests}
+    mismatches = (finding for finding in lead.view.findings if finding.rule in _REFUSING_A_FAILOVER)
+    obstacles = {mismatch.id for mismatch in mismatches if not failed.isdisjoint(mismatch.guests)}
+    obstacles -= {key for step in steps if step.repair for key in step.findings}
+    return [step for step in steps if step.remedy.step == "later" and not obstacles.isdisjoint(step.findings)][:1]
 
 
 def _needs_bond(lead: AssessedIncident, done: Sequence[DoneMeasure]) -> bool:

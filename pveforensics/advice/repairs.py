@@ -2,12 +2,11 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
-from itertools import filterfalse
 
 from msgspec.structs import replace
 
 from pveforensics.advice.adapt import find_prohibitions, is_forbidden
-from pveforensics.advice.answered_checks import without_search_for_known_causes
+from pveforensics.advice.answered_checks import without_reading_of_known_logs, without_search_for_known_causes
 from pveforensics.advice.backup_server_steps import needs_proxmox_ve
 from pveforensics.advice.done_prevention import set_aside_done_prevention
 from pveforensics.advice.gate import is_lone_check, protects_data
@@ -32,6 +31,7 @@ from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_do
 from pveforensics.advice.states.leftovers import find_leftovers
 from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import guard_facts
+from pveforensics.advice.states.remaining_causes import find_remaining_causes
 from pveforensics.advice.states.storage_leftovers import find_storage_leftovers
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
 from pveforensics.advice.taken_addresses import adapt_starts_to_addresses, forbid_starts_with_taken_address
@@ -65,7 +65,7 @@ class RepairPlanner:
         if not self._procedures or not case.findings:
             return case
         context = StateContext(index, incidents, self._view)
-        steps = list(context.gate.admit_steps(case.steps, index.findings))
+        steps = without_reading_of_known_logs(list(context.gate.admit_steps(case.steps, index.findings)), context)
         case = replace(case, steps=without_search_for_known_causes(steps, context))
         case = set_aside_done_prevention(case, context)
         case = guard_repeated_backups(case, context)
@@ -84,6 +84,7 @@ class RepairPlanner:
         is_safe = len(notes) == len(case.notes) and not is_data_at_risk
         needs += attempt(notes, (), find_leftovers, context, needs, loss=_LOSS) if is_safe else ()
         needs += attempt(notes, (), find_storage_leftovers, context, loss=_LOSS)
+        needs += attempt(notes, (), find_remaining_causes, context, needs, loss=_LOSS)
         needs = combine_needs(_complete(needs, context), self._corrections)
         needs = list(add_storage_checks(needs, needs, context))
         starts = add_storage_checks(_complete(adapt_starts_to_addresses(starts, self._view), context), needs, context)
@@ -122,10 +123,11 @@ class RepairPlanner:
 
 def _with_repairs(case: Case, repairs: Sequence[Repair]) -> Case:
     """Return the case with its repairs. A check that stands alone is none, and replaces the fixes of its findings."""
-    checks = [replace(step, repair="") for lone in filter(is_lone_check, repairs) for step in as_advised_steps(lone)]
+    lone = [repair for repair in repairs if is_lone_check(repair.procedure, repair.stage)]
+    checks = [replace(step, repair="") for check in lone for step in as_advised_steps(check)]
     checked = {key for check in checks for key in check.findings}
     others = (step for step in case.steps if step.remedy.aim is not FixAim.RESTORE or step.main_finding not in checked)
-    return replace(case, steps=(*checks, *others), repairs=tuple(filterfalse(is_lone_check, repairs)))
+    return replace(case, steps=(*checks, *others), repairs=tuple(each for each in repairs if each not in lone))
 
 
 def _complete(needs: Iterable[Need], context: StateContext) -> list[Need]:
@@ -182,7 +184,8 @@ class _Plan:
 
     def _split(self, procedure: Procedure, needs: list[Need]) -> Iterable[list[Need]]:
         """Return the groups that share a repair. The rows of a table must all need the same steps."""
-        if not procedure.goal_many:
+        # A check that stands alone becomes a step, which must not take on the findings of other subjects.
+        if not procedure.goal_many or is_lone_check(procedure.id, needs[0].stage or procedure.stage):
             return [[need] for need in needs]
         if not uses_table(procedure, needs):
             return [needs]

@@ -3,7 +3,6 @@
 from support.shared_cases import recording_case
 
 
-def test_a_lost_node_gets_no_measure_against_another_problem():
+def test_a_lost_node_gets_only_the_measure_against_what_delayed_a_failover():
     steps = [step for step in recording_case("power-loss-and-missing-bridge").steps if step.purpose == "prevent"]
-    assert any("vmbr1" in step.remedy.text for step in steps)
-    assert [step.remedy.text for step in steps if step.immediate] == []
+    assert ["vmbr1" in step.remedy.text for step in steps if step.immediate] == [True]

@@ -1,0 +1,68 @@
+"""Finds what began or prolonged an outage, and would do so again because the recovery has not removed it."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.advice.needs import Need
+from pveforensics.advice.states.context import StateContext
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model.actions import CRON_JOB, Verb
+from pveforensics.model.incidents import GuestOutage
+from pveforensics.setup.parts import is_set
+
+_ROUTINE_VERBS = (Verb.BACK_UP, Verb.REBOOT, Verb.RELOAD, Verb.RESTART, Verb.START)
+"""A job that does one of these only brings a defect to light. The defect is what needs correcting."""
+_REPEATED_BY_START = ("nodes-fall-with-guest", "address-conflict", "address-taken-at-boot")
+"""The start of a guest with such a finding can cause the next outage."""
+
+
+def find_remaining_causes(context: StateContext, needs: Sequence[Need]) -> Iterator[Need]:
+    """Yield the need to remove each such cause. None of them turns on what may be protecting data."""
+    enabled_anyway = {need.subject for need in needs if need.procedure == "leftover-autostart"}
+    for incident in context.incidents:
+        if incident.is_outage and not incident.long_standing:
+            yield from _cron_job(incident)
+            yield from _guests_with_local_disks(context, incident)
+            yield from (need for need in _guests_left_out(context, incident) if need.subject not in enabled_anyway)
+
+
+def _cron_job(incident: AssessedIncident) -> Iterator[Need]:
+    """Yield the job that began an outage. Mere nearness in time is no reason to change it."""
+    trigger = incident.trigger
+    if trigger is None or trigger.action.actor != CRON_JOB or trigger.action.verb in _ROUTINE_VERBS:
+        return
+    job = trigger.action
+    if trigger.is_certain or trigger.is_interruption or job.verb is Verb.BLOCK:
+        facts = {"node": job.node, "at": job.at.utc_words()}
+        yield Need("leftover-cron-job", f"cron on {job.node}", facts, (incident.view.head,))
+
+
+def _guests_with_local_disks(context: StateContext, incident: AssessedIncident) -> Iterator[Need]:
+    """Yield the guests that HA moved away from their disks, and that have only been taken out of HA since."""
+    configuration = context.configuration
+    findings = (finding for finding in incident.view.findings if finding.rule == "started-without-its-disk")
+    moves = {guest: finding for finding in findings for guest in finding.guests}
+    for guest, move in moves.items():
+        configured = configuration.guests.get(guest)
+        is_outside_ha = configuration.resources is not None and guest not in context.ha_resources
+        if configured is None or not is_outside_ha or configuration.jobs_of(configured.vmid):
+            continue
+        storages = filter(None, map(configuration.storage, configured.storages))
+        if context.gate.are_guests_running(move) and not all(storage.shared for storage in storages):
+            yield Need("leftover-local-disks", guest, context.guest_facts(guest), (move,), guests=(guest,))
+
+
+def _guests_left_out(context: StateContext, incident: AssessedIncident) -> Iterator[Need]:
+    """Yield the guests that ran before an outage, and that the next boot of their node would leave down again."""
+    risky = {guest for finding in context.index.findings_of_rules(_REPEATED_BY_START) for guest in finding.guests}
+    for guest in dict.fromkeys(down.guest for down in incident.guests if _was_left_out(down)):
+        configured = context.configuration.guests.get(guest)
+        if configured is None or guest in risky or guest in context.ha_resources:
+            continue
+        if not is_set(configured.options, "onboot"):
+            facts = context.guest_facts(guest)
+            yield Need("leftover-no-autostart", guest, facts, (incident.view.head,), guests=(guest,))
+
+
+def _was_left_out(down: GuestOutage) -> bool:
+    is_skipped_by_boot = "left_out" in down.interval.fields or down.stays_down == "no_onboot"
+    return is_skipped_by_boot and (down.is_forgotten or not down.planned)
