@@ -144,12 +144,12 @@ def _damaged_files(damaged: Sequence[NotRead]) -> list[str]:
     return [f"{files} files had a reading problem, including {first}."]
 
 
-def describe_deciding_evidence(head: Finding, root: Finding) -> list[str]:
+def describe_deciding_evidence(head: Finding, root: Finding, question: str = "the cause") -> list[str]:
     """Return a sentence on what would settle the cause of an incident, or an empty list if the logs state it."""
     if is_cause_settled(head, root):
         return []
     wanted = _deciding_evidence(root) or _deciding_evidence(head)
-    return [f"To determine the cause, check {wanted}."] if wanted else []
+    return [f"To determine {question}, check {wanted}."] if wanted else []
 
 
 def _deciding_evidence(finding: Finding) -> str:

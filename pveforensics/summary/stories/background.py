@@ -239,11 +239,18 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     if deciding and not texts:
         texts.append(_name_open_question(logs, incident))
     yield from (Statement(NarrativeRole.UNKNOWN, text) for text in texts)
+    # The failure that was under way leads the headline, so its test comes first.
+    yield from _tell_open_interrupted_fault(logs, incident.interrupted_fault)
     yield from (Statement(NarrativeRole.UNKNOWN, text, topic=NarrativeTopic.NEXT_TEST) for text in deciding)
-    fault = incident.interrupted_fault
-    if fault is not None and not fault.headline.because:
-        clause = in_mid_sentence(describe([fault], logs), logs.nodes)
-        yield Statement(NarrativeRole.UNKNOWN, f"The logs do not show why {clause}.")
+
+
+def _tell_open_interrupted_fault(logs: LogContext, fault: Finding | None) -> Iterator[Statement]:
+    if fault is None or fault.headline.because:
+        return
+    clause = in_mid_sentence(describe([fault], logs), logs.nodes)
+    yield Statement(NarrativeRole.UNKNOWN, f"The logs do not show why {clause}.")
+    for text in describe_deciding_evidence(fault, fault, question=f"why {clause}"):
+        yield Statement(NarrativeRole.UNKNOWN, text, topic=NarrativeTopic.NEXT_TEST)
 
 
 def tell_suspect_link(loss: UnloggedLinkLoss | None) -> Iterator[Statement]:
