@@ -173,17 +173,13 @@ class Brief:
 
     @property
     def next_step(self) -> FollowUp | None:
-        """The first repair of a failure that still lasts. Data may need saving whatever the status is."""
-        is_lasting = self._is_failure and self.status == Status.ONGOING
-        first = next((goal for goal in self.follow_ups if goal.is_repair), None)
-        return first if first and (is_lasting or first.protects_data) else None
+        """The first repair of a failure that still lasts, or of data that needs saving."""
+        return next((goal for goal in self.follow_ups if goal.is_next), None)
 
     @property
     def later_goals(self) -> list[FollowUp]:
-        """The follow-ups without the next step. Several repairs stay together, because their order can protect data."""
-        others = [goal for goal in self.follow_ups if goal != self.next_step]
-        has_further_repair = any(goal.is_repair and goal.is_change for goal in others)
-        return self.follow_ups if has_further_repair else others
+        """The follow-ups without the next step."""
+        return [goal for goal in self.follow_ups if not goal.is_next]
 
     def _select_impact(self) -> list[schema.ImpactRow]:
         """Return the rows of the incident. The owner of a guest also learns what another incident still costs them."""
@@ -322,7 +318,11 @@ class Brief:
         cause = self._incident.cause
         is_open = bool(self.questions) or (cause.basis == CauseBasis.UNKNOWN and not cause.brief)
         goals = choose_follow_ups(
-            self._report, self._incident, self._concerns_reader, is_open=is_open and self._is_failure
+            self._report,
+            self._incident,
+            self._concerns_reader,
+            is_open=is_open and self._is_failure,
+            is_lasting=self._is_failure and self.status == Status.ONGOING,
         )
         return [goal._replace(text=self._private.prose(goal.text)) for goal in goals]
 

@@ -1,14 +1,15 @@
 """Chooses the follow-ups of a brief: what is left, what would have prevented the outage, and the next test."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from itertools import zip_longest
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.model import NarrativeTopic, Purpose, RepairStage, Status
+from pveforensics.model import CauseBasis, NarrativeTopic, Purpose, RepairStage, Status
 from pveforensics.model.wording import list_guests
 from pveforensics.report.brief.privacy import split_sentences
+from pveforensics.report.brief.story import select_questions
 from pveforensics.report.content import ReportContent
+from pveforensics.report.impact_table import lower_first
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.what_to_do import AdvisedAction, action_of
 
@@ -16,6 +17,7 @@ _MOST_FOLLOW_UPS = 3
 _MOST_NAMED_GUESTS = 3
 _FIX_OF_START_ERROR = "guest-start-error"
 """This procedure applies the fixes that its findings have for their errors, so its own goal names none."""
+_START_IF_WANTED = "guest-left-stopped"
 
 
 class FollowUp(NamedTuple):
@@ -26,21 +28,32 @@ class FollowUp(NamedTuple):
     is_change: bool = False
     is_repair: bool = False
     protects_data: bool = False
+    is_next: bool = False
 
 
 def choose_follow_ups(
-    report: ReportContent, incident: schema.IncidentSummary, concerns_reader: Callable[[str], bool], *, is_open: bool
+    report: ReportContent,
+    incident: schema.IncidentSummary,
+    concerns_reader: Callable[[str], bool],
+    *,
+    is_open: bool,
+    is_lasting: bool,
 ) -> list[FollowUp]:
-    """Return the best of each kind, and further ones while there is space. `is_open` applies to the cause."""
+    """Return the next step, if there is one, and the best of the other goals. `is_open` applies to the cause."""
     remaining, prevention, tests = (
         [goal for goal in dict.fromkeys(kind) if concerns_reader(goal.text)]
-        for kind in _find_candidates(report, incident)
+        for kind in _find_candidates(report, incident, is_open=is_open)
     )
-    if incident.status == Status.ONGOING and remaining:
-        prevention = []  # It must not displace a repair.
-    tests = tests[:1] if is_open else []
-    in_turns = [goal for turn in zip_longest(remaining, prevention, tests) for goal in turn if goal]
-    return [goal for goal in (*remaining, *tests, *prevention) if goal in in_turns[:_MOST_FOLLOW_UPS]]
+    # Data may need saving whatever the status is.
+    has_next_step = bool(remaining) and remaining[0].is_repair and (is_lasting or remaining[0].protects_data)
+    next_steps = [remaining.pop(0)._replace(is_next=True)] if has_next_step else []
+    tests = tests[:1]
+    by_value = (*remaining[:2], *tests, *prevention[:1], *remaining[2:], *prevention[1:])
+    chosen = [goal for goal in (*remaining, *tests, *prevention) if goal in by_value[:_MOST_FOLLOW_UPS]]
+    if next_steps and chosen and chosen[0].is_repair and chosen[0].is_change:
+        # The order of repairs can protect data, and the next step is at the other end of the page.
+        chosen[0] = chosen[0]._replace(text=f"After the next step, {lower_first(chosen[0].text)}")
+    return [*next_steps, *chosen]
 
 
 def find_checks_of_status(report: ReportContent) -> list[str]:
@@ -51,16 +64,20 @@ def find_checks_of_status(report: ReportContent) -> list[str]:
     return [check.text for check in checks if _is_goal(check)][:_MOST_FOLLOW_UPS]
 
 
-def _find_candidates(report: ReportContent, incident: schema.IncidentSummary) -> tuple[Iterator[FollowUp], ...]:
+def _find_candidates(
+    report: ReportContent, incident: schema.IncidentSummary, *, is_open: bool
+) -> tuple[Iterator[FollowUp], ...]:
     """Return what is left, the prevention and the tests of one incident."""
     findings = {key for role in incident.roles for key in role.findings}
     own = list(filter(_is_goal, report.actions_for(findings)))
     # Only the leading incident has steps on the first screen.
     is_lead = incident.incident == report.lead_id
     prominent = [action for action in own if action.is_immediate or not (is_lead or action.is_check)]
-    repairs = [repair for repair in report.doc.repairs or () if not findings.isdisjoint(repair.findings)]
-    done = [measure.text for measure in report.doc.prevention_done if measure.incident == incident.incident]
-    return _left_to_do(report, repairs, prominent), _prevention(prominent, done), _tests(incident, own)
+    planned = (repair for repair in report.doc.repairs or () if not repair.alternative_to)
+    repairs = [repair for repair in planned if not findings.isdisjoint(repair.findings)]
+    measures = report.doc.prevention_done if incident.status != Status.ONGOING else ()
+    done = [measure.text for measure in measures if measure.incident == incident.incident]
+    return _left_to_do(report, repairs, prominent), _prevention(prominent, done), _tests(incident, own, is_open=is_open)
 
 
 def _is_goal(action: AdvisedAction) -> bool:
@@ -69,16 +86,27 @@ def _is_goal(action: AdvisedAction) -> bool:
 
 
 def _left_to_do(
-    report: ReportContent, repairs: Iterable[schema.Repair], actions: Iterable[AdvisedAction]
+    report: ReportContent, repairs: Sequence[schema.Repair], actions: Iterable[AdvisedAction]
 ) -> Iterator[FollowUp]:
-    """Yield the repairs in their order. A step that somebody might take at once keeps its caution."""
-    for repair in repairs:
-        if not repair.alternative_to:
-            for goal in _goals_of(report, repair):
-                yield FollowUp(goal, is_change=True, is_repair=True, protects_data=repair.stage == RepairStage.DATA)
+    """Yield the repairs in their order, and last what can wait. A step that somebody might take at once keeps its caution."""
+    leftovers = [repair for repair in repairs if repair.stage == RepairStage.LEFTOVERS]
+    for repair in _without_implied_starts(repair for repair in repairs if repair not in leftovers):
+        for goal in _goals_of(report, repair):
+            yield FollowUp(goal, is_change=True, is_repair=True, protects_data=repair.stage == RepairStage.DATA)
     for action in actions:
         if action.purpose == Purpose.NOW and _stands_alone(action):
             yield FollowUp(action.text_with_caution, is_change=not action.is_check, is_repair=True)
+    yield from (FollowUp(as_sentence(leftover.goal), is_change=True) for leftover in leftovers)
+
+
+def _without_implied_starts(repairs: Iterable[schema.Repair]) -> Iterator[schema.Repair]:
+    """Yield the repairs except the start of guests whose storage is repaired before, which goes without saying."""
+    on_repaired_storage: set[str] = set()
+    for repair in repairs:
+        if repair.stage == RepairStage.STORAGE:
+            on_repaired_storage.update(repair.guests)
+        if repair.procedure != _START_IF_WANTED or not on_repaired_storage.issuperset(repair.guests):
+            yield repair
 
 
 def _stands_alone(action: AdvisedAction) -> bool:
@@ -102,7 +130,7 @@ def _describe_fixes(failure: schema.Finding, repair: schema.Repair) -> str:
     if not (fixes and guests and all(map(_stands_alone, fixes))):
         return ""
     text = " ".join(fix.text_with_caution for fix in fixes)
-    return f"For {list_guests(guests, _MOST_NAMED_GUESTS)}, {text[0].lower()}{text[1:]}"
+    return f"For {list_guests(guests, _MOST_NAMED_GUESTS)}, {lower_first(text)}"
 
 
 def _prevention(actions: Iterable[AdvisedAction], done: Iterable[str]) -> Iterator[FollowUp]:
@@ -113,11 +141,24 @@ def _prevention(actions: Iterable[AdvisedAction], done: Iterable[str]) -> Iterat
     yield from (FollowUp(f"Done: {as_sentence(text)}") for text in done)
 
 
-def _tests(incident: schema.IncidentSummary, actions: Sequence[AdvisedAction]) -> Iterator[FollowUp]:
+def _tests(incident: schema.IncidentSummary, actions: Sequence[AdvisedAction], *, is_open: bool) -> Iterator[FollowUp]:
     """Yield the evidence that would decide between the causes, and then the checks of the first fault."""
-    deciding = (sentence.text for sentence in incident.narrative if sentence.topic == NarrativeTopic.NEXT_TEST)
+    deciding = [sentence.text for sentence in incident.narrative if sentence.topic == NarrativeTopic.NEXT_TEST]
     checks = (action for action in actions if action.purpose == Purpose.DIAGNOSE and action.is_check)
+    useful = [check for check in checks if _can_tell_more(incident, check, is_open=is_open)]
+    ordered = sorted(useful, key=lambda check: incident.cause.finding not in check.finding_ids)
+    texts = (*(deciding if is_open else ()), *(check.text for check in ordered))
+    yield from (FollowUp(text, is_test=True) for text in texts)
+
+
+def _can_tell_more(incident: schema.IncidentSummary, check: AdvisedAction, *, is_open: bool) -> bool:
+    """Return whether a check can add to what the page says about the cause."""
     # A check of a mere side effect, such as a link that went down with a reboot, says nothing about the cause.
-    relevant = (check for check in checks if not {incident.cause.finding, incident.head}.isdisjoint(check.finding_ids))
-    ordered = sorted(relevant, key=lambda check: incident.cause.finding not in check.finding_ids)
-    yield from (FollowUp(text, is_test=True) for text in (*deciding, *(check.text for check in ordered)))
+    if {incident.cause.finding, incident.head}.isdisjoint(check.finding_ids):
+        return False
+    if not check.command:
+        # It looks beyond the nodes, as into the log of a switch, where a chain of linked failures began.
+        is_of_first_link = incident.cause.basis == CauseBasis.LINKED and incident.cause.finding in check.finding_ids
+        return is_open or is_of_first_link
+    # A command shows the present state of what works again, or the log of an error that the page quotes.
+    return is_open and (incident.status != Status.RECOVERED or bool(select_questions(incident.narrative)))

@@ -1,5 +1,7 @@
 """Advice appears only with its premise, and the brief keeps the fix that the report knows."""
 
+import re
+
 import pytest
 from support.bundles.edited_node import STORAGES, EditedNode
 from support.shared_cases import recording_case
@@ -84,3 +86,50 @@ def test_the_brief_has_the_fix_of_a_known_start_error_and_else_the_goal(tmp_path
 
 def test_the_brief_has_a_fix_that_names_a_setting():
     assert "tmpdir" in follow_ups(recording_case("backup-without-acls"))[0]
+
+
+def test_data_that_a_run_may_have_overwritten_is_saved_after_disabling_its_job():
+    saving, *_ = recording_case("ha-local-directory").repairs
+    assert saving.steps[0].command == "pvesr disable 3030-0"
+    assert re.match(r"Disable replication job 3030-0\b.* any newer data", saving.goal)
+
+
+def test_a_guest_with_a_local_disk_is_not_left_outside_ha_without_a_word():
+    repairs = recording_case("ha-local-directory").repairs
+    assert [repair.guests for repair in repairs if repair.procedure == "leftover-local-disks"] == [("vm:2040",)]
+
+
+def test_the_data_of_a_failing_disk_is_copied_first():
+    assert follow_ups(recording_case("disk-errors"))[0].startswith("Copy the data")
+
+
+def test_the_backup_of_a_guest_that_does_not_exist_is_not_repeated():
+    (only,) = follow_ups(recording_case("ordinary-night-plain"))
+    assert only.startswith("Remove guest 943")
+
+
+def test_the_check_of_a_job_answers_no_other_job():
+    goals = " ".join(follow_ups(recording_case("shell-banner-breaks-replication")))
+    assert set(re.findall(r"\b\d+-0\b", goals)) == {"752-0"}
+
+
+def test_an_explained_failure_that_is_over_gets_no_check():
+    assert follow_ups(recording_case("migration-target-lacks-bridge")) == []
+
+
+def readings_of_journal(case):
+    return [step for step in case.steps if step.remedy.command.startswith("journalctl --until")]
+
+
+def test_a_journal_that_the_bundle_has_is_not_asked_for():
+    assert readings_of_journal(recording_case("share-hangs-until-reset")) == []
+
+
+def test_the_journal_is_asked_for_if_only_an_excerpt_was_given(tmp_path):
+    excerpt = tmp_path / "grep.txt"
+    excerpt.write_text(
+        "Mar 14 01:31:40 alpha pve-ha-lrm[1900]: watchdog active\n"
+        "Mar 14 02:14:06 alpha watchdog-mux[812]: client watchdog expired - disable watchdog updates\n"
+        "Mar 14 02:16:12 alpha watchdog-mux[815]: Watchdog driver 'Software Watchdog', version 0\n"
+    )
+    assert readings_of_journal(analyze([excerpt], load_pack(examples=False)))

@@ -54,9 +54,11 @@ def test_a_lasting_outage_has_its_next_step_instead_of_a_fix():
     assert brief.next_step not in brief.later_goals
 
 
-def test_several_repairs_stay_together_in_their_order():
+def test_a_further_repair_waits_for_the_next_step_without_repeating_it():
     brief = brief_of(make_document(recording_case("collected-before-fence")))
-    assert brief.next_step == brief.later_goals[0]
+    assert brief.next_step.protects_data
+    assert brief.next_step not in brief.later_goals
+    assert brief.later_goals[0].text.startswith("After the next step")
 
 
 def test_a_mere_start_is_no_fix():
