@@ -22,6 +22,7 @@ from pveforensics.report.brief.story import (
     select_questions,
     without_longer_form,
     without_shorter_form,
+    without_told_remarks,
 )
 from pveforensics.report.clock import timestamp
 from pveforensics.report.completeness import may_lack_logs
@@ -140,6 +141,7 @@ class Brief:
         events = select_events(self._narrative, is_failure_stated=self._guest is None)
         self.change = repeats.add_new(self._select_change())
         story = [self._private.prose(text) for text in (*events, *self._tell_planned_stops(), self._incident.earlier)]
+        story = without_told_remarks(story, title, remarks)
         self.story = repeats.add_new(without_longer_form(story, self.change))
         self.questions = self._texts(select_questions(self._narrative)) if self._is_failure else []
         repeats.add_new(self.questions)

@@ -42,6 +42,7 @@ _FILLERS = frozenset(
         "then",
         "this",
         "that",
+        "to",
         "it",
         "is",
         "triggered",
@@ -85,6 +86,12 @@ def without_longer_form(story: Sequence[str], moved: Sequence[str]) -> list[str]
     """Return a story without the first sentence that has all words of one which was moved to the top of the page."""
     longer = [text for text in story for short in moved if RepeatFilter(text).has(short)]
     return [text for text in story if text not in longer[:1]]
+
+
+def without_told_remarks(story: Sequence[str], title: str, remarks: Sequence[str]) -> list[str]:
+    """Return a story without the sentences that only repeat a remark of the headline, with names from its title."""
+    told = [RepeatFilter(f"{title} {remark}") for remark in remarks]
+    return [text for text in story if not any(opening.has(text) for opening in told)]
 
 
 def without_shorter_form(remarks: Sequence[str], moved: Sequence[str]) -> list[str]:
