@@ -220,7 +220,9 @@ class ActionSelection:
         is_repeated = disruption.last_failure_us > disruption.start_us and not (
             disruption.guest or disruption.is_of_job
         )
-        if is_repeated or disruption.resource.kind in (ResourceKind.NODE, ResourceKind.STORAGE):
+        # A running guest uses its disks and its network all the time.
+        has_fallen_silent = disruption.is_downtime and not disruption.is_lasting
+        if is_repeated or has_fallen_silent or disruption.resource.kind in (ResourceKind.NODE, ResourceKind.STORAGE):
             return 0
         last_us = min(disruption.end_us, self._next_error_due_us(disruption))
         later = self._index.actions.on_resource(disruption.resource, disruption.last_failure_us, last_us)

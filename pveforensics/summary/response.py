@@ -209,6 +209,8 @@ def _what_followed(group: _Group) -> str:
     first = group[0]
     if first.action.has_succeeded is False:
         return {1: "It failed.", 2: "Both attempts failed."}.get(len(group), "All attempts failed.")
+    if first.action.is_unconfirmed_reboot and first.result is ActionResult.UNKNOWN:
+        return "The log ends before the shutdown was complete, so the node may have been reset."
     if _is_harmful(group):
         return "This made the outage worse."
     if first.result is ActionResult.NO_EFFECT:

@@ -12,13 +12,14 @@ from pveforensics.index.by_node import group_neighbours, remembered
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import SCHEDULER, Action, ActionTrace, Verb
-from pveforensics.timebase import HOUR, MINUTE, SECOND
+from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND
 
 _SAME_RUN_US = 45 * SECOND
 """The steps of one run of a script are closer than this. cron and monitoring repeat at most once a minute."""
 _LONG_PERIOD_US = 30 * MINUTE
 _FEWEST_RUNS = 4
 """A person can make three attempts at equal intervals by chance, but hardly at intervals of half an hour or more."""
+_WEEK_DAYS = 7
 _HABIT = 12
 """A command that nobody can interpret is a habit if it ran this often over several hours, however irregularly."""
 
@@ -51,8 +52,14 @@ def _on_schedule(alike: Sequence[Action]) -> Sequence[Action]:
     period_us = intervals_us[len(intervals_us) // 2]
     starts = SortedTimes.build(run[0].at for run in runs)
     regular = [run for run in runs if _is_in_step(starts, run[0].at.us, period_us)]
-    is_schedule = len(regular) >= _FEWEST_RUNS or period_us >= _LONG_PERIOD_US
+    is_schedule = len(regular) >= _FEWEST_RUNS or _is_usual_period(period_us)
     return [action for run in regular for action in run] if is_schedule else ()
+
+
+def _is_usual_period(period_us: int) -> bool:
+    """Return whether schedules have such a period. People also do things at the same hour, some days apart."""
+    days = round(period_us / DAY)
+    return period_us >= _LONG_PERIOD_US and (days <= 1 or days == _WEEK_DAYS or days >= 4 * _WEEK_DAYS)
 
 
 def _is_in_step(starts: SortedTimes, at_us: int, period_us: int) -> bool:

@@ -124,3 +124,11 @@ def test_a_known_fix_leaves_no_question():
 )
 def test_recorded_steps_have_their_result(recording, result, name):
     assert any(name in text for text in credited(leading_incident(recording_case(recording)), result))
+
+
+@pytest.mark.parametrize(("days", "is_scheduled"), [(1, True), (3, False), (7, True)])
+def test_three_runs_are_a_schedule_only_at_a_usual_period(days, is_scheduled):
+    log = RepairLog()
+    for run in range(3):
+        log.task(200 + run * days * 86_400, "qmreboot", 100)
+    assert {action.is_scheduled for action in log.analyze().history.actions if action.guest} == {is_scheduled}
