@@ -1,18 +1,4 @@
 # Messages from the API daemons, the status daemon, the scheduler and the firewall in Proxmox VE 5 to 9.
-- id: client.not_ready
-  kind: cluster_not_ready_error
-  quoting: true
-  says: An action was refused because the node has no quorum.
-  match: 'cluster not ready - no quorum\?(?: \((?P<code>500)\))?'
-  storm: true
-  versions: PVE 4-9
-  source: 'proxmox/pve-cluster:src/PVE/Cluster.pm (check_cfs_quorum)'
-  severity: err
-  samples:
-    - line: 'Mar 14 02:15:02 alpha pvedaemon[2210]: <root@pam> end task UPID:alpha:00004E21:0002A1B3:69B4C5D6:qmstart:100:root@pam: cluster not ready - no quorum?'
-      fields: {}
-  not:
-    - 'Mar  4 02:14:31 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:003BC91D:0A31F7C2:65E52C97:qmstart:101:root@pam: start failed: QEMU exited with code 1'
 - id: client.cfs_lock_no_quorum
   kind: cfs_lock_error
   says: A cluster-wide lock in /etc/pve could not be acquired, or the operation that held it failed.

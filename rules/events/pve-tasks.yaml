@@ -106,6 +106,21 @@
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: <root@pam> starting task UPID:alpha:003BC91D:0A31F7C2:65E52C97:qmstart:101:root@pam:'
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:003BC91D:0A31F7C2:65E52C97:qmstart:101:root@pam: O'
+# This follows task.end, because a task that ends with this error must be seen to end.
+- id: client.not_ready
+  kind: cluster_not_ready_error
+  quoting: true
+  says: An action was refused because the node has no quorum.
+  match: 'cluster not ready - no quorum\?(?: \((?P<code>500)\))?'
+  storm: true
+  versions: PVE 4-9
+  source: 'proxmox/pve-cluster:src/PVE/Cluster.pm (check_cfs_quorum)'
+  severity: err
+  samples:
+    - line: 'Mar 14 02:15:02 alpha pvedaemon[20001]: cluster not ready - no quorum?'
+      fields: {}
+  not:
+    - 'Mar  4 02:14:31 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:003BC91D:0A31F7C2:65E52C97:qmstart:101:root@pam: start failed: QEMU exited with code 1'
 - id: task-log-interrupted
   kind: task.interrupted
   timeline: true
