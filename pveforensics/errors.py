@@ -11,6 +11,7 @@ It is recorded in the report, because an incomplete report is more useful than n
 
 import errno
 import traceback
+from collections.abc import Mapping, Sequence
 
 NO_MEMORY = "limit: there was not enough memory to read the file"
 """The reason for a file that is not at fault, and that another run may be able to read."""
@@ -38,6 +39,15 @@ class PveForensicsError(Exception):
 
 class UsageError(PveForensicsError):
     """An option, a time or a path is invalid, or the bundles belong to different clusters."""
+
+
+class SubjectError(UsageError):
+    """`--outage` does not name exactly one subject. `guests` has the names by ID, so that a form can offer them."""
+
+    def __init__(self, message: str, guests: Mapping[str, str] | None = None, nodes: Sequence[str] = ()) -> None:
+        super().__init__(message)
+        self.guests = guests or {}
+        self.nodes = nodes
 
 
 class LeakError(UsageError):

@@ -1,7 +1,7 @@
 """The subjects that a reader can pick as the one on a ticket. Each is a value of `--outage`."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec import Struct
 
@@ -54,9 +54,14 @@ def rows_by_choice(doc: schema.Document) -> Iterator[tuple[str, schema.OutageRow
 def list_choices(doc: schema.Document, guests: Mapping[str, str]) -> list[SubjectChoice]:
     """Return these guests by ID, the nodes, and then the web interfaces and whatever else had an outage."""
     nodes = sort_names({*doc.cluster.nodes, *(node.name for node in doc.nodes)} - {UNKNOWN_NODE})
+    return name_choices(guests, nodes, (subject for subject, _ in rows_by_choice(doc)))
+
+
+def name_choices(guests: Mapping[str, str], nodes: Sequence[str], further: Iterable[str] = ()) -> list[SubjectChoice]:
+    """Return the choices for guests, nodes and `further` subjects. Each node also has one for its web interface."""
     by_number = sorted(guests, key=lambda guest: (len(guest), guest.partition(":")[2]))
     kinds = dict.fromkeys(by_number, "guest") | {f"node:{node}": "node" for node in nodes}
-    others = {*(f"web:{node}" for node in nodes), *(subject for subject, _ in rows_by_choice(doc))}
+    others = {*(f"web:{node}" for node in nodes), *further}
     kinds |= dict.fromkeys(sort_names(others - kinds.keys()), "other")
     return [SubjectChoice(subject, _write_label(subject, guests), kind) for subject, kind in kinds.items()]
 

@@ -12,7 +12,7 @@ from pveforensics.case.document import document_pieces, load_document, make_docu
 from pveforensics.case.schema import Document
 from pveforensics.common.disk import sync_path
 from pveforensics.common.masking import mask_secrets
-from pveforensics.errors import InputError, PveForensicsError, UsageError
+from pveforensics.errors import InputError, PveForensicsError, SubjectError, UsageError
 from pveforensics.history.guests.lookup import list_known_guests
 from pveforensics.model import Options, Summary
 from pveforensics.model.guest_logs import paths_of_guest_logs, split_guest_log_option
@@ -28,7 +28,7 @@ from pveforensics.report.output_files import encode_text
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.safe_text import shorten, show_whole_name
-from pveforensics.report.subject_choices import list_choices
+from pveforensics.report.subject_choices import list_choices, name_choices
 from pveforensics.rulepack import load_pack
 from pveforensics.serve.case_options import ACCEPT_FILE, FIELDS_OF_OPTIONS, describe_window_error, split_zones
 from pveforensics.serve.messages import ChildOrder, failure
@@ -71,6 +71,9 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
     try:
         bundles, options = _split_uploads(order)
         case = analyze(bundles, pack, options, progress=lambda path: progress(_one_line(path, 300)))
+    except SubjectError as error:
+        _store(order, SUBJECTS, [msgspec.json.encode(name_choices(error.guests, error.nodes))])
+        return _describe_error(error, order)
     except PveForensicsError as error:
         return _describe_error(error, order)
     document = make_document(case)

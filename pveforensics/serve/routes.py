@@ -111,8 +111,10 @@ class CaseRoutes:
         return page_answer(serve_pages.case_page(case, self._page_settings, ticket, jira, related, choices))
 
     def _stored_choices(self, records: Iterable[CaseRecord]) -> list[serve_pages.JsonObject]:
-        """Return the subjects that the first finished analysis of some files has found."""
-        texts = (self._stored_text(record, SUBJECTS) for record in records)
+        """Return the subjects that the first analysis of some files has found, even if it refused its own."""
+        ended = (record for record in records if record.state in (CaseState.DONE, CaseState.FAILED))
+        paths = (self._store.directory(record) / SUBJECTS for record in ended)
+        texts = (path.read_text(encoding="utf-8") for path in paths if path.exists())
         try:
             return msgspec.json.decode(next(filter(None, texts), "[]"), type=list[serve_pages.JsonObject])
         except msgspec.DecodeError:  # The form also works without suggestions.

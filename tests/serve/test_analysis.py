@@ -142,7 +142,9 @@ def test_a_ticket_leads_the_case_and_a_mistyped_subject_gets_the_nearest(tmp_pat
     choices = json.loads((tmp_path / "subjects.json").read_text())
     assert [choice["label"] for choice in choices[:2]] == ["VM 731 (ledger)", "Node alpha"]
 
+    (tmp_path / "subjects.json").unlink()
     mistyped = write(outage="legder")
+    assert json.loads((tmp_path / "subjects.json").read_text())[:2] == choices[:2]
     assert mistyped.advice == "options"
     assert mistyped.reason.startswith("The subject legder: ")
     assert "vm:731 (ledger)" in mistyped.reason
