@@ -48,6 +48,8 @@ def assign_purposes(
 def _addresses_state(step: AdvisedStep, finding: Finding, at_end: AtEnd) -> bool:
     """Return whether a step for a current problem deals with the problem itself, rather than its cause or its return."""
     remedy = step.remedy
+    if finding.needs_ticket and remedy.step == "look":
+        return False  # Whoever reported it knows its state, so such a check looks for its cause.
     if step.haste in _IMPAIRED:
         return True
     if finding.class_ == "misconfiguration":

@@ -3,13 +3,13 @@
 from collections.abc import Mapping, Sequence
 
 from pveforensics.clocks.dating.file_clock import FileClock
-from pveforensics.clocks.dating.window import parse_ticket_times
+from pveforensics.clocks.dating.window import TicketTimes, parse_ticket_times
 from pveforensics.errors import UsageError
 from pveforensics.model import Options, WallClock
 from pveforensics.model.tickets import LATE_US
 from pveforensics.sources.logs.routine.line_times import TimeSpan
 from pveforensics.sources.readings import ScannedLog
-from pveforensics.timebase import HOUR, MINUTE, Instant, find_main_zone
+from pveforensics.timebase import HOUR, MINUTE, find_main_zone
 
 
 def find_ticket_periods(
@@ -18,7 +18,7 @@ def find_ticket_periods(
     """Return the time of a ticket with its lead-up. Of a long one, what began and what ended it are near its edges."""
     if not (options.outages and options.at):
         return []
-    start, end = _parse_times(options, logs, clocks)
+    start, end, _ = _parse_times(options, logs, clocks)
     if start is None:
         return []
     if end is None or end.us - start.us > 2 * HOUR:
@@ -27,9 +27,7 @@ def find_ticket_periods(
     return [TimeSpan(start.us - LATE_US, end.us + MINUTE)]
 
 
-def _parse_times(
-    options: Options, logs: Sequence[ScannedLog], clocks: Mapping[str, FileClock]
-) -> tuple[Instant | None, Instant | None]:
+def _parse_times(options: Options, logs: Sequence[ScannedLog], clocks: Mapping[str, FileClock]) -> TicketTimes:
     runs = ((clocks[log.path], run) for log in logs for run in log.runs)
     edges = [(clock.instant(run.first_line, run.first), clock.instant(run.last_line, run.last)) for clock, run in runs]
     times = [time for edge in edges for time in edge if time]
@@ -37,4 +35,4 @@ def _parse_times(
     try:
         return parse_ticket_times(options, max(times, default=None), wall_clock, min(times, default=None))
     except UsageError:
-        return None, None  # The finished timeline decides whether the times are valid.
+        return TicketTimes()  # The finished timeline decides whether the times are valid.

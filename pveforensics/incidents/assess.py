@@ -25,6 +25,7 @@ from pveforensics.incidents.failure_rows import list_kept_out_rows, list_main_ro
 from pveforensics.incidents.failures import (
     failure_time,
     is_failure,
+    is_only_ticket,
     is_orderly_shutdown,
     is_risk,
     is_undone_stop,
@@ -38,7 +39,7 @@ from pveforensics.incidents.impact.downtime_rows import (
     rows_of_undone_stops,
 )
 from pveforensics.incidents.impact.exposed_guests import find_nodes_without_guests, find_storages_without_guests
-from pveforensics.incidents.impact.impact_level import outage_rows, rate_impact, rules_out_downtime
+from pveforensics.incidents.impact.impact_level import rate_impact, rules_out_downtime
 from pveforensics.incidents.impact.impact_rows import EffectOnGuest, find_effects
 from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.impact.reboot_rows import mark_rows_of_steps
@@ -64,8 +65,19 @@ from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
-from pveforensics.incidents.status import find_lasting_failures, status_of_incident
-from pveforensics.incidents.totals import join_restarts, last_return, sum_impact, sum_periods, sum_rows
+from pveforensics.incidents.status import find_lasting_failures, status_of_incident, status_of_rows
+from pveforensics.incidents.tickets.actions import find_response_to_tickets
+from pveforensics.incidents.tickets.matching import TicketMatch
+from pveforensics.incidents.tickets.missed_rows import is_any_guest_missed, list_missed_rows, with_impact_of_tickets
+from pveforensics.incidents.totals import (
+    Totals,
+    join_restarts,
+    last_return,
+    sum_impact,
+    sum_missed_rows,
+    sum_periods,
+    sum_rows,
+)
 from pveforensics.model import (
     Case,
     Criticality,
@@ -74,6 +86,7 @@ from pveforensics.model import (
     FindingRole,
     ImpactRow,
     IncidentCategory,
+    OutageRow,
     Status,
 )
 from pveforensics.model.changes import ChangeRole
@@ -181,41 +194,46 @@ def assess_incident(
     table: OutageTable,
     status: Status | None = None,
     impact: Sequence[ImpactRow] | None = None,
+    tickets: Sequence[TicketMatch] = (),
 ) -> AssessedIncident:
-    """Return the record of one incident without its rank. A stored report already has its `status` and `impact`."""
+    """Return the record of one incident without its rank. A stored report already has its `status` and `impact`.
+
+    If nothing failed in it, what the authors of its `tickets` missed counts as its outage.
+    """
     if impact is None:
         impact = _sum_effects(view, find_effects(index, view), table)
-    if status is None:
-        status = status_of_incident(index, view, impact)
+    course = _judge_course(index, view, impact, status, tickets)
+    category, status, missed = course
     outages = outages_of_incident(index, view)
     cause = decide_cause(index, view, outages)
     holdup = find_holdup(index, view)
-    risks = with_risks_of_holdup(index, holdup, find_risks(index, view))
-    rows = table.rows_of(view.incident.id)
+    risks = () if is_only_ticket(view.head) else with_risks_of_holdup(index, holdup, find_risks(index, view))
+    rows = [*table.rows_of(view.incident.id), *filter(attrgetter("is_reported"), missed)]
     main = sum_periods(list_main_rows(index, view, join_restarts(rows)))
     main_end = last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
-    totals = sum_rows(rows, main_end)
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = main.first.start if main.seconds else first_sign
     ongoing = find_lasting_failures(index, view)
-    response = find_response(index, view, outages, rows, status)
-    candidates = index.changes.candidates_for(
-        _first_faults(view, cause.finding), view.findings, index.outages_in(view.incident.id)
-    )
-    origin = find_origin(index, cause.finding, response, candidates)
+    response = None if missed else find_response(index, view, outages, rows, status)
+    origin = find_origin(index, cause.finding, response, _find_candidates(index, view, cause.finding))
+    response = _after_trigger(index, view, response, origin.trigger)
+    if _is_dated_by_tickets(view, missed):
+        response = find_response_to_tickets(index, tickets)
+    rated = with_impact_of_tickets(view.incident.id, impact, tickets, missed)
+    may_deny_downtime = not is_any_guest_missed(rated, tickets)
     return AssessedIncident(
         view=view,
-        category=_categorize(index, view, impact, status),
+        category=category,
         status=status,
         cause=cause,
         roles=assign_roles(view, cause.finding, risks),
         guests=tuple(index.outages_in(view.incident.id)),
         outages=outages,
-        is_without_downtime=not outage_rows(impact) and rules_out_downtime(index, view.findings, status, table),
+        is_without_downtime=may_deny_downtime and rules_out_downtime(index, view.findings, status, table),
         impact=impact,
         rows=rows,
-        totals=totals if status is Status.RECOVERED else totals._replace(end=None),
-        rating=rate_impact(index, view.findings, impact, status),
+        totals=_sum_incident(view, course, rows, main_end),
+        rating=rate_impact(index, view.findings, rated, status, is_reported=bool(tickets)),
         at=failed_at or view.start or view.end,
         end=_last_sign(view, impact),
         main=main,
@@ -237,7 +255,7 @@ def assess_incident(
         milestones=list(find_milestones(index, view)),
         similar_tasks=find_similar_tasks(index, view, cause.finding),
         changes=origin.changes,
-        response=_after_trigger(index, view, response, origin.trigger),
+        response=response,
         trigger=origin.trigger,
         correction=origin.correction,
         common_part=find_common_part(view, cause, origin),
@@ -245,7 +263,50 @@ def assess_incident(
         aggravations=find_aggravations(index, view, impact),
         recurrence=find_recurrence(index, view.findings),
         long_standing=view.incident.long_standing,
+        tickets=tickets,
     )
+
+
+class _Course(NamedTuple):
+    """How an incident went. If nothing failed in it, `missed` has the rows of its tickets."""
+
+    category: IncidentCategory
+    status: Status
+    missed: Sequence[OutageRow] = ()
+
+
+def _judge_course(
+    index: CaseIndex,
+    view: IncidentView,
+    impact: Sequence[ImpactRow],
+    status: Status | None,
+    tickets: Sequence[TicketMatch],
+) -> _Course:
+    status = status or status_of_incident(index, view, impact)
+    category = _categorize(index, view, impact, status)
+    has_failed = category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING) and not is_only_ticket(view.head)
+    if has_failed or not tickets:
+        return _Course(category, status)
+    missed = list_missed_rows(tickets)
+    category = IncidentCategory.OUTAGE if tickets[0].measured else IncidentCategory.WARNING
+    return _Course(category, status_of_rows(missed), missed)
+
+
+def _is_dated_by_tickets(view: IncidentView, missed: Sequence[OutageRow]) -> bool:
+    """Return False for a failure, and for a round of shutdowns, which has its own steps and the times of all its stops."""
+    return bool(missed) and not any(map(is_orderly_shutdown, view.findings))
+
+
+def _sum_incident(view: IncidentView, course: _Course, rows: Sequence[OutageRow], main_end: Instant | None) -> Totals:
+    totals = sum_missed_rows(course.missed) if _is_dated_by_tickets(view, course.missed) else sum_rows(rows, main_end)
+    return totals if course.status is Status.RECOVERED else totals._replace(end=None)
+
+
+def _find_candidates(index: CaseIndex, view: IncidentView, root: Finding) -> Sequence[CandidateChange]:
+    """Return the changes that can have caused an incident. A ticket does not say how it failed, so none stands out."""
+    if is_only_ticket(view.head):
+        return ()
+    return index.changes.candidates_for(_first_faults(view, root), view.findings, index.outages_in(view.incident.id))
 
 
 def _after_trigger(

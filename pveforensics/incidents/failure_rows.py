@@ -261,8 +261,8 @@ def _unpublished(failure: Finding, start: Instant | None, end: Instant | None) -
     return OutageRow(
         f"finding:{failure.id}",
         Effect.FAILING.value,
-        start,
-        end,
+        start=start,
+        end=end,
         start_bound=bound_of(start.meaning) if start else "exact",
         end_bound=bound_of(end.meaning) if end else "exact",
         basis="logged",

@@ -174,7 +174,8 @@ def _split_at_end_of_hang(index: CaseIndex, outage: Outage, row: OutageRow) -> l
 def _as_reported(index: CaseIndex, outage: Outage, row: OutageRow) -> OutageRow:
     """Return the row of a service as that of its guest if a ticket names that. Only people know what a guest is for."""
     guest = outage.resource.name
-    if row.kind != GUEST_SERVICE or all(ticket.guest != guest for ticket in index.case.history.tickets):
+    tickets = (ticket for ticket in index.case.history.tickets if ticket.guest == guest)
+    if row.kind != GUEST_SERVICE or all(ticket.is_unrelated_to_service(row.start, row.end) for ticket in tickets):
         return row
     return replace(row, subject=guest, effect=Effect.FAILING.value, condition="service_down")
 
@@ -395,10 +396,10 @@ def row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, s
     return OutageRow(
         downtime.guest,
         Effect.PAUSED.value if _is_pause(index, downtime) else downtime.effect,
-        downtime.start,
-        downtime.end,
-        downtime.start_bound,
-        downtime.end_bound,
+        start=downtime.start,
+        end=downtime.end,
+        start_bound=downtime.start_bound,
+        end_bound=downtime.end_bound,
         planned=bool(downtime.planned),
         basis="inferred" if is_inferred or presumed_running else "logged",
         incident=downtime.incident or owners.get(downtime.finding),

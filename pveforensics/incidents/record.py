@@ -14,7 +14,14 @@ from pveforensics.incidents.causes.holdups import Holdup
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.incidents.causes.triggers import Trigger
 from pveforensics.incidents.failure_rows import SAME_SPAN_US
-from pveforensics.incidents.failures import is_lasting_stop, is_orderly_shutdown, is_risk, is_undone_stop
+from pveforensics.incidents.failures import (
+    is_failure,
+    is_lasting_stop,
+    is_only_ticket,
+    is_orderly_shutdown,
+    is_risk,
+    is_undone_stop,
+)
 from pveforensics.incidents.impact.impact_level import ImpactRating
 from pveforensics.incidents.impact.lost_uplinks import LostUplink
 from pveforensics.incidents.incident_view import IncidentView
@@ -119,7 +126,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     is_of_unknown_age: bool = False
     """Whether what failed was never seen working, and people can have lived with that for weeks."""
     tickets: Sequence[TicketMatch] = ()
-    """The tickets that it answers, in the order in which they were given."""
+    """The tickets that it answers, the best answered first."""
     tier: Tier = Tier.RISK
     rank: int = 0
 
@@ -216,6 +223,11 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return self.category is IncidentCategory.OUTAGE and not self.long_standing
 
     @property
+    def is_old(self) -> bool:
+        """Whether it is a known problem or of unknown age, so that a ticket more likely means something else."""
+        return self.long_standing or self.is_of_unknown_age
+
+    @property
     def has_failed(self) -> bool:
         """Whether something went wrong, as opposed to a risk or planned work."""
         return self.category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
@@ -224,6 +236,17 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def is_only_reported(self) -> bool:
         """Whether it has nothing but tickets that the bundle does not confirm."""
         return any(match.verdict is TicketVerdict.UNCONFIRMED for match in self.tickets)
+
+    @property
+    def rests_on_tickets(self) -> bool:
+        """Whether nothing failed in it, so that only its tickets make it an outage."""
+        head = self.view.head
+        return bool(self.tickets) and (is_only_ticket(head) or not is_failure(head))
+
+    @property
+    def late_ticket(self) -> TicketMatch | None:
+        """Its best ticket, if that is for a later time at which nothing was found."""
+        return next((match for match in self.tickets[:1] if match.verdict is TicketVerdict.EARLIER_OUTAGE), None)
 
     @property
     def is_requested_stop(self) -> bool:

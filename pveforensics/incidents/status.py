@@ -14,7 +14,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_restarts import guests_running_through
-from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, Outcome, Status
+from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, OutageRow, Outcome, Status
 from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.scope import CheckedArea
@@ -31,6 +31,14 @@ def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[Im
     if not is_mishap and not any(map(is_failure, view.findings)):
         return Status.NO_FAILURE
     return Status.RECOVERED if _is_shown_over(index, view, impact) else Status.UNKNOWN
+
+
+def status_of_rows(rows: Sequence[OutageRow]) -> Status:
+    """Return the status of an incident without a failure, from what somebody missed in it. A ticket proves no recovery."""
+    measured = [row for row in rows if not row.is_reported]
+    if any(row.ongoing for row in measured):
+        return Status.ONGOING
+    return Status.RECOVERED if measured and all(row.end for row in measured) else Status.UNKNOWN
 
 
 def find_lasting_failures(index: CaseIndex, view: IncidentView) -> list[Finding]:

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import bound_of_duration, bound_of_edges
 from pveforensics.model import ImpactRow, OutageRow
+from pveforensics.model.incidents import AFTERWARD
 from pveforensics.timebase import SECOND, Instant, Meaning
 
 KINDS = (
@@ -28,6 +29,8 @@ KINDS = (
 """The kinds of subjects, beginning with what users notice most."""
 ONLY_EDGES = "only_edges"
 """The condition of an unpublished row whose length would mislead, such as that of a failure with pauses."""
+OUT_OF_SERVICE = "out_of_service"
+"""What is observed of a running guest with a fault inside, if a ticket shows that it was of no use."""
 
 _SAME_MOMENT_US = 3 * SECOND
 """Two programs log one change of state up to this far apart."""
@@ -110,6 +113,11 @@ def sum_rows(rows: Sequence[OutageRow], main_end: Instant | None = None) -> Tota
     )
 
 
+def sum_missed_rows(rows: Sequence[OutageRow]) -> Totals:
+    """Return the edges of the requested stops or reported rows that make an incident without a failure an outage."""
+    return Totals(start=rows[0].start, end=max(rows, key=lambda row: row.end_us).end)
+
+
 def sum_most_noticeable(rows: Sequence[OutageRow]) -> Sequence[SubjectTotal]:
     """Return the totals that give an incident its length: those of its guests, or else of the next kind that was out."""
     if guests := sum_rows(rows).guests:
@@ -121,7 +129,8 @@ def sum_most_noticeable(rows: Sequence[OutageRow]) -> Sequence[SubjectTotal]:
 
 def sum_by_subject(rows: Iterable[OutageRow]) -> list[SubjectTotal]:
     """Return the total of each subject. The rows are in order of time."""
-    return [_sum_subject(own) for own in group_by_key((row.subject, row) for row in rows).values()]
+    by_subject = group_by_key(((row.subject, row.condition == AFTERWARD), row) for row in rows)
+    return [_sum_subject(own) for own in by_subject.values()]
 
 
 def _sum_subject(rows: Sequence[OutageRow]) -> SubjectTotal:
@@ -194,6 +203,13 @@ def total_of_impact(impact: ImpactRow) -> SubjectTotal:
     )
     seconds = None if impact.duration_s is None else impact.affected_s
     return SubjectTotal([[row]] * impact.outage_count, seconds, bound_of_duration(impact))
+
+
+def impact_of_total(total: SubjectTotal, incident: str) -> ImpactRow:
+    """Return the impact row of a guest that was of no use in some periods, for whatever reason."""
+    row = ImpactRow(total.first.subject, incident, effect="down", start=total.first.start, end=total.last.end)
+    observed = OUT_OF_SERVICE if all(part.effect == "failing" for part in total.rows) else ""
+    return replace(row, ongoing=total.last.ongoing, duration_s=total.seconds, bound=total.bound, observed=observed)
 
 
 def _bound_of_period(rows: Sequence[OutageRow]) -> str:

@@ -334,6 +334,10 @@ class ImpactRow(Struct, frozen=True):
 
 REPORTED = "reported"
 """The basis of a row that only a ticket states."""
+AFTERWARD = "afterward"
+"""The condition of a reported row that is later than the measured outage with which it is shown, and no part of that."""
+LITTLE_TRAFFIC = "little_traffic"
+"""The condition of a reported row that has the edges of a fall of traffic instead of those of its ticket."""
 STILL_STOPPED = "still_stopped"
 """The condition of a planned row whose guest nothing has started since. Nobody is known to miss it."""
 
@@ -347,12 +351,12 @@ class OutageRow(Struct, frozen=True):
 
     subject: str
     effect: str
+    basis: str
     start: Instant | None = None
     end: Instant | None = None
     start_bound: str = "exact"
     end_bound: str = "exact"
     planned: bool = False
-    basis: str = "logged"
     incident: str | None = None
     evidence: tuple[Evidence, ...] = ()
     name: str = ""

@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.storage.storage_signs import REFUSALS
 from pveforensics.model import OutageRow, join_names
 from pveforensics.model.guest_logs import GUEST_SERVICE
-from pveforensics.model.incidents import REPORTED
+from pveforensics.model.incidents import LITTLE_TRAFFIC, REPORTED
 from pveforensics.model.subject_labels import label_subject
 from pveforensics.model.wording import guest_label, sort_names
 
@@ -112,5 +112,5 @@ def name_subjects(kind: str, outages: Sequence[_AnyRow]) -> str:
 def name_effect(outage: _AnyRow) -> str:
     """Return the most exact word for how something was out."""
     if outage.basis == REPORTED:
-        return "Unavailable (reported)"
+        return f"Unavailable (reported{', dated by traffic' if outage.condition == LITTLE_TRAFFIC else ''})"
     return _CONDITIONS.get(outage.condition) or _EFFECTS.get(kind_of(outage)) or outage.effect.capitalize()

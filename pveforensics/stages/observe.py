@@ -22,6 +22,8 @@ from pveforensics.stages.collected_states import add_collected_states
 from pveforensics.stages.reconstruct import Reconstruction
 from pveforensics.timebase import FOREVER_US, find_main_zone
 
+_DATED_OUTPUTS = ("quorum_status", "ha_status", "task_log")
+
 
 class Observed(Struct, frozen=True):
     """The history with its outages, and the index from which the last known state is built on request."""
@@ -58,9 +60,10 @@ def _read_tickets(view: TimelineIndex, history: History, options: Options) -> tu
     first = min((span.start for span in timeline.coverage), default=None)
     last = max((span.end for span in timeline.coverage), default=None)
     zone = find_main_zone(clock.timezone for clock in timeline.clocks.values())
-    start, end = parse_ticket_times(options, last, WallClock(zone or "UTC"), first)
+    collected = max(filter(None, (dump.at for dump in view.dumps(*_DATED_OUTPUTS))), default=None)
+    times = parse_ticket_times(options, last, WallClock(zone or "UTC"), first, collected)
     subjects = map(SubjectCatalog(view, history).find_subject, options.outages)
-    return tuple(Ticket(subject, start, end) for subject in dict.fromkeys(subjects))
+    return tuple(Ticket(subject, times.start, times.end, day_end=times.day_end) for subject in dict.fromkeys(subjects))
 
 
 def _add_node_states(view: TimelineIndex, history: History, notes: list[str]) -> History:

@@ -7,7 +7,7 @@ from pveforensics.clocks.dating.typed_times import read_time
 from pveforensics.clocks.dating.window import parse_incident_time
 from pveforensics.model import Case, IncidentCategory, IncidentSummary, Status
 from pveforensics.model.case import CAUSE, FIX, Annotation
-from pveforensics.timebase import DAY, FOREVER_US, HOUR, SECOND, Instant
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 
 def make_annotations(case: Case, notes: Iterable[str], cause: str | None, fix: str | None) -> tuple[Annotation, ...]:
@@ -43,7 +43,14 @@ def _period_of_interest(case: Case, last: Instant) -> tuple[int, int]:
 
 
 def _incident_at(case: Case, at: Instant) -> str | None:
-    """Return the nearest incident within an hour. Of equally near ones, the subject of the report comes first."""
+    """Return the nearest incident within an hour. Of equally near ones, the subject of the report comes first.
+
+    Whoever states an outage writes the notes of its time about that, whatever else happened then.
+    """
+    for ticket in case.reported:
+        is_in_its_time = ticket.start and ticket.start <= at and (ticket.end is None or at.us < ticket.end.us + MINUTE)
+        if is_in_its_time and ticket.incident == case.summary.incident and not ticket.confirmed:
+            return ticket.incident
 
     def nearest_first(incident: IncidentSummary) -> tuple[bool, int, bool, int, str]:
         is_subject = incident.incident == case.summary.incident

@@ -13,7 +13,7 @@ from pveforensics.model.wording import date_words, list_nodes, local_time, name_
 from pveforensics.summary.clauses import as_sentence, describe, write_clause
 from pveforensics.summary.headline import write_headline
 from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, first_that_fits
-from pveforensics.summary.tickets.headline import remark_on_downtime, state_report
+from pveforensics.summary.tickets.headline import remark_on_downtime, state_late_report, state_report
 from pveforensics.summary.times import TimePhrases
 from pveforensics.timebase import Instant
 
@@ -26,7 +26,9 @@ def write_own_headline(logs: LogContext, incident: AssessedIncident, times: Time
     """Return the headline of an incident, or the one line of a known problem."""
     if incident.is_only_reported:
         return state_report(logs, incident.tickets, times, incident.view.head.headline.because)
-    if incident.tickets and is_orderly_shutdown(incident.view.head):
+    if late := incident.late_ticket:
+        return state_late_report(logs, late, times)
+    if incident.tickets and incident.tickets[0].measured and is_orderly_shutdown(incident.view.head):
         downtime = remark_on_downtime(logs, incident.tickets[0])
         return write_headline(logs, incident, times, most_words=_WORDS_BEFORE_DOWNTIME) + downtime
     if not incident.long_standing:

@@ -80,7 +80,7 @@ def test_an_incomplete_ticket_is_refused(ticket):
 def ticket_times(at, ended):
     first, last = parse_moment("2026-03-01T00:00:00Z"), parse_moment("2026-03-14T12:00:00Z")
     times = parse_ticket_times(Options(outages=("100",), at=at, ended=ended), last, WallClock("Europe/Berlin"), first)
-    return [time.iso()[:16] for time in times]
+    return [time.iso()[:16] for time in times[:2]]
 
 
 @pytest.mark.parametrize(
@@ -89,10 +89,22 @@ def ticket_times(at, ended):
         ("2026-03-10 09:00", "09:30", ["2026-03-10T08:00", "2026-03-10T08:30"]),
         ("2026-03-10 23:50", "00:20", ["2026-03-10T22:50", "2026-03-10T23:20"]),
         ("2026-03-10 09:00", "2026-03-12 07:00", ["2026-03-10T08:00", "2026-03-12T06:00"]),
+        ("2026-03-10 2pm", "2:30", ["2026-03-10T13:00", "2026-03-10T13:30"]),
+        ("2026-03-10 11am", "1:30", ["2026-03-10T10:00", "2026-03-10T12:30"]),
+        ("2026-03-10 11pm", "1:30", ["2026-03-10T22:00", "2026-03-11T00:30"]),
+        ("2026-03-10 14:00", "2:30", ["2026-03-10T13:00", "2026-03-11T01:30"]),
+        ("Mar 10", "Mar 10", ["2026-03-09T23:00", "2026-03-10T22:59"]),
+        ("Mar 10 09:00", "Mar 11 00:00", ["2026-03-10T08:00", "2026-03-10T23:00"]),
     ],
 )
 def test_an_end_without_a_day_belongs_to_the_start(at, ended, times):
     assert ticket_times(at, ended) == times
+
+
+def test_command_output_after_the_last_log_line_shows_which_day_is_meant():
+    last, collected = parse_moment("2026-03-14T11:22:00Z"), parse_moment("2026-03-14T14:32:00Z")
+    times = parse_ticket_times(Options(outages=("100",), at="14:22"), last, WallClock("UTC"), last, collected)
+    assert times.start == parse_moment("2026-03-14T14:22:00Z")
 
 
 def test_an_end_before_the_start_is_refused():

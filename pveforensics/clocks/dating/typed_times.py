@@ -73,6 +73,8 @@ class TypedTime(NamedTuple):
     zone: str = ""
     utc_time: dt.time | None = None
     """The same time in UTC, as in `02:16 (01:16 UTC)`."""
+    has_clock: bool = False
+    """Whether it states a time of day. Otherwise, its `time` is only the start of its day."""
 
 
 def seconds_back(text: str) -> float | None:
@@ -171,14 +173,15 @@ def _read_date_and_clock(text: str, stated: TypedTime) -> TypedTime:
     year = one.year if one.year == other.year else None
     month = one.month if one.month == other.month else None
     day = one.day if one.day == other.day else None
-    typed = stated._replace(time=one.time(), year=year, month=month, day=day)
-    if one.year < _EARLIEST_YEAR or not _names_one_day(typed, has_clock=_HAS_CLOCK.search(text) is not None):
+    has_clock = _HAS_CLOCK.search(text) is not None
+    typed = stated._replace(time=one.time(), year=year, month=month, day=day, has_clock=has_clock)
+    if one.year < _EARLIEST_YEAR or not _names_one_day(typed):
         raise ValueError(text)
     return typed
 
 
-def _names_one_day(typed: TypedTime, *, has_clock: bool) -> bool:
+def _names_one_day(typed: TypedTime) -> bool:
     """Return whether the parts of a date fit together, unlike `2026`, `December 12:00` or `yesterday 3 May`."""
-    has_gap = (typed.year and not typed.month) or (typed.month and not typed.day and has_clock)
+    has_gap = (typed.year and not typed.month) or (typed.month and not typed.day and typed.has_clock)
     names_two_days = typed.days_back is not None and (typed.month or typed.day)
     return not has_gap and not names_two_days

@@ -2,11 +2,13 @@
 
 import datetime as dt
 from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.clocks.dating.typed_moments import LoggedPeriod, UnknownZoneError, moment_of
 from pveforensics.clocks.dating.typed_times import TypedTime, read_time, seconds_back
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import UsageError
 from pveforensics.model import Coverage, NodeClock, Options, WallClock
 from pveforensics.model.wording import full_time_words
@@ -18,6 +20,9 @@ _LATEST_END = Instant.of_datetime(dt.datetime(2196, 12, 30, tzinfo=dt.UTC))
 _ROUGH_TIME_S = 3600
 _LONGEST_WITHOUT_DAY_S = 18 * 3600
 """Two times of day that are further apart were more likely swapped."""
+_HALF_OF_DAY = LazyPattern(r"(?i)\d ?[ap]\.?m\b|\bnoon\b")
+_HOUR_OF_DIAL = LazyPattern(r"(?:0?[1-9]|1[0-2])(?::\d\d){1,2}")
+"""After a start with am or pm, such a time is the next one that a 12-hour clock shows."""
 
 
 def parse_window(
@@ -79,21 +84,49 @@ def check_ticket_options(options: Options) -> None:
     parse_incident_time(options.ended, _LATEST_END, option="--ended")
 
 
+class TicketTimes(NamedTuple):
+    """The times of `--at` and `--ended`. `day_end` is the end of the day of `--at` if that is only a date."""
+
+    start: Instant | None = None
+    end: Instant | None = None
+    day_end: Instant | None = None
+
+
 def parse_ticket_times(
-    options: Options, last: Instant | None, clock: WallClock, first: Instant | None
-) -> tuple[Instant | None, Instant | None]:
-    """Return the times of `--at` and `--ended` for logs from `first` to `last`. Raises UsageError if they are invalid."""
+    options: Options, last: Instant | None, clock: WallClock, first: Instant | None, collected: Instant | None = None
+) -> TicketTimes:
+    """Return the times of a ticket for logs from `first` to `last`. Raises UsageError if they are invalid.
+
+    Command output that was `collected` after the logs end also shows which day is meant.
+    """
     if not options.at:
-        return None, None
-    start = parse_incident_time(options.at, last, clock, first)
+        return TicketTimes()
+    zone = load_zone(clock.zone)
+    newest = max(filter(None, (last, collected)), default=None)
+
+    def reference_of(text: str) -> Instant | None:
+        return newest if seconds_back(text) is None else last or newest
+
+    start = parse_incident_time(options.at, reference_of(options.at), clock, first)
+    day_end = _end_of_day(start, zone) if _is_only_date(options.at) else None
     if not options.ended:
-        return start, None
+        return TicketTimes(start, None, day_end)
     # A time without a day belongs to the start, however long the logs continue.
-    reference = start.plus(_LONGEST_WITHOUT_DAY_S - _ROUGH_TIME_S) if _has_no_day(options.ended) else last
+    has_no_day = _has_no_day(options.ended)
+    reference = start.plus(_LONGEST_WITHOUT_DAY_S - _ROUGH_TIME_S) if has_no_day else reference_of(options.ended)
     end = parse_incident_time(options.ended, reference, clock, first, option="--ended")
+    if _is_only_date(options.ended):
+        end = _end_of_day(end, zone)
+    elif has_no_day and _HALF_OF_DAY.search(options.at) and _HOUR_OF_DIAL.fullmatch(options.ended.strip()):
+        end = Instant(start.us + (end.us - start.us) % (DAY // 2))
     if end < start:
         raise UsageError(f"--ended {options.ended} is before --at {options.at}. If it was a day later, add that day.")
-    return start, end
+    return TicketTimes(start, end, day_end)
+
+
+def _is_only_date(text: str) -> bool:
+    readings = read_time(text) if seconds_back(text) is None else ()
+    return bool(readings) and not any(typed.has_clock or typed.time != dt.time() for typed in readings)
 
 
 def _has_no_day(text: str) -> bool:

@@ -40,6 +40,7 @@ class SubjectScope:
         self._things = {(resource.kind, resource.name) for resource in things}
         patterns = entry.get("settings", ())
         self._settings = tuple(pattern.format(vmid=vmid, node=node) for pattern in patterns for node in self._nodes)
+        self._commands = tuple(pattern.format(vmid=vmid) for pattern in entry.get("commands", ()))
         self._parts = [PARTS[name] for name in entry.get("parts", ())]
 
     def bearing_of(self, action: Action) -> Bearing:
@@ -48,6 +49,8 @@ class SubjectScope:
 
     def _is_touched_by(self, action: Action) -> bool:
         if action.node in self._nodes and PARTS["network"] in self._parts and is_network_edit(action):
+            return True
+        if action.command.startswith(self._commands):
             return True
         resource = action.resource
         if resource is None or resource.node not in self._nodes:

@@ -3,15 +3,24 @@
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from pveforensics.common.grouping import only_name
 from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import joint_data_age
-from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_risk, is_undone_stop
+from pveforensics.incidents.failures import (
+    is_failed_start,
+    is_failure,
+    is_lasting_stop,
+    is_only_ticket,
+    is_risk,
+    is_undone_stop,
+)
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.outage_rows import OutageTable
+from pveforensics.incidents.totals import OUT_OF_SERVICE
 from pveforensics.model import LIKELY, Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.wording import count_words
@@ -43,9 +52,17 @@ class ImpactRating(NamedTuple):
 
 
 def rate_impact(
-    index: CaseIndex, findings: Sequence[Finding], rows: Sequence[ImpactRow], status: Status
+    index: CaseIndex,
+    findings: Sequence[Finding],
+    rows: Sequence[ImpactRow],
+    status: Status,
+    *,
+    is_reported: bool = False,
 ) -> ImpactRating:
-    """Return the highest level whose condition these findings and their impact rows meet."""
+    """Return the highest level whose condition these findings and their impact rows meet.
+
+    If somebody has reported an outage, its impact is never `none`.
+    """
     failures = list(filter(is_failure, findings))
     ongoing = [failure for failure in failures if failure.id in index.ongoing]
     outages = outage_rows(rows)
@@ -65,7 +82,14 @@ def rate_impact(
     if not failures and (stops := _rows_of_shutdowns(index, findings)):
         level = ImpactLevel.MAJOR if _large_outage(stops) else ImpactLevel.MINOR
         return ImpactRating(level, _describe_outages(stops))
-    return _rate_without_downtime(index, failures, rows, status)
+    return _rate_without_downtime(index, failures, rows, status, is_reported=is_reported)
+
+
+def _rate_report(status: Status) -> ImpactRating:
+    """Rate a ticket without a guest that was out. Only a measured row gives it a status."""
+    if status is Status.UNKNOWN:
+        return ImpactRating(ImpactLevel.UNKNOWN, "The impact was not measured.")
+    return ImpactRating(ImpactLevel.MAJOR if status is Status.ONGOING else ImpactLevel.MINOR, UNKNOWN_EFFECT)
 
 
 def _describe_disruption(service: str, ongoing: Sequence[Finding]) -> str:
@@ -128,9 +152,16 @@ def _critical_guests(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> 
     lasting = [row for row in outage_rows(rows) if row.ongoing]
     if not lasting:
         return ""
-    states = {_WITHOUT_STORAGE if row.disk_access else _STATES[row.effect] for row in lasting}
+    states = {_impairment_of(row) or _STATES[row.effect] for row in lasting}
     state = states.pop() if len(states) == 1 else "unavailable"
     return f"{_count_guests(lasting, 'is', 'are')} {state} at the end of the logs."
+
+
+def _impairment_of(row: ImpactRow) -> str:
+    """Return the words for a guest that kept running, or an empty string."""
+    if row.disk_access:
+        return _WITHOUT_STORAGE
+    return "out of service" if row.observed == OUT_OF_SERVICE else ""
 
 
 def find_threats_to_data(ongoing: Iterable[Finding]) -> list[Finding]:
@@ -198,7 +229,7 @@ def _large_outage(outages: Sequence[ImpactRow]) -> str:
 
 def _describe_outages(outages: Sequence[ImpactRow]) -> str:
     """Return how many guests were unavailable and for how long. Without a common duration, the longest is given."""
-    state = _WITHOUT_STORAGE if all(row.disk_access for row in outages) else "unavailable"
+    state = only_name({_impairment_of(row) for row in outages}) or "unavailable"
     statement = f"{_count_guests(outages, 'was', 'were')} {state}"
     longest = joint_duration([max(outages, key=lambda row: row.affected_s)])
     if len(outages) > 1 and len({row.guest for row in outages}) == 1:
@@ -248,23 +279,29 @@ def _rate_small_outage(outages: Sequence[ImpactRow], status: Status) -> ImpactRa
 
 
 def _rate_without_downtime(
-    index: CaseIndex, failures: Sequence[Finding], rows: Sequence[ImpactRow], status: Status
+    index: CaseIndex, failures: Sequence[Finding], rows: Sequence[ImpactRow], status: Status, *, is_reported: bool
 ) -> ImpactRating:
     """Rate failures for which no downtime is logged. That proves nothing if they are of a kind that stops guests."""
+    if any(map(is_only_ticket, failures)):
+        return _rate_report(status)
     harmful = [failure for failure in failures if not _does_harm(failure, FailureHarm.NONE)]
     if failures and not harmful and status is Status.RECOVERED and _are_fully_logged(index, failures):
-        return ImpactRating(ImpactLevel.NONE, "This kind of failure does not affect running guests.")
+        level = ImpactLevel.MINOR if is_reported else ImpactLevel.NONE
+        return ImpactRating(level, "This kind of failure does not affect running guests.")
     if _have_limited_effect(index, harmful, status):
-        if not_started := {row.guest for row in rows if row.observed == "not_started"}:
-            return ImpactRating(ImpactLevel.MINOR, f"{count_words(len(not_started), 'guest')} could not be started.")
-        service = _interrupted_service(index, harmful)
-        effect = f"The failure disrupted {service}." if service else FAILED_OPERATION
-        return ImpactRating(ImpactLevel.MINOR, effect)
+        return ImpactRating(ImpactLevel.MINOR, _describe_limited_effect(index, harmful, rows))
     if any(failure.breaks(Aspect.GUEST_SERVICE) for failure in failures):
         return ImpactRating(ImpactLevel.MINOR, "A service inside a guest failed.")
     if lack := _lack_inside_guest(index, failures):
         return ImpactRating(ImpactLevel.UNKNOWN, f"Only the guest's own log shows the effect of {lack}.")
     return ImpactRating(ImpactLevel.UNKNOWN, UNKNOWN_EFFECT)
+
+
+def _describe_limited_effect(index: CaseIndex, failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
+    if not_started := {row.guest for row in rows if row.observed == "not_started"}:
+        return f"{count_words(len(not_started), 'guest')} could not be started."
+    service = _interrupted_service(index, failures)
+    return f"The failure disrupted {service}." if service else FAILED_OPERATION
 
 
 def _lack_inside_guest(index: CaseIndex, failures: Sequence[Finding]) -> str:

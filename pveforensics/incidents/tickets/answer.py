@@ -1,37 +1,31 @@
 """Finds or makes the incident that answers each ticket.
 
-This follows the assessment of the measured incidents, so that a ticket cannot change their findings, causes or steps.
+This follows the assessment of the measured incidents, so that a ticket cannot change their findings or causes.
+An incident that answers a ticket is then assessed again with it, by the same function as any other.
 """
 
 from collections.abc import Callable, Sequence
+from operator import attrgetter
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.assess import Assessment, assess_incident
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_only_ticket, is_orderly_shutdown
-from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
-from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S, ImpactRating
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.linking.order import make_incident
 from pveforensics.incidents.notable import last_round, view_equals
 from pveforensics.incidents.outage_rows import OutageTable
 from pveforensics.incidents.record import AssessedIncident, Tier
-from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, known_span_us, match_ticket
-from pveforensics.incidents.tickets.needs import find_needed_incident, guest_behind
-from pveforensics.incidents.tickets.steps import find_steps
-from pveforensics.incidents.totals import Totals, join_restarts, sum_by_subject
-from pveforensics.model import AtEnd, Case, Finding, GuestState, ImpactLevel, IncidentCategory, OutageRow, Status
-from pveforensics.model.outages import Effect
-from pveforensics.model.subject_labels import label_subject, start_with_label
+from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, match_ticket
+from pveforensics.incidents.tickets.needs import RelatedIncident, find_related_incidents, guest_behind
+from pveforensics.model import AtEnd, Case, Finding, OutageRow, Status
+from pveforensics.model.incidents import AFTERWARD
 from pveforensics.model.tickets import Ticket, TicketOutcome
 from pveforensics.timebase import FOREVER_US
 
 WordTickets = Callable[[CaseIndex, Sequence[TicketMatch]], Sequence[Finding]]
-
-_NOT_MEASURED = ImpactRating(ImpactLevel.UNKNOWN, "The impact was not measured.")
 
 
 def answer_tickets(case: Case, assessment: Assessment, word: WordTickets) -> tuple[Case, Assessment]:
@@ -39,7 +33,7 @@ def answer_tickets(case: Case, assessment: Assessment, word: WordTickets) -> tup
     answers = _Answers(assessment, word)
     owners = answers.answer(case.history.tickets)
     outcomes = tuple(_outcome_of(match, incident) for match, incident in owners.items())
-    own = answers.own_views
+    own = answers.own_views.values()
     case = replace(
         case,
         findings=(*case.findings, *(finding for view in own for finding in view.findings)),
@@ -67,7 +61,8 @@ class _Answers:
         self._incidents = {incident.id: incident for incident in incidents}
         self._word = word
         self.own_ongoing: list[str] = []
-        self.own_views: list[IncidentView] = []
+        self.own_views: dict[str, IncidentView] = {}
+        self._shutdowns: dict[str, IncidentView] = {}
 
     def answer(self, tickets: Sequence[Ticket]) -> dict[TicketMatch, str]:
         """Return the ID of the incident of each ticket, in their order. Those that nothing answers share one."""
@@ -78,33 +73,27 @@ class _Answers:
 
     def _find_incident(self, ticket: Ticket) -> tuple[TicketMatch, str]:
         """Return a ticket with its rows, and the ID of its incident unless the bundle shows nothing about it."""
-        index = self._index
-        match = match_ticket(ticket, _with_lasting_stop(index, ticket, self._table.rows), index.end)
+        own = [row for row in self._table.rows if ticket.is_about(row.subject)]
+        old = {incident.id for incident in self._incidents.values() if incident.is_old}
+        match = match_ticket(ticket, own, self._index.end, old)
         if match.measured:
-            match = replace(match, measured=self._select_one_incident(match))
-        owner = next((row.incident for row in match.measured if row.incident in self._incidents), None)
-        if owner:
-            return match, owner
-        if match.verdict is TicketVerdict.CONFIRMED:
-            return match, self._add_shutdown(match) or self._add_own_incident([match])
-        if needed := find_needed_incident(index, match, list(self._incidents.values()), self._table.rows):
-            return replace(match, verdict=TicketVerdict.NEEDED_WAS_OUT), needed.id
-        return replace(match, verdict=TicketVerdict.UNCONFIRMED, reported=match.reported or match.measured), ""
+            return match, self._find_owner(match)
+        related = list(find_related_incidents(self._index, match, list(self._incidents.values()), self._table.rows))
+        if news := [each for each in related if not each.incident.is_old]:
+            return _answer_with(match, news[0])
+        if _is_late(match):
+            later = [replace(row, condition=AFTERWARD) for row in match.reported]
+            match = replace(match, verdict=TicketVerdict.EARLIER_OUTAGE, measured=match.earlier, reported=later)
+            return match, self._find_owner(match)
+        return _answer_with(match, related[0]) if related else (match, "")
 
-    def _select_one_incident(self, match: TicketMatch) -> list[OutageRow]:
-        """Return the rows of the incident that fits a ticket best, with those that belong to none."""
-        now_us = self._index.end.us if self._index.end else 0
+    def _find_owner(self, match: TicketMatch) -> str:
+        """Return the ID of the incident of the measured rows of a ticket, and add one if they have none."""
+        owner = next((row.incident for row in match.measured if self._is_known(row.incident)), None)
+        return owner or self._add_shutdown(match) or self._add_own_incident([match])
 
-        def misfit(row: OutageRow) -> tuple[bool, int, int]:
-            first_us, last_us = known_span_us(row, now_us)
-            overlap_us = min(last_us, match.end_us) - max(first_us, match.start_us)
-            # Without a stated end, the longest outage since then need not be the one that is meant.
-            distance_us = max(0, first_us - match.start_us, match.start_us - last_us)
-            is_of_failure = row.incident in self._incidents and self._incidents[row.incident].has_failed
-            return not is_of_failure, distance_us if match.end_us == FOREVER_US else 0, -overlap_us
-
-        best = min(match.measured, key=misfit)
-        return [row for row in match.measured if row.incident in (best.incident, None)]
+    def _is_known(self, incident: str | None) -> bool:
+        return incident in self._incidents or incident in self._shutdowns or incident in self.own_views
 
     def _add_shutdown(self, match: TicketMatch) -> str:
         """Add the earlier shutdown of a node in which the subject was down, and return the ID of its incident."""
@@ -114,33 +103,28 @@ class _Answers:
             return ""
         others = (stop for stop in index.case.findings if stop.class_ == "planned_shutdown" and stop is not shutdown)
         stops = sorted(last_round([*others, shutdown]), key=start_us)
-        work = assess_incident(index, view_equals(stops), self._table)
-        self._incidents.setdefault(work.id, replace(work, tier=Tier.REQUESTED))
-        self._claim([row for row in self._table.rows if _find_shutdown(index, row) in stops], work.id)
-        return work.id
+        work = view_equals(stops)
+        self._shutdowns[work.incident.id] = work
+        self._claim([row for row in self._table.rows if _find_shutdown(index, row) in stops], work.incident.id)
+        return work.incident.id
 
     def _add_own_incident(self, matches: Sequence[TicketMatch]) -> str:
         """Add an incident that rests only on these tickets and their rows, and return its ID."""
         findings = self._word(self._index, matches)
         incident = make_incident(findings[:1], findings[1:], ())
-        view = IncidentView(incident, findings)
-        self.own_views.append(view)
-        if matches[0].verdict is TicketVerdict.CONFIRMED and matches[0].rows[-1].ongoing:
+        view = self.own_views[incident.id] = IncidentView(incident, findings)
+        if any(row.ongoing for row in matches[0].measured):
             self.own_ongoing.append(view.head.id)
         case = replace(self._index.case, at_end=_with_ongoing(self._index.case.at_end, self.own_ongoing))
         self._index = CaseIndex(
             replace(case, findings=(*case.findings, *findings), incidents=(*case.incidents, incident))
         )
         self._claim([row for match in matches for row in match.measured], incident.id)
-        assessed = assess_incident(self._index, view, self._table, Status.UNKNOWN, impact=())
-        # How it failed is unknown, so its cause cannot be distinguished from an unrelated change.
-        assessed = replace(assessed, changes=(), trigger=None, correction=None, risks=(), tier=Tier.RECENT_FAILURE)
-        self._incidents[incident.id] = replace(assessed, is_without_downtime=False, rating=_NOT_MEASURED)
         return incident.id
 
     def _claim(self, rows: Sequence[OutageRow], incident: str) -> None:
         """Give an incident those of these rows that belong to none."""
-        starts = {(row.subject, row.start) for row in rows if row.incident not in self._incidents}
+        starts = {(row.subject, row.start) for row in rows if not self._is_known(row.incident)}
         downtimes = (
             replace(row, incident=incident) if (row.guest, row.start) in starts else row
             for row in self._table.downtimes
@@ -153,27 +137,50 @@ class _Answers:
     def finish(self, owners: dict[TicketMatch, str], outcomes: tuple[TicketOutcome, ...]) -> Assessment:
         """Return the assessment with the reported rows, and with the incidents of the tickets in the first ranks."""
         index = CaseIndex(replace(self._index.case, reported=outcomes, outages=self._table.rows))
-        reported = [_complete_row(index, row, match, key) for match, key in owners.items() for row in match.reported]
+        # The sort is stable, so the order of the options decides among equally good answers.
+        best_first = sorted(owners, key=lambda match: match.verdict)
+        tickets = group_by_key((owners[match], self._complete(match, owners[match])) for match in best_first)
+        others = sorted((each for each in self._incidents.values() if each.id not in tickets), key=attrgetter("rank"))
+        answers = {key: self._assess(index, key, matches) for key, matches in tickets.items()}
+        ranks = {key: rank for rank, key in enumerate((*answers, *(other.id for other in others)), 1)}
+        incidents = [replace(each, rank=ranks[each.id]) for each in (self._incidents | answers).values()]
+        reported = (row for matches in tickets.values() for match in matches for row in match.reported)
         rows = sorted((*self._table.rows, *reported), key=lambda row: row.start_us or FOREVER_US)
-        table = OutageTable(self._table.downtimes, tuple(rows))
-        leading = list(dict.fromkeys(owners.values()))
-        for key in leading:
-            matches = [match for match, owner in owners.items() if owner == key]
-            self._incidents[key] = _as_answer(index, self._incidents[key], matches, table)
-        others = sorted(self._incidents.keys() - leading, key=lambda key: self._incidents[key].rank)
-        ranks = {key: rank for rank, key in enumerate((*leading, *others), 1)}
-        return Assessment(index, [replace(each, rank=ranks[each.id]) for each in self._incidents.values()], table)
+        return Assessment(index, incidents, OutageTable(self._table.downtimes, tuple(rows)))
+
+    def _complete(self, match: TicketMatch, key: str) -> TicketMatch:
+        """Return a ticket whose reported rows have their incident and their name."""
+        name = self._index.name_of_guest(guest_behind(self._index, match.ticket))
+        rows = [replace(row, incident=key, name=name) for row in match.reported]
+        is_lasting = key in self._incidents and self._incidents[key].status is Status.ONGOING
+        if match.verdict is not TicketVerdict.UNCONFIRMED and not is_lasting:
+            # A missing end does not say that the subject stayed out after what may explain it was over.
+            rows = [replace(row, ongoing=False, duration_s=None) if row.ongoing else row for row in rows]
+        return replace(match, reported=rows)
+
+    def _assess(self, index: CaseIndex, key: str, tickets: Sequence[TicketMatch]) -> AssessedIncident:
+        """Return the record of an incident with its tickets. Whatever somebody reports is no known problem."""
+        if measured := self._incidents.get(key):
+            incident = assess_incident(index, measured.view, self._table, impact=measured.impact, tickets=tickets)
+            incident = replace(incident, tier=measured.tier, is_of_unknown_age=measured.is_of_unknown_age)
+        elif shutdown := self._shutdowns.get(key):
+            incident = replace(assess_incident(index, shutdown, self._table, tickets=tickets), tier=Tier.REQUESTED)
+        else:
+            incident = assess_incident(index, self.own_views[key], self._table, impact=(), tickets=tickets)
+            incident = replace(incident, tier=Tier.RECENT_FAILURE)
+        return replace(incident, long_standing=False, is_news=True)
 
 
-def _with_lasting_stop(index: CaseIndex, ticket: Ticket, rows: Sequence[OutageRow]) -> list[OutageRow]:
-    """Return the rows of a ticket's subject. The table does not call a requested stop ongoing, because it is no failure."""
-    own = [row for row in rows if ticket.is_about(row.subject)]
-    if not (ticket.guest and own and own[-1].planned and own[-1].end is None and own[-1].start and index.end):
-        return own
-    if find_state_of_guest(index, ticket.guest).state is not GuestState.STOPPED:
-        return own
-    so_far_s = index.end.seconds_since(own[-1].start)
-    return [*own[:-1], replace(own[-1], ongoing=True, duration_s=so_far_s, bound="at_least")]
+def _answer_with(match: TicketMatch, related: RelatedIncident) -> tuple[TicketMatch, str]:
+    return replace(match, verdict=TicketVerdict.RELATED_FAILURE, measured=related.rows), related.incident.id
+
+
+def _is_late(match: TicketMatch) -> bool:
+    """Return whether a ticket can mean the last outage of its subject, because nothing else supports its times."""
+    ticket = match.ticket
+    if ticket.dating_fall or ticket.defect or not match.earlier:
+        return False
+    return not ticket.has_length or bool(match.recent_stops)
 
 
 def _find_shutdown(index: CaseIndex, row: OutageRow) -> Finding | None:
@@ -185,57 +192,3 @@ def _find_shutdown(index: CaseIndex, row: OutageRow) -> Finding | None:
     else:
         ends = [end for end in index.dated_findings.around(row.start) if row.subject.partition(":")[2] in end.nodes]
     return next((end for end in ends if end.class_ == "planned_shutdown"), None)
-
-
-def _complete_row(index: CaseIndex, row: OutageRow, match: TicketMatch, incident: str) -> OutageRow:
-    return replace(row, incident=incident, name=index.name_of_guest(guest_behind(index, match.ticket)))
-
-
-def _as_answer(
-    index: CaseIndex, incident: AssessedIncident, matches: Sequence[TicketMatch], table: OutageTable
-) -> AssessedIncident:
-    """Return an incident that does not deny its tickets. A measured failure keeps everything else."""
-    incident = replace(incident, tickets=matches, long_standing=False, is_news=True)
-    if any(match.ticket.kind not in ("web", "service") for match in matches):
-        incident = replace(incident, is_without_downtime=False)
-    first = matches[0]
-    if is_only_ticket(incident.view.head) or not incident.has_failed:
-        return _as_own_outage(index, replace(incident, rows=table.rows_of(incident.id)), first)
-    if incident.status is Status.RECOVERED and any(row.ongoing for match in matches for row in match.reported):
-        incident = replace(incident, status=Status.UNKNOWN)
-    # The ticket shows that a fault inside a running guest, such as a failed service, has made it unavailable.
-    is_inside = all(row.kind == "guest" and row.effect == Effect.FAILING for row in first.measured)
-    if incident.rating.level is ImpactLevel.NONE or (first.verdict is TicketVerdict.CONFIRMED and is_inside):
-        return replace(incident, rating=_rate(index, first))
-    return incident
-
-
-def _as_own_outage(index: CaseIndex, incident: AssessedIncident, match: TicketMatch) -> AssessedIncident:
-    """Return a requested stop or a mere report as an outage, with the times of its rows and what was done in it."""
-    last = match.rows[-1]
-    is_measured = match.verdict is TicketVerdict.CONFIRMED
-    status = Status.UNKNOWN
-    if is_measured and (last.ongoing or last.end):
-        status = Status.ONGOING if last.ongoing else Status.RECOVERED
-    category = IncidentCategory.OUTAGE if is_measured else IncidentCategory.WARNING
-    incident = replace(incident, category=category, status=status, rating=_rate(index, match))
-    if any(map(is_orderly_shutdown, incident.view.findings)):
-        return incident  # Its steps are the shutdowns themselves, and it has the times of all that they stopped.
-    totals = Totals(start=match.rows[0].start, end=last.end if status is Status.RECOVERED else None)
-    return replace(incident, totals=totals, response=find_steps(index, incident.tickets))
-
-
-def _rate(index: CaseIndex, match: TicketMatch) -> ImpactRating:
-    """Rate the measured rows of a ticket like any outage of that length."""
-    if not match.measured:
-        return _NOT_MEASURED
-    total = max(sum_by_subject(join_restarts(match.measured)), key=lambda total: total.seconds or 0)
-    label = label_subject(match.ticket.subject, index.name_of_guest(guest_behind(index, match.ticket)))
-    subject = start_with_label(label)
-    state = "out of service" if total.last.kind == "guest" and total.last.effect == Effect.FAILING else "unavailable"
-    if total.last.ongoing:
-        level = ImpactLevel.CRITICAL if match.ticket.guest else ImpactLevel.MAJOR
-        return ImpactRating(level, f"{subject} is {state} at the end of the logs.")
-    is_long = bool(match.ticket.guest) and (total.seconds or 0) >= LONG_OUTAGE_S
-    length = describe_length([total]) or "a time that was not determined"
-    return ImpactRating(ImpactLevel.MAJOR if is_long else ImpactLevel.MINOR, f"{subject} was {state} for {length}.")

@@ -1,36 +1,45 @@
 """Compares a ticket with the measured rows of its subject, and gives the time that they leave open a reported row."""
 
 import enum
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.model import Interval, OutageRow
-from pveforensics.model.incidents import REPORTED
+from pveforensics.model.incidents import LITTLE_TRAFFIC, REPORTED, STILL_STOPPED
 from pveforensics.model.outages import Effect
-from pveforensics.model.tickets import LATE_US, Ticket
-from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.model.tickets import EARLY_US, LATE_US, OVERNIGHT_US, Ticket
+from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _SHORTEST_STOP_US = 5 * MINUTE
 """A shorter requested stop, such as a reboot, is rather an attempt to repair an outage without a stated end."""
+_SHORTEST_EARLIER_STOP_US = 15 * MINUTE
+"""Nobody reports a shorter requested stop hours later."""
+_JUST_BEFORE_US = 5 * MINUTE
+"""Whoever asked for a stop knows that it is over, so a ticket about one is less late than one about a failure."""
+_AFTERMATH_US = 2 * MINUTE
+"""A stop this soon after a failure is rather a part of its repair."""
 _SHORTEST_REST_US = MINUTE
 """People state times in minutes, so less than this beside a measured row is only their rounding."""
 
 
-class TicketVerdict(enum.Enum):
-    """What the bundle shows of a ticket."""
+class TicketVerdict(enum.IntEnum):
+    """What the bundle shows of a ticket, the best answer first."""
 
     CONFIRMED = enum.auto()
     SHORTER_FAILURE = enum.auto()
-    NEEDED_WAS_OUT = enum.auto()
-    """Only something that the subject needed was out."""
+    RELATED_FAILURE = enum.auto()
+    """Something else failed at that time, which the subject needs or contains, or which can affect it."""
+    EARLIER_OUTAGE = enum.auto()
+    """Nothing failed at that time, but the subject had been out before."""
     UNCONFIRMED = enum.auto()
 
 
 class TicketMatch(Struct, frozen=True, eq=False):
-    """A ticket with the `measured` rows of its subject that bear on it, and the `reported` rows for the rest."""
+    """A ticket with the `measured` rows that answer it, and the `reported` rows for the rest of its time."""
 
     ticket: Ticket
     verdict: TicketVerdict
@@ -40,6 +49,10 @@ class TicketMatch(Struct, frozen=True, eq=False):
     reported: Sequence[OutageRow] = ()
     stops: Sequence[OutageRow] = ()
     """The requested stops that are too short to confirm it, and so are only steps in it."""
+    recent_stops: Sequence[OutageRow] = ()
+    """The requested stops that were over a few minutes before it, and are long enough to be meant."""
+    earlier: Sequence[OutageRow] = ()
+    """The last outage of its subject before its time."""
 
     @property
     def start_us(self) -> int:
@@ -48,30 +61,64 @@ class TicketMatch(Struct, frozen=True, eq=False):
 
     @property
     def end_us(self) -> int:
-        """The time of its stated end, or FOREVER_US."""
-        return self.ticket.end.us if self.ticket.end else FOREVER_US
+        """The time of its stated end, or FOREVER_US. If both times are in the same minute, it has all of that."""
+        return max(self.ticket.end.us, self.start_us + MINUTE - 1) if self.ticket.end else FOREVER_US
+
+    @property
+    def latest_start_us(self) -> int:
+        """The last time that its start can stand for."""
+        return self.ticket.day_end.us if self.ticket.day_end else self.start_us
+
+    @property
+    def earliest_end_us(self) -> int:
+        """When a failure must have ended at the earliest to be meant. A later stop of the subject is nearer."""
+        after_stops = (stop.start_us - _AFTERMATH_US for stop in self.recent_stops)
+        return max((self.start_us - LATE_US, *after_stops))
 
     @property
     def rows(self) -> Sequence[OutageRow]:
-        """The rows that answer it."""
-        return self.measured if self.verdict is TicketVerdict.CONFIRMED else self.reported
+        """The rows that give an incident without a failure its times."""
+        return self.measured or self.reported
 
 
-def match_ticket(ticket: Ticket, own: Sequence[OutageRow], end_of_logs: Instant | None) -> TicketMatch:
-    """Return what the rows of its `own` subject, which are in order of time, say to a ticket."""
+def match_ticket(
+    ticket: Ticket, own: Sequence[OutageRow], end_of_logs: Instant | None, old: Container[str | None] = ()
+) -> TicketMatch:
+    """Return what the rows of its `own` subject say to a ticket. They are in order of time.
+
+    `old` has the IDs of the known problems and of the failures of unknown age, whose rows give way to others.
+    """
+    own = [as_missed(row, end_of_logs) for row in own]
+    if ticket.start is not None:
+        return _match_times(ticket, own, end_of_logs, old)
+    if latest := _find_latest(own, end_of_logs.us if end_of_logs else 0):
+        return TicketMatch(ticket, TicketVerdict.CONFIRMED, latest[0].start, latest)
+    return _with_reported_rows(TicketMatch(ticket, TicketVerdict.UNCONFIRMED, end_of_logs), (), end_of_logs)
+
+
+def _match_times(
+    ticket: Ticket, own: Sequence[OutageRow], end_of_logs: Instant | None, old: Container[str | None]
+) -> TicketMatch:
     now_us = end_of_logs.us if end_of_logs else 0
-    if ticket.start is None:
-        if latest := _find_latest(own, now_us):
-            return TicketMatch(ticket, TicketVerdict.CONFIRMED, latest[0].start, latest)
-        return _with_reported_rows(TicketMatch(ticket, TicketVerdict.UNCONFIRMED, end_of_logs), (), end_of_logs)
     match = TicketMatch(ticket, TicketVerdict.UNCONFIRMED, ticket.start)
+    match = replace(match, recent_stops=[row for row in own if _is_recent_stop(row, match)])
     near = [row for row in own if bears_on(row, match, now_us)]
     if confirming := _find_confirming(match, near, now_us):
-        return replace(match, verdict=TicketVerdict.CONFIRMED, measured=confirming)
+        return replace(match, verdict=TicketVerdict.CONFIRMED, measured=_select_nearest(match, confirming, now_us, old))
     match = replace(match, stops=[row for row in near if row.planned])
     if failures := [row for row in near if not row.planned]:
-        match = replace(match, verdict=TicketVerdict.SHORTER_FAILURE, measured=failures)
+        nearest = _select_nearest(match, failures, now_us, old)
+        match = replace(match, verdict=TicketVerdict.SHORTER_FAILURE, measured=nearest)
+    else:
+        match = replace(match, earlier=_find_earlier(match, [row for row in own if row.incident not in old], now_us))
     return _with_reported_rows(match, near, end_of_logs)
+
+
+def as_missed(row: OutageRow, end_of_logs: Instant | None) -> OutageRow:
+    """Return a row as the author of a ticket sees it. A requested stop that lasts is ongoing once somebody minds."""
+    if row.condition != STILL_STOPPED or row.start is None or end_of_logs is None:
+        return row
+    return replace(row, ongoing=True, duration_s=end_of_logs.seconds_since(row.start), bound="at_least")
 
 
 def is_outside_logs(logs: LogContext, match: TicketMatch) -> bool:
@@ -82,12 +129,21 @@ def is_outside_logs(logs: LogContext, match: TicketMatch) -> bool:
 
 def bears_on(row: OutageRow, match: TicketMatch, now_us: int) -> bool:
     """Return whether a row overlaps a ticket, or is a failure that had ended shortly before."""
-    first_us, last_us = known_span_us(row, now_us)
-    # Without a start or an incident, a row shows only that its subject came up, as after a boot before the logs.
-    is_failure = not row.planned and bool(row.start or row.incident)
+    last_us = known_span_us(row, now_us)[1]
+    has_begun = earliest_start_us(row, now_us) <= (match.end_us if match.ticket.end else _last_onset_us(match))
     # What is still out at the end of the logs says nothing about a much later time.
-    lag_us = LATE_US if is_failure or row.ongoing else 0
-    return first_us <= match.end_us and match.start_us <= last_us + lag_us
+    may_be_reported_late = _is_failure(row) or row.ongoing
+    return has_begun and last_us >= (match.earliest_end_us if may_be_reported_late else match.start_us)
+
+
+def _last_onset_us(match: TicketMatch) -> int:
+    """Return until when the outage of a ticket without an end can have begun."""
+    return max(match.latest_start_us, match.start_us + EARLY_US)
+
+
+def _is_failure(row: OutageRow) -> bool:
+    # Without a start or an incident, a row shows only that its subject came up, as after a boot before the logs.
+    return not row.planned and bool(row.start or row.incident)
 
 
 def known_span_us(row: OutageRow, now_us: int) -> tuple[int, int]:
@@ -98,23 +154,73 @@ def known_span_us(row: OutageRow, now_us: int) -> tuple[int, int]:
     return min(edges_us, default=0), max(edges_us, default=0)
 
 
+def earliest_start_us(row: OutageRow, now_us: int) -> int:
+    """Return the start of a row, or 0 if only the collection dates it, so that it can have begun at any time."""
+    is_only_collected = row.start is not None and row.start.meaning is Meaning.OUTPUT
+    return 0 if is_only_collected else known_span_us(row, now_us)[0]
+
+
 def _find_latest(rows: Sequence[OutageRow], now_us: int) -> list[OutageRow]:
     """Return the open rows, or else the last outage of the last day. A failure goes before a requested stop."""
     if lasting := [row for row in rows if row.ongoing]:
-        return lasting
+        return [row for row in lasting if row.incident in (lasting[0].incident, None)]
     recent = [row for row in rows if known_span_us(row, now_us)[1] >= now_us - DAY]
     outages = [row for row in recent if not _is_short_stop(row, now_us)]
     return sorted(outages, key=lambda row: (not row.planned, row.start_us))[-1:]
 
 
+def _is_recent_stop(row: OutageRow, match: TicketMatch) -> bool:
+    """Return whether a ticket can be a few minutes late for a requested stop that was no part of a repair."""
+    if not row.planned or row.during_repair or row.step_of or match.ticket.day_end:
+        return False
+    has_just_ended = match.start_us - _JUST_BEFORE_US <= row.end_us < match.start_us
+    if not has_just_ended or row.start_us < match.start_us - LATE_US:
+        return False
+    shortest_us = (match.end_us - match.start_us) / 2 if match.ticket.has_length else MINUTE
+    return row.end_us - row.start_us >= shortest_us
+
+
+def _find_earlier(match: TicketMatch, rows: Sequence[OutageRow], now_us: int) -> Sequence[OutageRow]:
+    """Return the rows of the last outage for which a ticket can be late."""
+    if match.recent_stops:
+        return match.recent_stops[-1:]
+    over = [row for row in rows if 0 < match.start_us - known_span_us(row, now_us)[1] <= OVERNIGHT_US]
+    outages = [row for row in over if _is_failure(row) or _total_length_us([row], now_us) >= _SHORTEST_EARLIER_STOP_US]
+    if not outages:
+        return ()
+    last = max(outages, key=lambda row: known_span_us(row, now_us)[1])
+    return [row for row in rows if row.incident == last.incident] if last.incident else [last]
+
+
 def _find_confirming(match: TicketMatch, near: Sequence[OutageRow], now_us: int) -> Sequence[OutageRow]:
     """Return the rows if they are long enough to be what was reported."""
-    if match.ticket.end is None:
+    end = match.ticket.end
+    if end is None or not match.ticket.has_length:
         return [row for row in near if not _is_short_stop(row, now_us) or _begins_ticket(row, match, now_us)]
-    # What is still out at the end of the logs may well have lasted until the stated end.
-    last_us = min(match.end_us, max(now_us, match.start_us)) if any(row.ongoing for row in near) else match.end_us
-    stated_us = last_us - match.start_us
-    return near if 2 * _total_length_us(near, now_us) >= stated_us else ()
+    # Any failure fits a ticket within one minute, whereas people do not report every restart of some seconds.
+    last_us = match.end_us if all(row.planned for row in near) else end.us
+    if any(row.ongoing for row in near):
+        last_us = min(last_us, max(now_us, match.start_us))  # It may well have lasted until the stated end.
+    return near if 2 * _total_length_us(near, now_us) >= last_us - match.latest_start_us else ()
+
+
+def _select_nearest(
+    match: TicketMatch, rows: Sequence[OutageRow], now_us: int, old: Container[str | None]
+) -> list[OutageRow]:
+    """Return the rows of the incident that fits a ticket best. A failure also has those that belong to none."""
+    until_us = match.end_us if match.ticket.end else match.latest_start_us
+
+    def misfit(group: Sequence[OutageRow]) -> tuple[bool, bool, int, bool, int]:
+        is_requested = all(row.planned for row in group)
+        is_only_step = is_requested and not _find_confirming(match, group, now_us)
+        spans = [known_span_us(row, now_us) for row in group]
+        distance_us = min(max(0, first_us - until_us, match.start_us - last_us) for first_us, last_us in spans)
+        overlap_us = sum(min(last_us, match.end_us) - max(first_us, match.start_us) for first_us, last_us in spans)
+        return is_only_step, group[0].incident in old, distance_us // MINUTE, is_requested, -overlap_us
+
+    best = min(group_by_key(((row.incident, row.incident or row.planned), row) for row in rows).values(), key=misfit)
+    has_failed = best[0].incident is not None and not all(row.planned for row in best)
+    return [row for row in rows if row in best or (has_failed and row.incident is None)]
 
 
 def _is_short_stop(row: OutageRow, now_us: int) -> bool:
@@ -138,15 +244,18 @@ def _total_length_us(rows: Sequence[OutageRow], now_us: int) -> int:
 def _with_reported_rows(match: TicketMatch, measured: Sequence[OutageRow], end_of_logs: Instant | None) -> TicketMatch:
     """Return a match with a row for each part of its period that no measured row covers."""
     ticket = match.ticket
-    whole = OutageRow(ticket.subject, Effect.FAILING.value, match.start, ticket.end, basis=REPORTED)
+    now_us = end_of_logs.us if end_of_logs else 0
+    end_of_day = ticket.day_end if match.latest_start_us < now_us else None
+    whole = OutageRow(ticket.subject, Effect.FAILING.value, REPORTED, match.start, ticket.end or end_of_day)
     if ticket.start is None:
         whole = replace(whole, start_bound="latest")
-    if fall := ticket.fall:
-        whole = replace(whole, start=fall.start, start_bound="about", bound="about", evidence=fall.evidence)
+    if fall := ticket.dating_fall:
+        whole = replace(whole, condition=LITTLE_TRAFFIC, evidence=fall.evidence)
+        whole = replace(whole, start=fall.start, start_bound="about", bound="about")
         whole = replace(whole, end=fall.end, end_bound="about") if fall.end else whole
     elif defect := ticket.defect:
         whole = _with_edges_of(defect, whole)
-    parts = list(_outside(whole, measured, end_of_logs.us if end_of_logs else 0))
+    parts = list(_outside(whole, measured, now_us))
     if match.verdict is TicketVerdict.UNCONFIRMED:
         parts = parts or [whole]
     return replace(match, reported=[_with_duration(part, end_of_logs) for part in parts])

@@ -1,30 +1,34 @@
-"""Finds the incident in which something was out that the subject of a ticket needed."""
+"""Finds the incident at the time of a ticket that concerns what its subject needs or contains, or that can affect it."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.impact_rows import are_operations
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.tickets.matching import TicketMatch, bears_on, known_span_us
+from pveforensics.incidents.tickets.matching import TicketMatch, as_missed, bears_on, earliest_start_us
 from pveforensics.model import Finding, OutageRow
-from pveforensics.model.outages import Effect
-from pveforensics.model.tickets import LATE_US, Ticket
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.model.actions import Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.outages import Aspect, Effect
+from pveforensics.model.tickets import LATE_US, OVERNIGHT_US, Ticket
+from pveforensics.resources import read_table
+from pveforensics.setup.service_table import SERVICES
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
+RELATED_FAILURES = read_table(__file__, "related_failures.toml")["failures"]
 _JOBS = ("backup", "replication")
 _WRITABLE_CONFIGURATION = ("quorum:{node}", "service:pve-cluster@{node}")
 """Without these, /etc/pve cannot be written, so that nobody can log in, and no task can start."""
 _NEEDS_OF_JOBS = (*_WRITABLE_CONFIGURATION, "service:pvescheduler@{node}", "lock:{guest}")
+_NEEDS_OF_MANAGEMENT = ("filesystem:/@{node}", *(f"service:{unit}@{{node}}" for unit in SERVICES))
+"""Without one of these, the web interface does not load, shows a node as unknown, or does not carry out a request."""
 _NEEDS_OF_KINDS = {
-    # Without one of these, the web interface shows a node as offline or unknown, or does not load.
-    "node": (
-        "web:{node}",
-        "filesystem:/@{node}",
-        *(f"service:{unit}@{{node}}" for unit in ("corosync", "pve-cluster", "pvestatd", "pveproxy", "pvedaemon")),
-    ),
-    "web": (*_WRITABLE_CONFIGURATION, "service:pvestatd@{node}", "filesystem:/@{node}"),
+    "node": ("web:{node}", *_NEEDS_OF_MANAGEMENT),
+    "web": ("quorum:{node}", *_NEEDS_OF_MANAGEMENT),
     "lock": _WRITABLE_CONFIGURATION,
     "backup": (*_NEEDS_OF_JOBS, "backup:node:{node}"),
     "replication": _NEEDS_OF_JOBS,
@@ -47,21 +51,60 @@ def nodes_of_subject(index: CaseIndex, match: TicketMatch) -> list[str]:
     return [node] if node else list(index.nodes)
 
 
-def find_needed_incident(
+class RelatedIncident(NamedTuple):
+    """An incident at the time of a ticket, with those of its rows that concern the subject."""
+
+    incident: AssessedIncident
+    rows: Sequence[OutageRow]
+
+
+def find_related_incidents(
     index: CaseIndex, match: TicketMatch, incidents: Sequence[AssessedIncident], table: Iterable[OutageRow]
-) -> AssessedIncident | None:
-    """Return the incident of an outage at the time of a ticket that can have reached its subject. A new one comes first."""
+) -> Iterator[RelatedIncident]:
+    """Yield first what the subject needed or contains, then what can affect it without a row, and then requested stops."""
+    rows = _find_related_rows(index, match, table, {incident.id for incident in incidents if incident.is_old})
+    by_rank = sorted(incidents, key=lambda incident: incident.rank)
+    failed = [incident for incident in by_rank if incident.has_failed]
+    yield from (RelatedIncident(incident, rows[incident.id]) for incident in failed if incident.id in rows)
+    yield from (RelatedIncident(incident, ()) for incident in failed if _has_exposed(index, incident, match))
+    for incident in by_rank:
+        if (incident.is_requested_stop or incident.is_undone_stop) and incident.id in rows:
+            yield RelatedIncident(incident, rows[incident.id])
+
+
+def _find_related_rows(
+    index: CaseIndex, match: TicketMatch, table: Iterable[OutageRow], old: Container[str | None]
+) -> Mapping[str | None, Sequence[OutageRow]]:
+    """Return the rows at the time of a ticket of what its subject needed or contains, by the ID of their incident."""
     now_us = index.end.us if index.end else 0
-    simultaneous = (row for row in table if bears_on(row, match, now_us) and _is_close(row, match, now_us))
-    owners = {row.incident for row in simultaneous if _is_needed(index, match, row)}
-    failures = (incident for incident in incidents if incident.has_failed)
-    reaching = [incident for incident in failures if incident.id in owners or _has_exposed(index, incident, match)]
-    return min(reaching, key=lambda incident: (incident.long_standing, incident.rank), default=None)
+
+    def is_related(row: OutageRow) -> bool:
+        # A guest that has been out for days is no reason to report its node today.
+        is_news = row.incident not in old and (not row.planned or match.start_us - row.start_us <= OVERNIGHT_US)
+        return _is_needed(index, match, row) or (is_news and _is_contained(index, match.ticket, row))
+
+    rows = (as_missed(row, index.end) for row in table)
+    simultaneous = (row for row in rows if bears_on(row, match, now_us) and _has_begun_in_time(row, match, now_us))
+    return group_by_key((row.incident, row) for row in simultaneous if is_related(row))
 
 
-def _is_close(row: OutageRow, match: TicketMatch, now_us: int) -> bool:
-    """Return False for what failed only long after the start of a ticket, which it therefore does not explain."""
-    return known_span_us(row, now_us)[0] <= match.start_us + LATE_US
+def _last_onset_us(match: TicketMatch) -> int:
+    """Return until when something else must have failed to explain a ticket. Most of its time must remain."""
+    middle_us = (match.start_us + match.end_us) // 2 if match.ticket.end else 0
+    return max(match.start_us + LATE_US, match.latest_start_us, middle_us)
+
+
+def _has_begun_in_time(row: OutageRow, match: TicketMatch, now_us: int) -> bool:
+    return earliest_start_us(row, now_us) <= _last_onset_us(match)
+
+
+def _is_contained(index: CaseIndex, ticket: Ticket, row: OutageRow) -> bool:
+    """Return whether a row is that of a guest on the node of a ticket."""
+    if ticket.kind != "node" or row.kind != "guest":
+        return False
+    # A guest that failed over is already on another node when its row ends.
+    before = row.start.plus(-1) if row.start else None
+    return ticket.node in map(index.record_of(row.subject).node_at, (before, row.start))
 
 
 def _is_needed(index: CaseIndex, match: TicketMatch, row: OutageRow) -> bool:
@@ -89,35 +132,71 @@ def _needed_subjects(index: CaseIndex, match: TicketMatch) -> set[str]:
     if guest and len(nodes) > 1:
         return set()  # Nothing shows on which node it was.
     patterns = ["node:{node}", *_NEEDS_OF_KINDS.get(ticket.kind, ())]
-    if ticket.guest and _was_stopped(index, ticket.guest, match.start):
+    if ticket.guest and _had_to_start(index, match):
         patterns += _WRITABLE_CONFIGURATION
     storages = index.case.history.storages_at(guest, match.start) or ()
     needed = {f"storage:{name}@{node}" for name in storages for node in nodes}
     return needed | {pattern.format(node=node, guest=guest) for pattern in patterns for node in nodes}
 
 
-def _was_stopped(index: CaseIndex, guest: str, at: Instant | None) -> bool:
-    return at is not None and index.record_of(guest).was_running_at(at) is False
+def _had_to_start(index: CaseIndex, match: TicketMatch) -> bool:
+    """Return whether the guest of a ticket was stopped. If its state is unknown, an attempt to start it shows that."""
+    guest = match.ticket.guest
+    was_running = index.record_of(guest).was_running_at(match.start) if match.start else None
+    if was_running is not None:
+        return not was_running
+    own = Resource(ResourceKind.GUEST, guest)
+    actions = index.actions.on_resource(own, match.start_us - LATE_US, _last_onset_us(match))
+    return any(action.verb is Verb.START and not action.has_succeeded for action in actions)
 
 
 def _has_exposed(index: CaseIndex, incident: AssessedIncident, match: TicketMatch) -> bool:
-    """Return whether a failure of that time names the guest of a ticket or may have cut it off, without a row."""
-    guest = match.ticket.guest
+    """Return whether a failure of that time can have affected the subject of a ticket, without giving it a row."""
+    nodes = nodes_of_subject(index, match)
     link = find_suspect_link(index, incident)
-    is_behind_link = bool(guest) and link is not None and nodes_of_subject(index, match) == [link.node]
+    is_behind_link = bool(match.ticket.guest) and link is not None and nodes == [link.node]
     if is_behind_link and _was_in_effect(index, incident.cause.finding, match):
         return True
-    naming = (problem for problem in incident.view.problems if guest in problem.guests and is_failure(problem))
-    return any(_was_in_effect(index, failure, match) for failure in naming if _can_impair(index, failure, match))
+    failures = filter(is_failure, incident.view.problems)
+    reaching = (
+        each for each in failures if _names_subject(index, each, match) or _can_reach(each, match.ticket, nodes)
+    )
+    return any(_was_in_effect(index, failure, match) for failure in reaching)
 
 
-def _can_impair(index: CaseIndex, failure: Finding, match: TicketMatch) -> bool:
-    """Return False for a failed job or task of a guest that was running."""
-    return not are_operations([failure]) or _was_stopped(index, match.ticket.guest, match.start)
+def _names_subject(index: CaseIndex, failure: Finding, match: TicketMatch) -> bool:
+    """Return whether a failure is about the subject of a ticket. A failed job or task does not impair a running guest."""
+    ticket = match.ticket
+    if ticket.kind == "storage":
+        return ticket.name in failure.storages and ticket.node in ("", *failure.nodes)
+    if not ticket.guest:
+        return ticket.kind != "node" and ticket.is_about(failure.subject)
+    if ticket.guest not in failure.guests:
+        return False
+    if failure.breaks(Aspect.GUEST_SERVICE):
+        return not ticket.is_unrelated_to_service(failure.start, failure.end or failure.recovered_by)
+    return not are_operations([failure]) or _had_to_start(index, match)
+
+
+def _can_reach(failure: Finding, ticket: Ticket, nodes: Sequence[str]) -> bool:
+    """Return whether a failure is of a kind that can affect the subject of a ticket on one of these nodes."""
+    is_of_others = bool(ticket.guest) and (bool(failure.guests) or len(nodes) > 1)
+    if is_of_others or set(nodes).isdisjoint(failure.nodes):
+        return False
+    kind = "guest" if ticket.guest else ticket.kind
+    entries = (entry for entry in RELATED_FAILURES if kind in entry["kinds"])
+    return any(
+        failure.rule in entry.get("rules", ()) or failure.class_ in entry.get("classes", ()) for entry in entries
+    )
 
 
 def _was_in_effect(index: CaseIndex, failure: Finding, match: TicketMatch) -> bool:
     last = failure.end or failure.recovered_by or failure.logged_end or failure.start
     last_us = FOREVER_US if failure.id in index.ongoing else last.us if last else 0
-    first_us = failure.start.us if failure.start else 0
-    return first_us <= min(match.end_us, match.start_us + LATE_US) and match.start_us <= last_us + LATE_US
+    has_begun = _onset_us(failure.start) <= min(match.end_us, _last_onset_us(match))
+    return has_begun and last_us >= match.earliest_end_us
+
+
+def _onset_us(start: Instant | None) -> int:
+    """Return the start of a failure, or 0 if only the collected state shows it."""
+    return start.us if start and start.meaning is not Meaning.OUTPUT else 0

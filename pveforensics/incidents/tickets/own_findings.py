@@ -11,7 +11,7 @@ from pveforensics.errors import UsageError
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
+from pveforensics.incidents.tickets.matching import TicketMatch, is_outside_logs
 from pveforensics.incidents.tickets.needs import guest_behind, nodes_of_subject
 from pveforensics.model import ClosedBy, Facts, Finding, GuestOutage, Interval, OutageRow
 from pveforensics.model.actions import HOOK_SCRIPT
@@ -43,12 +43,12 @@ def _reads_tickets(rule: Rule) -> bool:
 
 
 def _describe(index: CaseIndex, match: TicketMatch) -> Interval:
-    """Return a ticket as a state. A confirmed one needs that only if its rows belong to no incident."""
+    """Return a ticket as a state. One with measured rows needs that only if these belong to no incident."""
     ticket, rows = match.ticket, match.rows
     nodes, guest = nodes_of_subject(index, match), guest_behind(index, ticket)
     start, end = rows[0].start, rows[-1].end
     until = end or index.end
-    is_measured = match.verdict is TicketVerdict.CONFIRMED
+    is_measured = bool(match.measured)
     fields = {
         "needs_ticket": "yes",
         "confirmed": "yes" if is_measured else "no",

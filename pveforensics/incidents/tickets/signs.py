@@ -9,7 +9,8 @@ from pveforensics.incidents.tickets.needs import nodes_of_subject
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
-from pveforensics.model import Boot, Event, Evidence, Interval
+from pveforensics.model import Boot, Event, Evidence, Interval, OutageRow
+from pveforensics.model.guest_logs import GUEST_SERVICE
 from pveforensics.model.outages import PROOFS, Aspect, Capability, Observation
 from pveforensics.model.tickets import LATE_US
 from pveforensics.timebase import MINUTE, SECOND, Instant
@@ -132,6 +133,13 @@ def find_own_signs(index: CaseIndex, match: TicketMatch) -> list[tuple[Instant, 
     states = (state for subject in subjects for name in _OF_OWN_LOG for state in index.intervals(subject, name))
     near = [(state.start, state) for state in states if state.start and start.us - LATE_US <= state.start.us <= end.us]
     return sorted(near, key=lambda pair: pair[0].us)
+
+
+def find_older_services(index: CaseIndex, match: TicketMatch) -> list[OutageRow]:
+    """Return the rows of the services in the guest of a ticket that had failed too long before it to be meant."""
+    prefix = f"{GUEST_SERVICE}:{match.ticket.guest}/"
+    inside = (row for row in index.case.outages if row.subject.startswith(prefix))
+    return [row for row in inside if row.start_us < match.start_us <= row.end_us]
 
 
 def find_unbroken_boot(index: CaseIndex, match: TicketMatch) -> Boot | None:

@@ -19,6 +19,7 @@ from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Evidence
 from pveforensics.setup.collected.interfaces import parse_ip, parse_subnets
 from pveforensics.setup.dependencies.firewall import uses_nftables
+from pveforensics.setup.dependencies.guest_networks import network_devices
 from pveforensics.setup.dependencies.listings import ListedRow, last_change_of, listing_of
 from pveforensics.setup.parts import Guest, is_set
 from pveforensics.setup.references import parse_properties
@@ -49,6 +50,17 @@ def find_firewall_block(view: TimelineIndex, guest: Guest, key: str) -> Firewall
     """Return what drops the traffic of the network device `key`, if the firewall is enabled on all three levels."""
     files = _firewall_files(view, guest.node)
     return _find_block(view, guest, key, files.get(guest.vmid, {}), files.get("", {}))
+
+
+def find_default_drop(view: TimelineIndex, guest: Guest) -> tuple[Evidence, ...]:
+    """Return the lines by which a guest's firewall is set to drop the incoming connections that no rule accepts."""
+    files = _firewall_files(view, guest.node)
+    own, cluster = files.get(guest.vmid, {}), files.get("", {})
+    for key in network_devices(guest):
+        general = (rule for rule in _rules(own, cluster, key) if not any(rule[part] for part in _CONDITIONS))
+        if (switches := _find_switches(guest, key, own, cluster)) and (drop := _find_drop(own, general, "IN")):
+            return distinct_lines(drop.line, *switches)
+    return ()
 
 
 def find_earlier_block(view: TimelineIndex, guest: Guest, key: str, at: Instant | None) -> str:
@@ -97,14 +109,20 @@ def _find_block(
     view: TimelineIndex, guest: Guest, key: str, own: _Sections, cluster: _Sections
 ) -> FirewallBlock | None:
     device = parse_properties(guest.options[key])
-    switches = [row.line for file in (own, cluster) if (row := _option(file, "enable")) and row["value"] != "0"]
-    if len(switches) < 2 or not _is_applied(view, guest.node) or not is_set(device, "firewall"):
+    switches = _find_switches(guest, key, own, cluster)
+    if not switches or not _is_applied(view, guest.node):
         return None
     allowed = own.get(f"ipset ipfilter-{key}", ())
     # pve-firewall adds the configured address to the set, whereas proxmox-firewall takes the set as it is written.
     if uses_nftables(view, guest.node) and _excludes(allowed, device.get("ip", "")):
         return FirewallBlock("ip_filter", distinct_lines(allowed[0].line, *switches))
     return _find_closed_direction(own, cluster, key, switches)
+
+
+def _find_switches(guest: Guest, key: str, own: _Sections, cluster: _Sections) -> list[Evidence | None]:
+    """Return the lines that enable the firewall of a network device, unless one of its three levels is disabled."""
+    switches = [row.line for file in (own, cluster) if (row := _option(file, "enable")) and row["value"] != "0"]
+    return switches if len(switches) == 2 and is_set(parse_properties(guest.options[key]), "firewall") else []
 
 
 def _find_closed_direction(

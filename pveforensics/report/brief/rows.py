@@ -52,8 +52,9 @@ def select_rows(
 def _with_subjects_of_tickets(
     selected: Sequence[OutageRow], outages: Sequence[OutageRow], tickets: Sequence[Ticket]
 ) -> Sequence[OutageRow]:
-    """Return the selected rows, and those of each ticket that has none among them."""
-    unanswered = [ticket for ticket in tickets if not any(ticket.is_about(row.subject) for row in selected)]
+    """Return the selected rows, and those of each ticket that has no measured one among them."""
+    measured = [row for row in selected if not row.is_reported]
+    unanswered = [ticket for ticket in tickets if not any(ticket.is_about(row.subject) for row in measured)]
     if not unanswered:
         return selected
     return [row for row in outages if row in selected or any(ticket.is_about(row.subject) for ticket in unanswered)]

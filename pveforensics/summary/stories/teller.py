@@ -37,7 +37,7 @@ from pveforensics.summary.stories.preludes import (
 )
 from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses, tell_shutdowns
 from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
-from pveforensics.summary.tickets.narrative import tell_report, tell_unconfirmed_parts
+from pveforensics.summary.tickets.narrative import tell_answers, tell_report
 from pveforensics.summary.triggers import deed_as_reason
 
 _LABELED_ROLES = (NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN)
@@ -62,10 +62,12 @@ class Storyteller:
         # A requested stop has a list of steps only with a ticket.
         is_listed_as_step = incident.is_undone_stop and incident.response is not None
         by_text: dict[str, NarrativeSentence] = {}
-        for statement in _Narration(self, index, incident).write():
+        statements = _Narration(self, index, incident).write()
+        # The headline for a late ticket only dates the outage, so the story has to say what failed.
+        for statement in map(_as_other_failure, statements) if incident.late_ticket else statements:
             is_step = is_listed_as_step and statement.role is NarrativeRole.RECOVERY
             by_text.setdefault(statement.text, (statement.as_detail() if is_step else statement).finish())
-        return (*by_text.values(), *tell_unconfirmed_parts(index, incident))
+        return (*by_text.values(), *tell_answers(index, incident))
 
     def fill(self, index: CaseIndex, incident: AssessedIncident, group: _Group) -> list[FilledSentence]:
         """Return the sentences of the first story that can tell a group of equal findings, if there is one."""

@@ -6,11 +6,12 @@ from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
-from pveforensics.incidents.totals import join_restarts, sum_by_subject
+from pveforensics.incidents.totals import SubjectTotal, join_restarts, sum_by_subject
 from pveforensics.model import Phrase, join_names
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import Ticket
-from pveforensics.summary.headline_parts import HeadlinePart, remark
+from pveforensics.model.wording import date_words
+from pveforensics.summary.headline_parts import HeadlinePart, StatedFacts, remark
 from pveforensics.summary.times import Sentence, TimePhrases
 
 _MOST_NAMED = 3
@@ -30,7 +31,7 @@ def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePh
     if len(matches) == 1 and because:
         ending = Phrase(f", likely because {because}.")
         return HeadlinePart((Phrase(statement, strong=True), *_date_period(first, times), ending))
-    if len(matches) == 1 and first.ticket.fall:
+    if len(matches) == 1 and first.ticket.dating_fall:
         when = _date_period(first, times)
         opening = HeadlinePart((Phrase(f"{statement}, and sent little traffic", strong=True), *when, Phrase(".")))
     else:
@@ -42,6 +43,31 @@ def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePh
     return opening + remark("The logs neither confirm nor rule out this outage.", strong=False)
 
 
+def state_late_report(logs: LogContext, match: TicketMatch, times: TimePhrases) -> HeadlinePart:
+    """Return the headline of a ticket after the last outage of its subject. It has no cause, which would be the ticket's."""
+    label = start_with_label(label_ticket(logs, match.ticket))
+    has_logs = not is_outside_logs(logs, match)
+    finding = "no outage was found at that time" if has_logs else "the logs do not cover that time"
+    when = _date_ticket(match, times, "at")
+    opening = HeadlinePart(
+        (Phrase(f"{label} was reported unavailable", strong=True), *when, Phrase(f", but {finding}."))
+    )
+    earlier = (Phrase(" Its last outage was"), *_date_total(_longest_total(match), times), Phrase("."))
+    return opening + HeadlinePart(earlier, StatedFacts(guests=frozenset({match.ticket.guest})))
+
+
+def _date_total(total: SubjectTotal, times: TimePhrases) -> Sentence:
+    start, end = total.first.start, total.last.end
+    if start and end:
+        return times.between(start, end)
+    edge = start or end
+    return times.when(edge) if edge else ()
+
+
+def _longest_total(match: TicketMatch) -> SubjectTotal:
+    return max(sum_by_subject(join_restarts(match.measured)), key=lambda total: total.seconds or 0)
+
+
 def _date_period(match: TicketMatch, times: TimePhrases) -> Sentence:
     start, end = match.rows[0].start, match.rows[-1].end
     if start is None:
@@ -49,16 +75,18 @@ def _date_period(match: TicketMatch, times: TimePhrases) -> Sentence:
     return times.between(start, end) if end else times.at("starting at", start)
 
 
-def _date_ticket(match: TicketMatch, times: TimePhrases) -> Sentence:
+def _date_ticket(match: TicketMatch, times: TimePhrases, preposition: str = "starting at") -> Sentence:
     start, end = match.ticket.start, match.ticket.end
     if start is None:
         return times.as_of(match.start) if match.start else ()
-    return times.between(start, end) if end else times.at("starting at", start)
+    if match.ticket.day_end and not match.ticket.has_length:
+        return (Phrase(f" on {date_words(start, times.clock)}", strong=True),)
+    return times.between(start, end) if end and end != start else times.at(preposition, start)
 
 
 def remark_on_downtime(logs: LogContext, match: TicketMatch) -> HeadlinePart:
     """Return a second sentence on how long the subject of a confirmed ticket was out."""
-    total = max(sum_by_subject(join_restarts(match.measured)), key=lambda total: total.seconds or 0)
+    total = _longest_total(match)
     label, length = start_with_label(label_ticket(logs, match.ticket)), describe_length([total])
     state = "down" if total.last.effect == "down" and match.ticket.guest else "unavailable"
     verb = "has been" if total.last.ongoing else "was"
@@ -70,7 +98,8 @@ def describe_answers(logs: LogContext, incidents: Sequence[AssessedIncident]) ->
     answering = sorted((incident for incident in incidents if incident.tickets), key=lambda incident: incident.rank)
     matches = [match for incident in answering for match in incident.tickets]
     stated = answering[0].tickets if answering[0].is_only_reported else ()
-    sentences = [_describe_answer(logs, match) for match in matches if match not in stated]
+    in_headline = (*stated, answering[0].late_ticket)
+    sentences = [_describe_answer(logs, match) for match in matches if match not in in_headline]
     if stated and stated[0].ticket.start is None and logs.end:
         sentences.insert(0, "No time was given, and the last day shows no such outage, so the end of the logs is used.")
     return " ".join(sentences)
@@ -84,6 +113,7 @@ def _describe_answer(logs: LogContext, match: TicketMatch) -> str:
     return {
         TicketVerdict.CONFIRMED: f"The logs confirm the reported outage of {label}.",
         TicketVerdict.SHORTER_FAILURE: f"The logs confirm only a part of the reported outage of {label}.",
-        TicketVerdict.NEEDED_WAS_OUT: f"The logs show no outage of {label} itself, but one of something that it needs.",
+        TicketVerdict.RELATED_FAILURE: f"No outage of {label} itself was found, but one that can have affected it.",
+        TicketVerdict.EARLIER_OUTAGE: f"No outage of {label} was found at the reported time, but an earlier one.",
         TicketVerdict.UNCONFIRMED: f"The logs neither confirm nor rule out the reported outage of {label}.",
     }[match.verdict]

@@ -5,25 +5,31 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets import signs
+from pveforensics.incidents.tickets.actions import find_earlier_changes
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
-from pveforensics.incidents.tickets.steps import find_earlier_changes
+from pveforensics.incidents.tickets.needs import nodes_of_subject
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.rates import rate_words
 from pveforensics.metrics.samples import Quantity
-from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic, cite_sample
+from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic, cite_sample, join_names
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.guest_logs import GuestLog
-from pveforensics.model.subject_labels import start_with_label
-from pveforensics.model.wording import guest_label
+from pveforensics.model.subject_labels import label_subject, start_with_label
+from pveforensics.model.tickets import Ticket
+from pveforensics.model.wording import guest_label, name_guests
+from pveforensics.summary.clauses import describe
 from pveforensics.summary.tickets.headline import label_ticket
 from pveforensics.summary.times import sentence_time
 
 _MOST_TICKETS = 3
 _MOST_CHANGES = 4
 _MOST_PROCESSES = 2
+_MOST_STOPS = 3
+_ON_NETWORK = ("vm", "ct", "node", "web")
 
 
 def tell_report(
@@ -32,16 +38,16 @@ def tell_report(
     """Return the narrative of an incident that has only tickets. Only a defect of that time is stated as a cause."""
     matches = incident.tickets[:_MOST_TICKETS]
     if is_outside_logs(index, matches[0]):
-        return tuple(_tell_extent_of_logs(index, matches[0]))
+        return (*_tell_last_outage(index, matches[0]), *_tell_extent_of_logs(index, matches[0]))
     changes = sorted({action for match in matches for action in find_earlier_changes(index, match)}, key=_order)
-    sentences = [*_tell_changes(changes[-_MOST_CHANGES:])]
+    sentences = [*_tell_last_outage(index, matches[0]), *_tell_changes(changes[-_MOST_CHANGES:])]
     for match in matches:
         sentences += _tell_guest(index, match, view) if match.ticket.guest else _tell_other(index, match)
-    steps = [step.action for step in incident.response.actions] if incident.response else []
     if defect := matches[0].ticket.defect:
         sentences.insert(0, _fact(incident.view.head.headline.lead, defect.evidence))
     else:
-        sentences += _tell_open_questions(changes, steps)
+        sentences += _tell_open_questions(changes)
+        sentences += _tell_unlogged_link(index, matches[0])
         sentences += _tell_inside(index, matches, view)
     return tuple(dict.fromkeys(sentences))
 
@@ -68,6 +74,37 @@ def _tell_extent_of_logs(index: CaseIndex, match: TicketMatch) -> Iterator[Narra
     yield _unknown(f"What happened at that time. {extent}{', with a gap at that time' if is_within else ''}.")
 
 
+def _tell_last_outage(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+    """Yield the failure of the subject before a ticket that is not about it. A requested stop leaves nothing behind."""
+    failures = [row for row in match.earlier if not row.planned]
+    if failures and (start := failures[0].start) and (end := failures[-1].end):
+        label = start_with_label(label_ticket(index, match.ticket))
+        text = f"{label} had an earlier outage from {start.utc_words()} to {end.utc_words()}."
+        yield _fact(text, failures[0].evidence)
+
+
+def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+    loss = index.case.history.scope.link_loss
+    if loss and match.ticket.kind in _ON_NETWORK and nodes_of_subject(index, match) == [loss.node]:
+        question = f"Whether NIC {loss.nic} on {loss.node} lost its link then."
+        yield _unknown(f"{question} Its counter shows a loss, but not when.")
+
+
+def _tell_fall(ticket: Ticket) -> Iterator[NarrativeSentence]:
+    """Yield the fall of a guest's traffic, with its times unless the reported row has them."""
+    fall = ticket.fall
+    if fall is None:
+        return
+    traffic = f"outgoing traffic of {guest_label(ticket.guest)}"
+    text = f"{traffic} fell from about {rate_words(fall.usual_rate)} to a fraction of that"
+    if fall.has_edges_of_ticket:
+        text = f"The {text}."
+    else:
+        until = f", until about {fall.end.utc_words()}" if fall.end else ""
+        text = f"At about {fall.start.utc_words()}, the {text}{until}."
+    yield _fact(text if ticket.defect else f"{text} A fault at its clients would look the same.", fall.evidence)
+
+
 def _tell_changes(changes: Sequence[Action]) -> Iterator[NarrativeSentence]:
     for action in changes:
         # Being logged in does not make somebody the author of a change that is merely close in time.
@@ -82,16 +119,15 @@ def _without_login(action: Action) -> Action:
 def _tell_guest(index: CaseIndex, match: TicketMatch, view: TimelineIndex | None) -> Iterator[NarrativeSentence]:
     guest = guest_label(match.ticket.guest)
     activity = signs.find_guest_activity(index, match)
-    if fall := match.ticket.fall:
-        text = f"The outgoing traffic of {guest} fell from about {rate_words(fall.usual_rate)} to a fraction of that."
-        yield _fact(f"{text} A fault at its clients would look the same.", fall.evidence)
+    yield from _tell_fall(match.ticket)
     if activity and activity.kept_running:
         receiving = " and receiving traffic" if activity.kept_receiving else ""
         yield _fact(f"{guest} kept running{receiving}.", [cite_sample(activity.sample, Quantity.NET_IN)])
     elif activity is None:
         if start := signs.find_unbroken_run(index, match):
             yield _fact(f"No stop of {guest} is logged in that time.", start)
-        yield _tell_missing_metrics(index, match)
+        if match.ticket.fall is None:
+            yield _tell_missing_metrics(index, match)
     elif not activity.sample.is_running and not index.downtimes_of(match.ticket.guest).around(activity.sample.at):
         yield _fact(f"{guest} was not running, and no stop is logged.", [cite_sample(activity.sample)])
     yield from _tell_own_log(index, match)
@@ -107,14 +143,19 @@ def _tell_own_log(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSen
         deed = f"the unit {state.fields['unit']} in {guest} failed" if "unit" in state.fields else f"{guest} rebooted"
         error = f" It logged “{state.fields['error']}”." if state.fields.get("error") else ""
         yield _fact(f"At {at.utc_words()}, {deed}.{error}", state.evidence)
+    for row in signs.find_older_services(index, match)[-_MOST_PROCESSES:]:
+        service = label_subject(row.subject)
+        since = f" since {row.start.utc_words()}" if row.start else ""
+        yield _fact(f"The service {service} had already been down{since}.", row.evidence)
 
 
 def _tell_missing_metrics(index: CaseIndex, match: TicketMatch) -> NarrativeSentence:
-    question = f"Whether {guest_label(match.ticket.guest)} sent and received traffic."
+    guest = guest_label(match.ticket.guest)
+    question = f"Whether {guest} sent and received traffic."
     if error := signs.find_metric_server_error(index, match):
         reason = f"pvestatd on {error.node} stored no metrics of guests, because it could not reach its metric server."
         return _unknown(f"{question} {reason}", error.evidence)
-    return _unknown(f"{question} The bundle has no metrics of it for all of that time.")
+    return _unknown(f"{question} The bundle has no detailed metrics of {guest} for all of that time.")
 
 
 def _tell_other(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
@@ -131,10 +172,10 @@ def _tell_other(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSente
         yield _unknown(f"Whether {label} worked at that time.")
 
 
-def _tell_open_questions(changes: Sequence[Action], steps: Sequence[Action]) -> Iterator[NarrativeSentence]:
+def _tell_open_questions(changes: Sequence[Action]) -> Iterator[NarrativeSentence]:
     if changes:
         yield _unknown(f"Whether {'this change is' if len(changes) == 1 else 'these changes are'} related.")
-    if any(action.guest.startswith("ct:") and _is_blind_edit(action) for action in (*changes, *steps)):
+    if any(action.guest.startswith("ct:") and _is_blind_edit(action) for action in changes):
         yield _unknown("Which option was changed, because Proxmox VE does not log that for containers.")
 
 
@@ -176,18 +217,62 @@ def _is_blind_edit(action: Action) -> bool:
     return action.verb is Verb.CHANGE and not action.options and not (action.change and action.change.key)
 
 
-def tell_unconfirmed_parts(index: CaseIndex, incident: AssessedIncident) -> Iterator[NarrativeSentence]:
-    """Yield what a measured failure leaves open of its tickets."""
+def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[NarrativeSentence]:
+    """Yield what its tickets add to a measured incident, and what that leaves open of them."""
     for match in incident.tickets[:_MOST_TICKETS]:
         label = label_ticket(index, match.ticket)
-        if match.verdict is TicketVerdict.NEEDED_WAS_OUT:
-            yield _unknown(f"Whether this is why {label} was reported unavailable{_stated_period(match)}.")
+        yield from _tell_further_stops(label, match)
+        yield from _tell_start_at_boot(index, match)
+        if match.verdict is not TicketVerdict.CONFIRMED:
+            yield from _tell_fall(match.ticket)
+        if match.verdict is TicketVerdict.RELATED_FAILURE:
+            question = _unknown(f"Whether this is why {label} was reported unavailable{_stated_period(match)}.")
+            yield _tell_failed_start(index, incident, match) or question
+        elif match.verdict is TicketVerdict.EARLIER_OUTAGE:
+            yield _unknown(f"Whether {label} was unavailable again{_stated_period(match)}, or was only reported late.")
         elif match.verdict is TicketVerdict.SHORTER_FAILURE and match.reported:
             yield _unknown(f"Why {label} was reported unavailable for longer,{_stated_period(match)}.")
+    if incident.tickets and incident.rank == 1:
+        yield from _tell_other_subjects(index, incident)
+
+
+def _tell_other_subjects(index: CaseIndex, incident: AssessedIncident) -> Iterator[NarrativeSentence]:
+    """Yield the further subjects that nothing confirms, which the page of the leading incident would otherwise omit."""
+    others = (each for each in index.case.reported if each.incident != incident.id and not each.confirmed)
+    if labels := [label_ticket(index, Ticket(outcome.subject)) for outcome in others]:
+        verb = "was" if len(labels) == 1 else "were"
+        yield _unknown(f"Why {join_names(labels, _MOST_TICKETS)} {verb} also reported unavailable.")
+
+
+def _tell_further_stops(label: str, match: TicketMatch) -> Iterator[NarrativeSentence]:
+    """Yield the other stops just before a ticket about a requested stop, because it may as well mean one of them."""
+    further = [stop for stop in match.recent_stops if stop not in match.measured][-_MOST_STOPS:]
+    if further and match.measured and all(row.planned for row in match.measured):
+        times = join_names([f"at {stop.start.utc_words()}" for stop in further if stop.start], None)
+        yield _fact(f"{start_with_label(label)} had also been stopped on request {times}.", further[-1].evidence)
+
+
+def _tell_start_at_boot(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+    """Yield why a planned reboot of its node became an outage for the guest of a ticket."""
+    starts = {row.start for row in match.measured if row.planned and row.subject == match.ticket.guest}
+    for down in index.outages_of(match.ticket.guest):
+        if down.down_from in starts and "left_out" in down.interval.fields:
+            text = f"{guest_label(down.guest)} had to be started manually, because “Start at boot” was not enabled."
+            yield _fact(text, down.interval.evidence[-1:])
+
+
+def _tell_failed_start(index: CaseIndex, incident: AssessedIncident, match: TicketMatch) -> NarrativeSentence | None:
+    """Return that the guest of a ticket could not be started in an incident, which shows how that affected it."""
+    starts = [each for each in incident.view.problems if is_failed_start(each) and match.ticket.guest in each.guests]
+    failure = starts[-1] if starts else None
+    if failure is None or failure.start is None or failure in incident.view.group:
+        return None
+    because = f" because {name_guests(failure.headline.because)}" if failure.headline.because else ""
+    return _fact(f"At {failure.start.utc_words()}, {describe([failure], index)}{because}.", failure.proof)
 
 
 def _stated_period(match: TicketMatch) -> str:
     start, end = match.ticket.start, match.ticket.end
-    if start is None:
+    if start is None or (match.ticket.day_end and not match.ticket.has_length):
         return ""
-    return f" from {start.utc_words()} to {end.utc_words()}" if end else f" {sentence_time(start)}"
+    return f" from {start.utc_words()} to {end.utc_words()}" if end and end != start else f" {sentence_time(start)}"

@@ -7,6 +7,7 @@ phrases:
     address: "{ticket.fields.other} was running with the same {ticket.fields.family} address"
     firewall: "its firewall dropped incoming connections"
     firewall_out: "its firewall dropped outgoing connections"
+    firewall_rules: "its firewall dropped the connections that no rule allowed"
     mtu: "the MTU of {ticket.fields.interface} was lowered to {ticket.fields.mtu}"
 check: {name: "Network defects at the time of an outage given with --outage", fallback: true}
 course: outage
@@ -18,12 +19,12 @@ headline:
   recovered: "was available again"
   because: "{ticket.fields.how}"
   inferred: true
-  lead: "The metrics of {guests} do not confirm the outage, but {ticket.fields.how} at that time."
+  lead: "No log confirms the outage of {guests}, but {ticket.fields.how} at that time."
 criticality: low
 severity_reason: "only the ticket shows an effect"
 confidence: 0.9
 find:
-  - {as: ticket, state: ticket.stated, where: {how: [address, firewall, firewall_out, mtu]}}
+  - {as: ticket, state: ticket.stated, where: {how: [address, firewall, firewall_out, firewall_rules, mtu]}}
 guests: "{ticket.fields.guests}"
 diagnose:
   - text: "Check that {guests} and {ticket.fields.other} have different addresses before both run again"
@@ -34,6 +35,10 @@ diagnose:
     where: {how: mtu}
     on: "{node}"
     command: "ip link"
+fix:
+  - text: "Check that /etc/pve/firewall/{vmid}.fw has a rule for each port that the users of {guests} need, and add any that is missing"
+    aim: restore
+    where: {how: firewall_rules}
 why: |
   Each of these settings can be harmless, and no log shows its effect. It held when the users lost the guest, though.
 not_to_confuse:

@@ -16,7 +16,7 @@ def at(minute):
 
 
 def row(start, end=None, **fields):
-    return OutageRow("vm:100", "down", at(start), at(end), **fields)
+    return OutageRow("vm:100", "down", "logged", at(start), at(end), **fields)
 
 
 def match(start, end, *rows, fall=None):

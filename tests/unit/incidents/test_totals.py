@@ -11,7 +11,9 @@ START = parse_moment("2026-03-14T02:00:00Z")
 
 
 def row(subject, first_s, last_s, effect="down", **fields):
-    return OutageRow(subject, effect, START.plus(first_s), START.plus(last_s), duration_s=last_s - first_s, **fields)
+    return OutageRow(
+        subject, effect, "logged", START.plus(first_s), START.plus(last_s), duration_s=last_s - first_s, **fields
+    )
 
 
 def test_successive_states_are_one_period_and_pauses_do_not_count():

@@ -1,0 +1,212 @@
+"""A late or vague ticket only adds to the report. Each such ticket has a twin that the bundle must not explain."""
+
+import pytest
+from support.bundles.busy_guests import BUSY, SILENT, BusyNode, between, second_of
+from support.bundles.metric_files import DB, rrd_file
+from support.checks.brief_text import brief_text
+from support.checks.case_facts import headline_rules, leading_incident, leading_rows, missing_from
+from support.checks.invariants import find_contradictions
+
+from pveforensics.case.document import make_document
+from pveforensics.errors import UsageError
+from pveforensics.incidents.tickets.needs import RELATED_FAILURES
+from pveforensics.model import ImpactLevel, Status
+from pveforensics.report.brief.html import brief_html
+from pveforensics.rulepack import load_pack
+
+VM, CT = "vm:103", "ct:121"
+HOUR = 60
+CONNTRACK = "kernel: nf_conntrack: nf_conntrack: table full, dropping packet"
+NEIGHBORS = "kernel: neighbour: arp_cache: neighbor table overflow!"
+FIREWALL = "[OPTIONS]\nenable: 1\n\n[RULES]\nIN ACCEPT -p tcp -dport 443\n"
+
+
+def clock(minute):
+    """Return the time that is this many minutes after 02:00, as people type it."""
+    day, rest = divmod(120 + minute, 24 * HOUR)
+    return f"2026-03-{14 + day} {rest // HOUR:02}:{rest % HOUR:02}"
+
+
+def quiet_node(hours=6):
+    """Return a node without metrics on which a VM and a container were started in the first minute."""
+    node = BusyNode(hours * HOUR, step_s=None)
+    node.file("etc/pve/nodes/alpha/qemu-server/103.conf", "name: erp\nonboot: 1\n")
+    node.file("etc/pve/nodes/alpha/lxc/121.conf", "hostname: wiki\nnet0: name=eth0,bridge=vmbr0,ip=10.0.0.50/24\n")
+    for minute in range(5, hours * HOUR, 5):
+        node.log(minute, "CRON[2101]: (root) CMD (true)")
+    return node.task(0.2, VM, "qmstart").task(0.4, CT, "vzstart")
+
+
+def with_kill(node, first, last):
+    """Let the OOM killer end the VM, which somebody starts again."""
+    node.log(
+        first, "kernel: oom-kill:constraint=CONSTRAINT_NONE,task_memcg=/qemu.slice/103.scope,task=kvm,pid=77,uid=0"
+    )
+    node.log(first, "kernel: Out of memory: Killed process 77 (kvm) total-vm:1703292kB, anon-rss:1031588kB")
+    node.log(first, "systemd[1]: 103.scope: Failed with result 'oom-kill'.")
+    return node.task(last, VM, "qmstart")
+
+
+def with_stop(node, first, last):
+    return node.task(first, VM, "qmstop").task(last, VM, "qmstart")
+
+
+def answer(node, folder, *subjects, at, ended=None, **options):
+    times = {"at": at if isinstance(at, str) else clock(at), "ended": ended and clock(ended)}
+    case = node.analyze(folder, outages=subjects, **times, **options)
+    assert find_contradictions(case) == []
+    return case
+
+
+def measured_subjects(case):
+    return {row.subject for row in leading_rows(case) if not row.is_reported}
+
+
+def brief_of(case):
+    return brief_text(brief_html(make_document(case)))
+
+
+@pytest.mark.parametrize("with_outage", [with_kill, with_stop])
+def test_the_last_outage_leads_a_late_ticket_without_confirming_it(tmp_path, with_outage):
+    case = answer(with_outage(quiet_node(), 30, 50), tmp_path, "erp", at=5 * HOUR)
+    assert (measured_subjects(case), case.reported[0].confirmed) == ({VM}, False)
+    assert leading_incident(case).status is Status.RECOVERED
+    assert missing_from(case.summary.headline, "07:00", "02:30", "02:50", "because") == ["because"]
+    assert missing_from(brief_of(case), "memory" if with_outage is with_kill else "stopped") == []
+
+
+@pytest.mark.parametrize(
+    ("node", "at"),
+    [(with_kill(quiet_node(14), 30, 50), 13 * HOUR), (with_stop(quiet_node(), 30, 40), 5 * HOUR)],
+    ids=["more than 12 hours", "short stop"],
+)
+def test_nobody_reports_an_old_or_short_outage_that_late(tmp_path, node, at):
+    assert measured_subjects(answer(node, tmp_path, "erp", at=at)) == set()
+
+
+def test_a_ticket_with_an_end_only_mentions_the_earlier_outage(tmp_path):
+    case = answer(with_kill(quiet_node(), 30, 50), tmp_path, "erp", at=5 * HOUR, ended=5 * HOUR + 20)
+    assert measured_subjects(case) == set()
+    assert missing_from(brief_of(case), "02:30", "02:50") == []
+
+
+@pytest.mark.parametrize(("at", "is_confirmed"), [(70, True), (55, False), ("Mar 14", True), ("Mar 13", False)])
+def test_a_failure_long_after_a_ticket_confirms_only_a_date(tmp_path, at, is_confirmed):
+    case = answer(with_kill(quiet_node(), 120, 140), tmp_path, "erp", at=at)
+    assert case.reported[0].confirmed is is_confirmed
+
+
+@pytest.mark.parametrize("stop", [(39.5, 41), (36, 38)], ids=["during", "just before"])
+def test_a_requested_stop_leads_if_it_is_nearer_than_a_failure(tmp_path, stop):
+    case = answer(with_stop(with_kill(quiet_node(2), 26, 29), *stop), tmp_path, "erp", at=40, ended=42)
+    assert {row.planned for row in leading_rows(case) if not row.is_reported} == {True}
+    assert leading_incident(case).impact_level is ImpactLevel.MINOR
+
+
+def test_a_restart_of_some_seconds_does_not_displace_a_failure(tmp_path):
+    case = answer(with_stop(with_kill(quiet_node(2), 26, 36), 41, 41.2), tmp_path, "erp", at=40, ended=48)
+    assert "out-of-memory" in headline_rules(case)
+
+
+@pytest.mark.parametrize("with_outage", [with_kill, with_stop])
+@pytest.mark.parametrize(("at", "subjects"), [(35, {VM}), (100, set())], ids=["at that time", "later"])
+def test_a_node_contains_its_guests(tmp_path, with_outage, at, subjects):
+    case = answer(with_outage(quiet_node(2), 30, 50), tmp_path, "alpha", at=at, ended=at + 15)
+    assert (measured_subjects(case), case.reported[0].confirmed) == (subjects, False)
+    assert leading_incident(case).status is not Status.NO_FAILURE
+
+
+def test_the_confirmed_subject_leads_and_its_outage_confirms_no_other(tmp_path):
+    case = answer(with_kill(quiet_node(2), 30, 50), tmp_path, "wiki", "erp", at=35, ended=50)
+    assert [(ticket.subject, ticket.confirmed) for ticket in case.reported] == [(CT, False), (VM, True)]
+    assert measured_subjects(case) == {VM}
+    assert case.reported[0].incident != case.summary.incident
+
+
+@pytest.mark.parametrize(("subject", "line"), [("wiki", CONNTRACK), ("web", CONNTRACK), ("erp", NEIGHBORS)])
+@pytest.mark.parametrize(("at", "is_related"), [(35, True), (90, False)], ids=["at that time", "later"])
+def test_a_failure_without_a_row_leads_if_it_can_affect_the_subject(tmp_path, subject, line, at, is_related):
+    node = quiet_node(2)
+    for minute in range(30, 50):
+        node.log(minute, line)
+    case = answer(node, tmp_path, subject, at=at, ended=at + 15)
+    assert ("reported-outage" not in headline_rules(case), case.reported[0].confirmed) == (is_related, False)
+
+
+def test_the_related_failures_are_those_of_the_rules():
+    rules = load_pack(examples=False).rules
+    assert {rule for entry in RELATED_FAILURES for rule in entry.get("rules", ())} <= {rule.id for rule in rules}
+
+
+@pytest.mark.parametrize(
+    ("failed", "restarted", "ended", "is_confirmed"),
+    [(60, None, None, False), (900, None, 1220, False), (900, None, None, True), (60, 1218, 1220, True)],
+    ids=["since the day before", "outlasts the ticket", "noticed late", "back with the ticket"],
+)
+def test_a_service_that_failed_long_before_confirms_only_a_ticket_that_it_fits(
+    tmp_path, failed, restarted, ended, is_confirmed
+):
+    lines = [(minute, "Started agent.service - An agent.") for minute in (1, restarted) if minute]
+    lines += [(failed, "agent.service: Failed with result 'exit-code'."), (1260, "Reloading.")]
+    log = "".join(f"{clock(at).replace(' ', 'T')}:00+0000 wiki systemd[1]: {text}\n" for at, text in sorted(lines))
+    (tmp_path / "wiki.log").write_text(log)
+    logs = (f"121={tmp_path / 'wiki.log'}",)
+    case = answer(quiet_node(21), tmp_path, "wiki", at=1200, ended=ended, guest_logs=logs)
+    assert (case.reported[0].confirmed, bool(measured_subjects(case))) == (is_confirmed, is_confirmed)
+    assert "agent" in brief_of(case)
+
+
+@pytest.mark.parametrize("minutes_per_row", [1, 30])
+@pytest.mark.parametrize(("fall", "is_told"), [((120, 240), True), ((300, 340), False)], ids=["around", "later"])
+def test_a_fall_of_traffic_around_a_ticket_is_told_at_any_resolution(tmp_path, minutes_per_row, fall, is_told):
+    def values_at(end_s):
+        load = SILENT if second_of(fall[0]) < end_s <= second_of(fall[1]) else BUSY
+        return {"maxcpu": 2, **load._asdict()}
+
+    archives = [("AVERAGE", minutes_per_row, 360 // minutes_per_row)]
+    node = quiet_node().file(f"{DB}/pve2-vm/103", rrd_file("pve2-vm/103", second_of(360), values_at, archives))
+    case = answer(node, tmp_path, "erp", at=150, ended=245)
+    assert ("36 kB/s" in brief_of(case)) is is_told
+    assert [(row.start_us, row.is_reported) for row in leading_rows(case)] == [(second_of(150) * 10**6, True)]
+
+
+@pytest.mark.parametrize(
+    ("edited", "rules", "is_cause"),
+    [(14.9, FIREWALL, True), (5, FIREWALL, False), (14.9, f"{FIREWALL}IN ACCEPT\n", False)],
+    ids=["with the fall", "earlier", "accepts everything"],
+)
+def test_a_firewall_that_admits_some_ports_is_the_cause_if_the_traffic_fell_with_its_edit(
+    tmp_path, edited, rules, is_cause
+):
+    node = BusyNode().guest(CT, between(15, 99, SILENT), ",firewall=1").edit(edited, CT, "firewall/options")
+    node.file("etc/pve/firewall/121.fw", rules).file("etc/pve/firewall/cluster.fw", "[OPTIONS]\nenable: 1\n")
+    case = answer(node, tmp_path, "121", at=18)
+    assert ("reported-outage-with-defect" in headline_rules(case)) is is_cause
+    assert ("121.fw has a rule" in brief_of(case)) is is_cause
+
+
+@pytest.mark.parametrize("ended", [80, None])
+def test_the_notes_and_the_cause_of_a_reported_outage_are_in_its_brief(tmp_path, ended):
+    statements = {"notes": ("03:05 Restarted Apache",), "cause": "A certificate had expired."}
+    brief = brief_of(answer(with_kill(quiet_node(2), 60, 70), tmp_path, "wiki", at=40, ended=ended, **statements))
+    assert missing_from(brief, "Restarted Apache", "had expired", "To determine") == ["To determine"]
+
+
+def test_a_subject_may_be_typed_as_people_know_it(tmp_path):
+    node = quiet_node(1).file("commands/ha-manager-status.txt", "quorum OK\nservice vm:310 (alpha, started)\n")
+    node.file("etc/network/interfaces", "auto vmbr0\niface vmbr0 inet static\n  address 10.0.0.2/24\n")
+    typed = {
+        "VM 103 (erp)": VM,
+        "10.0.0.50": CT,
+        "alpha.example.org": "node:alpha",
+        "web:10.0.0.2": "web:alpha",
+        "Service pvestatd on alpha": "service:pvestatd@alpha",
+        "310": "vm:310",
+    }
+    assert [ticket.subject for ticket in answer(node, tmp_path, *typed, at=30).reported] == list(typed.values())
+
+
+@pytest.mark.parametrize("typed", ["VM 103 (wiki)", "10.0.0.5", "shop.example.org"])
+def test_a_subject_that_only_resembles_one_is_refused(tmp_path, typed):
+    with pytest.raises(UsageError, match="shows nothing with this"):
+        answer(quiet_node(1), tmp_path, typed, at=30)
