@@ -902,6 +902,13 @@
   because: "its QEMU process exited on the target"
   sample: "tunnel replied 'ERR: resume failed - VM 101 not running' to command 'resume 101'"
 
+- id: qemu-not-responding
+  means: timed_out
+  match: 'unable to connect to VM \d+ qmp socket - timeout after \d+ retries'
+  because: "the QEMU process did not respond"
+  general: true
+  sample: "VM 101 qmp command 'query-status' failed - unable to connect to VM 101 qmp socket - timeout after 31 retries"
+
 - id: guest-already-running
   means: exists
   match: '^(?:VM|CT) \d+ already running$'

@@ -74,15 +74,26 @@ def _describe_risk(logs: LogContext, view: IncidentView, risk: Finding) -> str:
 
 
 def tell_old_replica(logs: LogContext, incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
-    """Yield the failed replication because of which a guest was restarted with old data."""
+    """Yield the failed replication or the manual move because of which a guest was restarted with old data."""
     lead_up = (finding for finding in find_lead_up(incident.view) if finding.id not in covered)
     jobs = [finding for finding in lead_up if finding.class_ == "replication_failure"]
     yield from _tell_lead_up(logs, incident.view, jobs, NarrativeRole.EFFECT, "The replica was out of date because ")
+    yield from _tell_manual_moves(incident)
     for failover in incident.view.findings:
         for match in failover.facts[:1]:
             if match.first.fields.get("diverged_at"):
                 text = _describe_diverged_replica(failover, match.first.fields)
                 yield Statement(NarrativeRole.EFFECT, text, lines_of([failover]), topic=NarrativeTopic.EXPLANATION)
+
+
+def _tell_manual_moves(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield that a guest has old data because somebody moved it to its replica."""
+    outdated = {row.guest for row in incident.impact if row.data_age_s}
+    for down in incident.guests:
+        if down.guest in outdated and down.was_moved_by_hand and down.node_after:
+            text = f"{list_guests([down.guest])} was moved manually to {down.node_after}, where it started from its replica."
+            lines, topic = down.interval.evidence, NarrativeTopic.EXPLANATION
+            yield Statement(NarrativeRole.EFFECT, text, lines, "moved manually", down.down_from, topic=topic)
 
 
 def _describe_diverged_replica(failover: Finding, fields: Mapping[str, str]) -> str:

@@ -1,0 +1,53 @@
+"""Before a cause is called unknown, the story tells what narrows it down."""
+
+import pytest
+from support.bundles.pve import case
+from support.bundles.query_outputs import query_output
+from support.bundles.repair_logs import GUEST, START, RepairLog
+from support.checks.case_facts import leading_incident, sentences_about
+
+NAS = {
+    "alpha/etc/pve/storage.cfg": "nfs: nas\n\tserver 192.0.2.9\n\texport /vm\n\tcontent images\n",
+    "alpha/etc/pve/nodes/alpha/qemu-server/100.conf": f"{GUEST}scsi0: nas:100/vm-100-disk-0.qcow2\n",
+}
+OFFLINE = "storage 'nas' is not online"
+UNUSABLE = "unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable"
+
+
+def story(report):
+    return sentences_about(leading_incident(report))
+
+
+@pytest.mark.parametrize(
+    ("first", "later", "is_stale"), [(OFFLINE, UNUSABLE, True), (UNUSABLE, OFFLINE, False), (OFFLINE, OFFLINE, False)]
+)
+def test_a_mount_is_stale_only_if_it_fails_after_its_server_is_back(first, later, is_stale):
+    log = RepairLog()
+    for second in range(400, 900, 10):
+        log.say(second, f"pvestatd[900]: {first if second < 500 else later}")
+    log.sudo(895, "umount -f /mnt/pve/nas")
+    log.task(930, "qmstart", 100)
+    assert ("stale" in story(case(log.files() | NAS, rules=True))) is is_stale
+
+
+@pytest.mark.parametrize(("name", "has_changed"), [("debian", True), ("alpha", False)])
+def test_an_unresolved_name_that_is_not_the_nodes_shows_a_changed_hostname(name, has_changed):
+    log = RepairLog()
+    error = f"Unable to resolve node name '{name}' to a non-loopback IP address - missing entry in '/etc/hosts' or DNS?"
+    log.say(400, f"pmxcfs[168]: [main] crit: {error}")
+    log.say(400, "systemd[1]: pve-cluster.service: Control process exited, code=exited, status=255/EXCEPTION")
+    log.say(400, "systemd[1]: pve-cluster.service: Failed with result 'exit-code'.")
+    assert ("hostname" in story(log.analyze())) is has_changed
+
+
+@pytest.mark.parametrize(("renamed", "is_trigger"), [("scratch", True), ("spare", False)])
+def test_only_the_renaming_of_the_missing_volume_is_a_trigger(renamed, is_trigger):
+    log = RepairLog()
+    log.say(400, "systemd[1]: Timed out waiting for device dev-pve-scratch.device - /dev/pve/scratch.")
+    log.say(400, "systemd[1]: Dependency failed for mnt-scratch.mount - /mnt/scratch.")
+    log.say(400, "systemd[1]: Dependency failed for local-fs.target - Local File Systems.")
+    log.say(401, "systemd[1]: Reached target emergency.target - Emergency Mode.")
+    row = {"time": START.us // 10**6 + 100, "vg": "pve", "program": "lvrename", "arguments": f"pve {renamed} downloads"}
+    listing = {"alpha/commands/lvm-commands.txt": query_output("alpha", "lvm_commands", [row])}
+    report = case(log.files() | listing, rules=True)
+    assert any(change.role == "cause" for change in report.history.changes) is is_trigger
