@@ -13,6 +13,7 @@ from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.common_parts import find_common_part
 from pveforensics.incidents.causes.fences import find_fence_facts
 from pveforensics.incidents.causes.holdups import find_holdup, with_risks_of_holdup
+from pveforensics.incidents.causes.repaired_causes import explain_by_repair
 from pveforensics.incidents.causes.root_cause import (
     decide_cause,
     find_graver_effects,
@@ -216,6 +217,7 @@ def assess_incident(
     ongoing = find_lasting_failures(index, view)
     response = None if missed else find_response(index, view, outages, rows, status)
     origin = find_origin(index, cause.finding, response, _find_candidates(index, view, cause.finding))
+    cause = explain_by_repair(cause, origin, response)
     response = _after_trigger(index, view, response, origin.trigger)
     if _is_dated_by_tickets(view, missed):
         response = find_response_to_tickets(index, tickets)

@@ -91,7 +91,7 @@ def _tell_manual_moves(incident: AssessedIncident) -> Iterator[Statement]:
     outdated = {row.guest for row in incident.impact if row.data_age_s}
     for down in incident.guests:
         if down.guest in outdated and down.was_moved_by_hand and down.node_after:
-            text = f"{list_guests([down.guest])} was moved manually to {down.node_after}, where it started from its replica."
+            text = f"{list_guests([down.guest])} was moved manually to {down.node_after}, which had its replica."
             lines, topic = down.interval.evidence, NarrativeTopic.EXPLANATION
             yield Statement(NarrativeRole.EFFECT, text, lines, "moved manually", down.down_from, topic=topic)
 

@@ -51,3 +51,21 @@ def test_only_the_renaming_of_the_missing_volume_is_a_trigger(renamed, is_trigge
     listing = {"alpha/commands/lvm-commands.txt": query_output("alpha", "lvm_commands", [row])}
     report = case(log.files() | listing, rules=True)
     assert any(change.role == "cause" for change in report.history.changes) is is_trigger
+
+
+@pytest.mark.parametrize(
+    ("start", "error", "is_explained"),
+    [
+        ("vzstart", "startup for container '200' failed", True),
+        ("vzstart", "the frobnicator is out of order", False),
+        ("qmstart", "start failed: QEMU exited with code 1", False),
+    ],
+)
+def test_a_resize_explains_only_a_container_that_failed_without_a_reason(start, error, is_explained):
+    log = RepairLog()
+    log.task(100, start, 200)
+    log.task(180, start.replace("start", "shutdown"), 200)
+    log.task(200, start, 200, status=error)
+    log.task(1500, "resize", 200)
+    log.task(1530, start, 200)
+    assert (leading_incident(log.analyze()).cause.basis == "weighed") is is_explained
