@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from pveforensics.rulepack.short_forms import add_short_forms
 from pveforensics.rulepack.signatures import Signature, SignatureIndex, forget_indexes, shared_index
 from pveforensics.sources.logs.scan import make_deferred_matcher
+from pveforensics.sources.logs.scan.deferred_matcher import DeferredMatcher
 from pveforensics.sources.logs.scan.hyperscan_matcher import forget_databases
-from pveforensics.sources.logs.scan.matcher import Matcher
 
 
 def search_for_short_files(
     signatures: Sequence[Signature], alarm_words: Sequence[str]
-) -> tuple[SignatureIndex, Matcher]:
+) -> tuple[SignatureIndex, DeferredMatcher]:
     """Return the signatures with their short forms, and a matcher for them. Equal arguments share both."""
     return _make_search(shared_index(tuple(signatures)), tuple(alarm_words))
 
@@ -25,6 +25,6 @@ def forget_searches() -> None:
 
 
 @functools.lru_cache(maxsize=8)
-def _make_search(complete: SignatureIndex, alarm_words: tuple[str, ...]) -> tuple[SignatureIndex, Matcher]:
+def _make_search(complete: SignatureIndex, alarm_words: tuple[str, ...]) -> tuple[SignatureIndex, DeferredMatcher]:
     index = SignatureIndex(add_short_forms(complete.signatures))
     return index, make_deferred_matcher(index, alarm_words)
