@@ -14,8 +14,8 @@ def main() -> None:
     # Otherwise, numpy starts one thread per core for matrix products, which this program never uses.
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
     # By default, Python looks for reference cycles every few hundred objects. Logs create millions of objects without
-    # any, and most analyses stay below this threshold.
-    gc.set_threshold(1_000_000)
+    # any, and even a cluster with thousands of guests stays below this threshold.
+    gc.set_threshold(10_000_000)
     from pveforensics import cli  # noqa: PLC0415 - its import may be interrupted too
 
     try:
