@@ -1,5 +1,6 @@
 """Parses log lines by trying each format, starting with the one that matched last."""
 
+import functools
 import re
 from collections.abc import Sequence
 
@@ -44,7 +45,7 @@ class LineReader:
         text = text[:LONGEST_HEAD]
         if _WITHOUT_HEADER.fullmatch(text):
             return None
-        if _TASK_LINE.fullmatch(text) and (found := _first_that_fits(_MESSAGE_ONLY, text)):
+        if _TASK_LINE.fullmatch(text) and (found := _read_task_line(text)):
             return found
         if _UPTIME_LINE.match(text):
             return _first_that_fits(_AFTER_UPTIME, text)
@@ -73,6 +74,11 @@ class LineReader:
             or _first_that_fits(_STAMPED_WEAK, text)
             or _first_behind_marks(_STAMPED_WEAK, text, start)
         )
+
+
+@functools.lru_cache(maxsize=512)  # Each guest has such logs, which are read to recognize them and again to scan them.
+def _read_task_line(text: str) -> tuple[LineFormat, ParsedLine] | None:
+    return _first_that_fits(_MESSAGE_ONLY, text)
 
 
 def _first_that_fits(shapes: Sequence[LineFormat], text: str) -> tuple[LineFormat, ParsedLine] | None:

@@ -207,7 +207,7 @@ def is_named_after_task(name: str) -> bool:
 
 def says_what_task_does(lines: Sequence[str]) -> bool:
     """Return whether one of the lines announces the start of a task."""
-    return any(pattern.search(line) for line in lines for pattern in _BEGINNINGS.values())
+    return any(any(map(pattern.search, lines)) for pattern in _BEGINNINGS.values())
 
 
 def read_task_text(lines: Sequence[str], name: str, error: str) -> TaskText:
