@@ -3,6 +3,7 @@
 A value is withheld unless setting_values.toml lists its key, so a key that nobody has thought of reveals nothing.
 """
 
+import functools
 from collections.abc import Iterator
 
 from pveforensics.common.command_lines import shorten_command
@@ -79,6 +80,7 @@ def is_listed_key(key: str) -> bool:
     return bool(_listed_key(key))
 
 
+@functools.lru_cache(maxsize=1024)  # All guests have the same few keys.
 def _listed_key(key: str) -> str:
     """Return the longest end of a dotted key that the table lists, or an empty string."""
     parts = _NUMBER.sub("#", key.lower().replace("_", "-")).split(".")[-_MOST_KEY_PARTS:]

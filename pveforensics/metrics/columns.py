@@ -1,5 +1,6 @@
 """Knows the names and columns of the series of Proxmox VE 8 and 9 (pve-cluster:src/pmxcfs/status.c)."""
 
+import functools
 from collections.abc import Iterable
 
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -64,6 +65,7 @@ _SERIES = LazyPattern(
 )
 
 
+@functools.lru_cache(maxsize=2**14)  # Each node has the series of every guest.
 def find_subject(path: str) -> MetricSubject | None:
     """Return the subject that the path or key of a series names, or None for any other path."""
     found = _SERIES.search(path)

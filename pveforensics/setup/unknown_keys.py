@@ -2,7 +2,7 @@
 
 import functools
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot
@@ -15,7 +15,7 @@ KNOWN: Mapping[str, Mapping[str, str]] = read_table(__file__, "known_keys.toml")
 def unknown_key_notes(view: TimelineIndex) -> tuple[str, ...]:
     """Return one note for each kind of file with unrecognized keys, citing the first occurrence of each key."""
     found: dict[str, dict[str, Evidence | None]] = {}
-    for dump in view.timeline.snapshots:
+    for dump in _without_copies(view.timeline.snapshots):
         for file, key, line in _unknown(dump):
             found.setdefault(file, {}).setdefault(key, line)
     notes = []
@@ -28,6 +28,14 @@ def unknown_key_notes(view: TimelineIndex) -> tuple[str, ...]:
         what = "An unrecognized key in {} was" if len(keys) == 1 else "Unrecognized keys in {} were"
         notes.append(f"{what.format(file)} ignored: {', '.join(named)}{more}")
     return tuple(notes)
+
+
+def _without_copies(dumps: Iterable[Snapshot]) -> Iterable[Snapshot]:
+    """Return the first of the dumps that share their rows, as the copies of /etc/pve on all nodes do."""
+    first: dict[int, Snapshot] = {}
+    for dump in dumps:
+        first.setdefault(id(dump.rows), dump)
+    return first.values()
 
 
 def _unknown(dump: Snapshot) -> Iterator[tuple[str, str, Evidence | None]]:

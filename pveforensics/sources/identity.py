@@ -30,7 +30,9 @@ _NOT_A_NODE = LazyPattern(
     r"data|bundle|support|evidence|report|pvereport|console|serial|remote|central|syslog|messages|unknown|\.|)",
     re.IGNORECASE,
 )
-_KINDS_WITHOUT_NODE_IDS = frozenset({"guest_config", "collect_manifest"})
+_KINDS_WITHOUT_NODE_IDS = frozenset(
+    {"collect_manifest", "guest_config", "ha_status", "metrics", "pvesr_list", "vmlist"}
+)
 """In a large cluster, these dumps have a million rows, which need not be searched for members."""
 _PLACEHOLDER = LazyPattern(
     r"(x{2,}|y{3,}|\*+|\.+|-+|\[.*\]?|<.*>?|\(.*\)|host(name)?|node|localhost.*|redacted|unknown|none|n/a|_+|migration|"

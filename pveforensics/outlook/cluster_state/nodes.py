@@ -113,9 +113,10 @@ def _offline_by_member_lists(view: TimelineIndex, member: Member) -> Iterator[St
 
 def _returns(node: str, intervals: Sequence[Interval]) -> Iterator[StateReading[bool]]:
     """Yield each time that a node rejoined or regained quorum, which supersedes an older status."""
-    for outage in intervals:
+    subject = f"node:{node}"
+    for outage in (interval for interval in intervals if interval.subject == subject):
         has_returned = outage.fields.get("closed_by") in (ClosedBy.JOINED, ClosedBy.GAINED)
-        if has_returned and outage.subject == f"node:{node}" and outage.end is not None:
+        if has_returned and outage.end is not None:
             yield StateReading(outage.end.us, False)
 
 

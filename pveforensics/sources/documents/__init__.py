@@ -90,7 +90,7 @@ def _read_page(path: str, data: bytes, mtime: float | None, link_target: str) ->
     heading, page, recognizing = _page_with_readers(path, data, link_target)
     if heading:  # The heading is more informative than the generic reader of unknown commands.
         recognizing = [pair for pair in recognizing if pair[1].kind != collect_manifest.OTHER_COMMAND]
-    shown = _readings_of_shown_files(page)
+    shown = {} if heading else _readings_of_shown_files(page)  # Nobody typed a command into what `collect` ran.
     readers = _choose_readers(recognizing, shows_files=bool(shown))
     reading = _join_under_heading([*(_read(each, page) for each in readers), *shown.values()], heading, page)
     if reading is None:
