@@ -2,13 +2,14 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
-from itertools import pairwise
+from itertools import groupby
 from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.incidents.impact.impact_level import FAILED_OPERATION
 from pveforensics.model import CauseBasis, ImpactLevel, IncidentCategory, Status, join_names
 from pveforensics.model.case import CAUSE, FIX
+from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import guest_label, sort_names
 from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups, find_checks_of_status
 from pveforensics.report.brief.log_lines import find_proofs, label_line, select_lines
@@ -41,6 +42,7 @@ _MOST_NAMED_GUESTS = 6
 _MOST_NOTES = 20
 _MOST_PLANNED_STOPS = 3
 _MOST_STEPS = 12
+_STYLE_WITHOUT_RESULT = f"act-{ActionResult.UNKNOWN}"
 _FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 _KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
 _OPERATIONS = ("backup", "replication", "lock")
@@ -300,8 +302,8 @@ class Brief:
         last_repair = next(filter(is_credited, reversed(deeds)), None)
         notable = [step for step in deeds if not step.routine or step in (last_repair, deeds[-1])]
         steps = select_steps(notable, _MOST_STEPS)
-        texts = _mark_repeats([self._private.prose(step.short or step.text) for step in steps])
-        return [BriefStep(step.at, text, style_of(step)) for step, text in zip(steps, texts, strict=True)]
+        worded = (BriefStep(step.at, self._private.prose(step.short or step.text), style_of(step)) for step in steps)
+        return list(_without_repeats(worded))
 
     @property
     def notes(self) -> list[LabeledText]:
@@ -341,14 +343,18 @@ class Brief:
         return [LabeledText(label_line(line, self._report, self.clock), line.text) for line in quoted]
 
 
-def _mark_repeats(texts: Sequence[str]) -> Iterator[str]:
-    """Yield the texts of steps. One that equals the previous step would look like an error without "again"."""
-    for previous, text in pairwise(("", *texts)):
-        if text and text == previous:
-            deed, *results = split_sentences(text)
-            yield " ".join((f"{deed.removesuffix('.')} again.", *results))
+def _without_repeats(steps: Iterable[BriefStep]) -> Iterator[BriefStep]:
+    """Yield equal steps in a row as one. Each keeps its line if it has an outcome, or if it ended another outage."""
+    for _, alike in groupby(steps, key=lambda step: (step.text, step.style)):
+        first, *repeats = alike
+        deed, *outcome = split_sentences(first.text) or [""]
+        deed = deed.removesuffix(".")
+        if repeats and not outcome and first.style == _STYLE_WITHOUT_RESULT:
+            times = "twice" if len(repeats) == 1 else f"{len(repeats) + 1} times"
+            yield first._replace(text=f"{deed} {times}.")
         else:
-            yield text
+            yield first
+            yield from (step._replace(text=" ".join((f"{deed} again.", *outcome))) for step in repeats)
 
 
 def _name_guests(rows: Sequence[schema.ImpactRow]) -> str:

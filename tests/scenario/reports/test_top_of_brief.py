@@ -105,7 +105,7 @@ def test_a_data_loss_is_stated_once_and_a_repeated_step_is_marked():
     brief = brief_of(document)
     assert [alert.label for alert in brief.alerts] == ["Data loss"]
     assert "lost data" not in " ".join(brief.headline)
-    assert ["again" in step.text for step in brief.steps if "704-0" in step.text] == [False, True]
+    assert ["twice" in step.text for step in brief.steps if "704-0" in step.text] == [True]
 
 
 def test_a_later_restart_does_not_hide_the_starts_that_ended_the_outage():
