@@ -226,13 +226,17 @@ class BearingTest:
         if action.verb is Verb.BOOT and not (disruption and disruption.resource.kind is ResourceKind.NODE):
             return disruption is not None and disruption.resource.node == action.node
         if action.guest:
-            has_freed = action.has_freed_space and not self._full_storages.isdisjoint(self._storages_before(action))
-            is_of_delay = action.resource in self.obstructing_guests and "startup" in action.options
-            return has_freed or is_of_delay or self.has_deleted_named_volume(action)
+            return self._concerns_other_guests(action)
         operands = (name for name in action.operands if self._is_within_reach(name, action.node))
         is_quoted = self.is_in_error(action) or any(map(self._is_quoted, operands))
         is_needed = is_quoted or self.is_named(action) or self._sets_up(action, disruption)
         return is_needed or self._is_of_failed_kind(action)
+
+    def _concerns_other_guests(self, action: Action) -> bool:
+        """Return whether work on a guest freed what was lacking, deleted a named volume or changed a startup delay."""
+        has_freed = action.has_freed_space and not self._full_storages.isdisjoint(self._storages_before(action))
+        is_of_delay = action.resource in self.obstructing_guests and "startup" in action.options
+        return has_freed or is_of_delay or self.has_deleted_named_volume(action)
 
     def _is_of_failed_kind(self, action: Action) -> bool:
         """Return whether an action concerns the kind of thing that failed, although nothing names its resource."""

@@ -5,6 +5,7 @@ from itertools import chain
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.resources import CONFIGURATION
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.action_index import INTERRUPTIONS
@@ -17,7 +18,7 @@ from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.model.response import ActionResult
-from pveforensics.timebase import DAY, Instant, Meaning
+from pveforensics.timebase import DAY, FOREVER_US, Instant, Meaning
 
 DIVERGED_REPLICA = "the diverged replica"
 _HOSTNAME = Resource(ResourceKind.FUNCTION, "the hostname")
@@ -108,44 +109,59 @@ def find_restored_hostname(
     index: CaseIndex, failures: Sequence[Finding], disruptions: Sequence[Disruption]
 ) -> Iterator[JudgedAction]:
     """Yield that a node got its own name back, if the failure cites a start of pmxcfs under another one."""
+    misnamed = _find_misnamed_start(index, failures)
+    ended = (disruption for disruption in disruptions if not disruption.is_side_effect)
+    first = min(ended, key=lambda disruption: disruption.end_us, default=None)
+    if misnamed is None or first is None or first.end is None:
+        return
+    for rename in _find_renames_after(index, misnamed)[:1]:
+        if rename.at.us <= first.end_us + ROUNDING_US:
+            yield _as_indispensable(rename, first)
+
+
+def _find_misnamed_start(index: CaseIndex, failures: Sequence[Finding]) -> Event | None:
     cited = (event for failure in failures for event in index.events_cited_by(failure) if event.kind in _NAMES_NODE)
-    misnamed = next((event for event in cited if event.fields.get("node", event.node) != event.node), None)
-    ended = [disruption for disruption in disruptions if disruption.end and not disruption.is_side_effect]
-    if misnamed is None or misnamed.at is None or not ended:
-        return
-    node, first = misnamed.node, min(ended, key=lambda disruption: disruption.end_us)
-    starts = (start for start in index.events(node, "pmxcfs_started") if start.fields.get("node") == node)
-    named = next((start for start in starts if start.at and start.at > misnamed.at), None)
-    if named is None or named.at is None or named.at.us > first.end_us + ROUNDING_US:
-        return
-    # The name is read at a boot, unless somebody sets it on the running node.
-    boots = index.series(f"node:{node}", "running").starts.touching(misnamed.at.us, named.at.us)
-    at = (boots[-1].start if boots else None) or named.at
+    return next((event for event in cited if event.fields.get("node", event.node) != event.node), None)
+
+
+def _find_renames_after(index: CaseIndex, misnamed: Event) -> list[Action]:
+    """Return what each later start of pmxcfs under the name of its node implies."""
+    node, since_us = misnamed.node, misnamed.at.us if misnamed.at else FOREVER_US
     phrase = EditPhrase("change", _HOSTNAME.name, f"back from {misnamed.fields['node']} to {node}")
-    rename = Action(at.meant_as(Meaning.DETECTED), node, Verb.RENAME, _HOSTNAME, ActionTrace.EFFECT, named.evidence[:1])
-    yield _as_indispensable(replace(rename, phrase=phrase, is_inferred=True), first)
+    renames = []
+    for start in index.events(node, "pmxcfs_started"):
+        if start.at and start.at.us > since_us and start.fields.get("node") == node:
+            # The name is read at a boot, unless somebody sets it on the running node.
+            boots = index.series(f"node:{node}", "running").starts.touching(since_us, start.at.us)
+            at = ((boots[-1].start if boots else None) or start.at).meant_as(Meaning.DETECTED)
+            rename = Action(at, node, Verb.RENAME, _HOSTNAME, ActionTrace.EFFECT, start.evidence[:1])
+            renames.append(replace(rename, phrase=phrase, is_inferred=True))
+    return renames
 
 
 def find_ended_processes(
     index: CaseIndex, rows: Sequence[OutageRow], disruptions: Sequence[Disruption]
 ) -> Iterator[JudgedAction]:
     """Yield the end of each hung VM that no task and no end of its node accounts for."""
-    hang_ends = {(row.subject, row.end_us) for row in rows if row.effect == "hung"}
-    has_lost_node = any(row.kind == "node" and row.effect == "down" for row in rows)
+    if any((row.kind, row.effect) == ("node", "down") for row in rows):
+        return
+    hang_ends = {(row.subject, row.end_us) for row in rows if row.effect == "hung" and row.subject.startswith("vm:")}
     stops = (row for row in rows if row.effect == "down" and (row.subject, row.start_us) in hang_ends)
-    for stop in () if has_lost_node else stops:
-        own = (one for one in disruptions if one.guest == stop.subject and one.start_us <= stop.start_us <= one.end_us)
-        outage = next(own, None)
-        if outage is None or stop.start is None or not stop.subject.startswith("vm:"):
-            continue
-        tasks = index.actions.on_resource(outage.resource, outage.start_us, stop.start_us + ROUNDING_US)
-        lines = index.lines_at(stop.start, stop.evidence)[:1]
-        if lines and not any(_can_have_stopped(task, stop.start_us) for task in tasks):
-            phrase = EditPhrase(
-                "terminate", f"the hung QEMU process of {name_resource(outage.resource)}", "without a task"
-            )
-            end = Action(stop.start, lines[0].node, Verb.STOP, outage.resource, ActionTrace.EFFECT, lines)
-            yield JudgedAction(replace(end, phrase=phrase, part="the QEMU process", is_inferred=True), outage)
+    outages = group_by_key((disruption.guest, disruption) for disruption in disruptions)
+    for stop in stops:
+        for outage in outages[stop.subject]:
+            yield from _end_without_task(index, stop, outage)
+
+
+def _end_without_task(index: CaseIndex, stop: OutageRow, outage: Disruption) -> Iterator[JudgedAction]:
+    if stop.start is None or not outage.start_us <= stop.start_us <= outage.end_us:
+        return
+    tasks = index.actions.on_resource(outage.resource, outage.start_us, stop.start_us + ROUNDING_US)
+    lines = index.lines_at(stop.start, stop.evidence)[:1]
+    if lines and not any(_can_have_stopped(task, stop.start_us) for task in tasks):
+        process = f"the hung QEMU process of {name_resource(outage.resource)}"
+        end = Action(stop.start, lines[0].node, Verb.STOP, outage.resource, ActionTrace.EFFECT, lines, is_inferred=True)
+        yield JudgedAction(replace(end, phrase=EditPhrase("terminate", process, "without a task")), outage)
 
 
 def _can_have_stopped(task: Action, stopped_us: int) -> bool:

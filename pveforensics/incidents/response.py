@@ -13,7 +13,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.comebacks import Comeback, find_comebacks, find_ended_instances
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption, find_disruptions
 from pveforensics.incidents.failures import is_failure
-from pveforensics.incidents.fix.conclusion import Fix, conclude_fix
+from pveforensics.incidents.fix.conclusion import IncidentFix, conclude_fix
 from pveforensics.incidents.fix.credit import mark_fixes
 from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
 from pveforensics.incidents.incident_view import IncidentView
@@ -49,7 +49,7 @@ class IncidentResponse(Struct, frozen=True):
     revealing_request: Action | None = None
     notification: Notification | None = None
     comebacks: Sequence[Comeback] = ()
-    fix: Fix = Fix()
+    fix: IncidentFix = IncidentFix()
 
     @property
     def steps(self) -> list[JudgedAction]:

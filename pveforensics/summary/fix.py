@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import JudgedAction
-from pveforensics.incidents.fix.conclusion import Fix, FixKind
+from pveforensics.incidents.fix.conclusion import FixKind, IncidentFix
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import join_names
 from pveforensics.model.action_wording import describe_deed
@@ -25,7 +25,7 @@ class FixWords(NamedTuple):
 
 def word_fix(incident: AssessedIncident) -> FixWords:
     """Return what somebody changed to end an incident. A boot, a failover or a restart is no such change."""
-    fix = incident.response.fix if incident.response else Fix()
+    fix = incident.response.fix if incident.response else IncidentFix()
     if fix.kind not in (FixKind.CHANGE, FixKind.AFTERMATH):
         return FixWords()
     deeds = _describe_changes(fix.changes)

@@ -144,13 +144,8 @@ def _wording_key(judged: JudgedAction) -> Hashable:
 def _write_step(group: _Group, kind: FixKind, fix: Sequence[Action]) -> ResponseStep:
     first = group[0].action
     actions = [judged.action for judged in group]
-    sentence = _describe_deed(actions) + name_command(actions)
-    if len(group) > 1 and len({(action.resource, action.node) for action in actions}) == 1:
-        times = "twice" if len(group) == 2 else f"{len(group):,} times"
-        sentence += f" ({times}, last at {_time_after(first.at, actions[-1].at)})"
-    # The edit of a guest shows by itself what it was for.
-    is_partial = kind is FixKind.PARTIAL and group[0].repaired and (group[0].is_likely_fix or not first.guest)
-    outcome = _describe_part(group) if is_partial else _what_followed(group)
+    sentence = _describe_deed(actions) + name_command(actions) + _count_repeats(actions)
+    outcome = _describe_part(group) if _has_restored_part(group[0], kind) else _what_followed(group)
     is_outcome_told = group[0].result is ActionResult.ENDED or first in fix
     lines = (*first.evidence[:_LINES_PER_ACTION], *(line for action in actions[1:] for line in action.evidence[:1]))
     is_inferred = first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME
@@ -167,6 +162,13 @@ def _write_step(group: _Group, kind: FixKind, fix: Sequence[Action]) -> Response
         short=_shorten_step(group, "" if is_outcome_told else outcome),
         attempt=name_attempt(actions) if group[0].result is ActionResult.NO_EFFECT and not _is_harmful(group) else "",
     )
+
+
+def _count_repeats(actions: Sequence[Action]) -> str:
+    if len(actions) == 1 or len({(action.resource, action.node) for action in actions}) > 1:
+        return ""
+    times = "twice" if len(actions) == 2 else f"{len(actions):,} times"
+    return f" ({times}, last at {_time_after(actions[0].at, actions[-1].at)})"
 
 
 def _describe_deed(actions: Sequence[Action]) -> str:
@@ -189,6 +191,11 @@ def _shorten_step(group: _Group, outcome: str) -> str:
     actions = [judged.action if judged.action.is_automatic else in_brief(judged) for judged in group]
     deed = _describe_deed(actions)
     return f"{deed}. {outcome}".rstrip()
+
+
+def _has_restored_part(step: JudgedAction, kind: FixKind) -> bool:
+    """Return whether a step has to say what it restored. A certain edit of a guest shows that by itself."""
+    return kind is FixKind.PARTIAL and bool(step.repaired) and (step.is_likely_fix or not step.action.guest)
 
 
 def _describe_part(group: _Group) -> str:

@@ -52,7 +52,9 @@ def _on_schedule(alike: Sequence[Action]) -> Sequence[Action]:
     period_us = intervals_us[len(intervals_us) // 2]
     starts = SortedTimes.build(run[0].at for run in runs)
     regular = [run for run in runs if _is_in_step(starts, run[0].at.us, period_us)]
-    is_schedule = len(regular) >= _FEWEST_RUNS or _is_usual_period(period_us)
+    # Several attempts in a row fall into one round.
+    rounds = {round((run[0].at.us - regular[0][0].at.us) / period_us) for run in regular}
+    is_schedule = len(rounds) >= _FEWEST_RUNS or _is_usual_period(period_us)
     return [action for run in regular for action in run] if is_schedule else ()
 
 

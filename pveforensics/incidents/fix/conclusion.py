@@ -13,6 +13,8 @@ from pveforensics.model import Status
 from pveforensics.model.actions import Verb
 from pveforensics.model.response import ActionResult
 
+_STARTS = (Verb.START, Verb.RESTART, Verb.BOOT)
+
 
 class FixKind(Enum):
     """What is known about the end of a fault."""
@@ -30,7 +32,7 @@ class FixKind(Enum):
     """A start had been refused and later worked. Trying again removes no cause, so something else did."""
 
 
-class Fix(Struct, frozen=True):
+class IncidentFix(Struct, frozen=True):
     """What fixed an incident. `changes` are the steps of people that did it, in order of time."""
 
     kind: FixKind = FixKind.UNKNOWN
@@ -49,20 +51,24 @@ class Fix(Struct, frozen=True):
 
 def conclude_fix(
     view: IncidentView, status: Status, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback]
-) -> Fix:
+) -> IncidentFix:
     """Return the fix of an incident whose steps have their final results."""
     prepared = [step for step in steps if step.result is ActionResult.PREPARED]
     changes = [step for step in prepared if not step.action.is_automatic]
     if not changes:
-        return Fix(FixKind.RETURN if prepared else _kind_without_change(view, status, steps, comebacks))
+        return IncidentFix(FixKind.RETURN if prepared else _kind_without_change(view, status, steps, comebacks))
     if status is Status.ONGOING:
-        return Fix(FixKind.PARTIAL, changes)
+        return IncidentFix(FixKind.PARTIAL, changes)
+    return _fix_by_changes(view, changes, comebacks)
+
+
+def _fix_by_changes(view: IncidentView, changes: Sequence[JudgedAction], comebacks: Sequence[Comeback]) -> IncidentFix:
     # Jobs fail because something else is out, and what failed first is nearest to the cause.
     main = min(changes, key=lambda step: (step.disruption.is_of_job, step.disruption.start_us))
     has_other_return = bool(main.action.guest and comebacks)
     if view.head.is_node_end or has_other_return or view.failures_under_repair:
-        return Fix(FixKind.AFTERMATH, [step for step in changes if _is_same_work(step, main)])
-    return Fix(FixKind.CHANGE, [step for step in changes if _belongs_with(step, main)])
+        return IncidentFix(FixKind.AFTERMATH, [step for step in changes if _is_same_work(step, main)])
+    return IncidentFix(FixKind.CHANGE, [step for step in changes if _belongs_with(step, main)])
 
 
 def _is_same_work(step: JudgedAction, main: JudgedAction) -> bool:
@@ -93,12 +99,13 @@ def _kind_without_change(
     is_forced = any(step.action.verb is Verb.FORCE for step in endings)
     if is_forced or any(not back.kind.is_only_start for back in comebacks):
         return FixKind.RETURN
-    futile = [
-        step for step in steps if step.result is ActionResult.NO_EFFECT and tries_again(step.action, step.disruption)
-    ]
-    has_failed_start = any(map(is_failed_start, filter(is_failure, view.problems)))
-    was_refused = has_failed_start or any(step.action.verb in (Verb.START, Verb.RESTART, Verb.BOOT) for step in futile)
     has_come_back = bool(endings or comebacks) and status is Status.RECOVERED
-    if was_refused and has_come_back and not view.head.is_node_end:
-        return FixKind.UNSEEN_CORRECTION
-    return FixKind.RETURN if endings and not (futile or has_failed_start) else FixKind.UNKNOWN
+    futile = _verbs_of_futile_attempts(steps)
+    if any(map(is_failed_start, filter(is_failure, view.problems))) or not futile.isdisjoint(_STARTS):
+        return FixKind.UNSEEN_CORRECTION if has_come_back and not view.head.is_node_end else FixKind.UNKNOWN
+    return FixKind.RETURN if endings and not futile else FixKind.UNKNOWN
+
+
+def _verbs_of_futile_attempts(steps: Sequence[JudgedAction]) -> set[Verb]:
+    futile = (step for step in steps if step.result is ActionResult.NO_EFFECT)
+    return {step.action.verb for step in futile if tries_again(step.action, step.disruption)}

@@ -1,69 +1,33 @@
-"""Marks the steps that removed a fault.
+"""Marks the steps that were part of the repair: the changes that the search finds, and the boots that applied them."""
 
-For each subject, the first of these that applies decides:
-
-1. A change addressed what the error names, or the recovery was impossible without it.
-2. An edit can bear on the failure, and nothing else explains the recovery.
-3. A stopped unit that the subject needs was started.
-"""
-
-from collections.abc import Container, Iterator, Sequence
-from itertools import product
-from typing import NamedTuple
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.actions.network_edits import is_network_edit
-from pveforensics.history.actions.resources import CONFIGURATION
-from pveforensics.incidents.action_results import RESTARTS, STARTUP_US, STOPS, JudgedAction, is_change, tries_again
-from pveforensics.incidents.bearing import Bearing, BearingTest, belongs_to
+from pveforensics.incidents.action_results import STARTUP_US, JudgedAction
+from pveforensics.incidents.bearing import BearingTest
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.prerequisites import PARTS
 from pveforensics.incidents.comebacks import Comeback, ComebackKind
-from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
-from pveforensics.incidents.failures import runs_twice
-from pveforensics.incidents.option_effects import EditFit, fit_of_options, is_against_error
-from pveforensics.model import Change
+from pveforensics.incidents.disruptions import ROUNDING_US
+from pveforensics.incidents.fix.search import NOTICED_US, Credit, CreditSearch
+from pveforensics.incidents.option_effects import EditFit
 from pveforensics.model.actions import Action, Verb
-from pveforensics.model.dependencies import ResourceKind
-from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.response import ActionResult
-from pveforensics.timebase import DAY, MINUTE, Meaning
-
-_NOTICED_US = MINUTE
-"""What an edit repairs works again within this time. NFS, the slowest, retries once a minute."""
-_NO_EDITS = (Verb.PAUSE, Verb.HIBERNATE, Verb.BLOCK, Verb.UNMOUNT, Verb.UNLOCK)
-"""These repair nothing that the error does not name."""
-_ASPECTS_OF_STORAGES = (Aspect.STORAGE, Aspect.IO)
-_NETWORK_PARTS = ("network", "nic", "sdn", "firewall")
-_CLUSTER_PARTS = (*_NETWORK_PARTS, "cluster", "cluster_key")
-_PARTS_OF_CONNECTIONS = {
-    ComebackKind.UPLINK: _NETWORK_PARTS,
-    ComebackKind.LINK: _CLUSTER_PARTS,
-    ComebackKind.QDEVICE: _CLUSTER_PARTS,
-}
-"""Only an edit of these parts can bring each connection back."""
-
-
-class _Credit(NamedTuple):
-    action: Action
-    fit: EditFit
-    subject: Disruption
 
 
 def mark_fixes(
     index: CaseIndex, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback], test: BearingTest
 ) -> list[JudgedAction]:
     """Return the graded steps of all disruptions with those marked that prepared a recovery or put that into effect."""
-    search = _EditSearch(index, steps, comebacks, test)
+    search = CreditSearch(index, steps, comebacks, test)
     endings = {step.action for step in steps if step.result is ActionResult.ENDED}
     found = group_by_key((credit.action, credit) for credit in search.find_all() if credit.action not in endings)
     marked = [_with_credit(step, found[step.action]) if step.action in found else step for step in steps]
     return list(_with_restarts_judged(marked, comebacks))
 
 
-def _with_credit(step: JudgedAction, found: Sequence[_Credit]) -> JudgedAction:
+def _with_credit(step: JudgedAction, found: Sequence[Credit]) -> JudgedAction:
     repaired = tuple(dict.fromkeys(credit.subject for credit in found))
     is_likely = all(credit.fit is EditFit.OPEN for credit in found)
     return replace(step, result=ActionResult.PREPARED, repaired=repaired, is_likely_fix=is_likely)
@@ -102,7 +66,7 @@ def _boot_that_applied(fix: JudgedAction, boots: Sequence[JudgedAction]) -> Acti
 def _boots_before_join(back: Comeback, boots: Sequence[JudgedAction]) -> Iterator[Action]:
     """Yield the last boot of each node that was off while a vote was missing, and was starting up when it returned."""
     since_us = max(back.disruption.start_us, back.at.us - STARTUP_US)
-    recent = (step.action for step in boots if since_us <= step.action.at.us <= back.at.us + _NOTICED_US)
+    recent = (step.action for step in boots if since_us <= step.action.at.us <= back.at.us + NOTICED_US)
     return (boot for boot in {boot.node: boot for boot in recent}.values() if boot.verb is Verb.BOOT)
 
 
@@ -110,236 +74,3 @@ def _is_reboot_before_fix(step: JudgedAction, fixes: Sequence[JudgedAction]) -> 
     """Return whether a guest was only repaired while it was rebooting, so that the reboot alone would not have helped."""
     later = (fix for fix in fixes if fix.action.at.us > step.action.at.us + ROUNDING_US)
     return step.action.verb is Verb.REBOOT and any(step.disruption in fix.repaired for fix in later)
-
-
-class _EditSearch:
-    """Tests the edits of one incident against everything that recovered in it."""
-
-    def __init__(
-        self, index: CaseIndex, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback], test: BearingTest
-    ) -> None:
-        self._index = index
-        self._steps = sorted(steps, key=lambda step: step.action.at.us)
-        self._comebacks = comebacks
-        self._failures = test.failures
-        self._test = test
-        self._by_subject = group_by_key((step.disruption, step) for step in self._steps)
-        self._needed = [step.action for step in self._steps if step.bearing >= Bearing.NEEDED]
-        stops = (step.action for step in self._steps if step.action.verb in STOPS and step.action.guest)
-        victims = {subject.guest for subject in self._by_subject}
-        self._named_stops = [stop for stop in stops if stop.guest not in victims and test.names_guest(stop.guest)]
-        self._returns = [step for step in steps if step.result is ActionResult.ENDED and not step.action.guest]
-        self._ended_units = {step.action for step in self._returns}
-
-    def find_all(self) -> Iterator[_Credit]:
-        """Yield the fixes of each subject."""
-        proven = [_Credit(step.action, EditFit.CLOSE, step.disruption) for step in self._steps if self._is_proven(step)]
-        yield from proven
-        repaired = {credit.subject for credit in proven}
-        for subject, own in self._by_subject.items():
-            if subject.is_side_effect:
-                continue
-            changes = [step.action for step in own if step.is_final_change]
-            if subject in repaired:
-                yield from self._choose(list(filter(self._undoes_edit, changes)), subject)
-            else:
-                edits = list(self._choose([*changes, *self._stops_of_rivals(subject)], subject))
-                yield from edits or self._find_started_units(subject)
-        # An uplink or a full storage can have a row without being a subject of any step.
-        for back in self._comebacks:
-            if back.disruption not in self._by_subject:
-                yield from self._find_for_row(back.disruption, {credit.action for credit in proven})
-
-    def _is_proven(self, step: JudgedAction) -> bool:
-        if not step.is_final_change or step.result is ActionResult.ENDED:
-            return False
-        if step.is_indispensable:
-            return True
-        change = step.action
-        return self._test.addresses_error(change) and not self._is_against_error(change)
-
-    def _is_against_error(self, change: Action) -> bool:
-        """Return whether the values of a guest's edit show that it cannot have removed the error."""
-        if not change.guest:
-            return False
-        return is_against_error(_options_of(change), self._settings_changed_by(change), self._failures, change.guest)
-
-    def _settings_changed_by(self, edit: Action) -> list[Change]:
-        own = (change for change in self._index.case.history.changes if change.guest == edit.guest and change.key)
-        return [change for change in own if change == edit.change or _is_made_by(change, edit)]
-
-    def _undoes_edit(self, change: Action) -> bool:
-        """Return whether a file was put back as it had been before an edit of the last day."""
-        if not change.is_reversal:
-            return False
-        return any(
-            map(is_change, self._index.actions.on_resource(change.resource, change.at.us - DAY, change.at.us - 1))
-        )
-
-    def _find_started_units(self, subject: Disruption) -> Iterator[_Credit]:
-        """Yield the last start of a unit that a subject needs, if the subject came back after that."""
-        needed = (step.action for step in self._by_subject[subject] if step.bearing is Bearing.NEEDED)
-        starts = [action for action in needed if _is_start_of_unit(action) and action not in self._ended_units]
-        for start in starts[-1:]:
-            has_failed_since = self._last_refusal_us(subject) > start.at.us
-            if not has_failed_since and self._has_led_to_recovery(start, subject):
-                is_immediate = abs(subject.end_us - start.last_us) <= ROUNDING_US
-                yield _Credit(start, EditFit.CLOSE if is_immediate else EditFit.OPEN, subject)
-
-    def _find_for_row(self, subject: Disruption, proven: Container[Action]) -> Iterator[_Credit]:
-        needed = (step.action for step in self._steps if step.bearing >= Bearing.NEEDED and not step.action.guest)
-        edits = [action for action in needed if is_change(action) and action.at.us <= subject.end_us]
-        if not any(edit in proven for edit in edits):
-            yield from self._choose(edits, subject)
-
-    def _stops_of_rivals(self, subject: Disruption) -> Iterator[Action]:
-        """Yield the stops of other guests that the errors name, such as one with the same address or device."""
-        since_us = max(self._last_refusal_us(subject), subject.start_us)
-        for stop in self._named_stops if subject.guest else ():
-            if stop.guest != subject.guest and since_us < stop.at.us <= subject.end_us:
-                yield stop
-
-    def _choose(self, changes: Sequence[Action], subject: Disruption) -> Iterator[_Credit]:
-        """Yield the changes that fit the failure closely and were still in effect, or else the last that can bear on it."""
-        rated = (_Credit(change, self._fit_of(change, subject), subject) for change in changes)
-        fixes = [fix for fix in rated if fix.fit and self._has_led_to_recovery(fix.action, subject)]
-        close = {(fix.action.resource, fix.action.part): fix for fix in fixes if fix.fit is EditFit.CLOSE}
-        # One command can change several files.
-        yield from close.values() or (fix for fix in fixes if fix.action.at == fixes[-1].action.at)
-
-    def _fit_of(self, change: Action, subject: Disruption) -> EditFit:
-        if change.verb in _NO_EDITS or change.has_succeeded is False:
-            return EditFit.NONE
-        if change.at.us <= subject.start_us + ROUNDING_US:
-            return EditFit.NONE  # It belongs to the fault.
-        if change.verb in STOPS or self._undoes_edit(change):
-            return EditFit.CLOSE
-        if change.resource != subject.resource or not change.guest:
-            return EditFit.OPEN
-        return self._fit_of_guest_edit(change, subject)
-
-    def _fit_of_guest_edit(self, change: Action, subject: Disruption) -> EditFit:
-        if _is_move_of_guest(change):
-            has_doubled = any(change.guest in failure.guests for failure in filter(runs_twice, self._failures))
-            return EditFit.NONE if has_doubled else EditFit.CLOSE
-        if self._is_against_error(change):
-            return EditFit.NONE
-        if options := _options_of(change):
-            return fit_of_options(options, self._failures, subject)
-        if change.is_of_snapshot and self._was_only_left_stopped(subject):
-            return EditFit.NONE
-        if change.verb is not Verb.CHANGE:
-            return EditFit.CLOSE if change.verb in (Verb.RESTORE, Verb.ATTACH) else EditFit.OPEN
-        can_matter = self._test.can_rest_on_option(change.guest)
-        return fit_of_options((), self._failures, subject) if can_matter else EditFit.NONE
-
-    def _was_only_left_stopped(self, subject: Disruption) -> bool:
-        """Return whether a guest was down after a failed task, and nothing had refused its start."""
-        have_only_tasks_failed = all(failure.class_ == "task_failure" for failure in self._failures)
-        return have_only_tasks_failed and not subject.is_of_job and not self._last_refusal_us(subject)
-
-    def _has_led_to_recovery(self, edit: Action, subject: Disruption) -> bool:
-        """Return whether the subject came back after an edit, and no other recovery explains that."""
-        later = (use for use in self._uses_of(subject) if use.action.at.us >= edit.at.us)
-        ending = next((use for use in later if use.result is ActionResult.ENDED), None)
-        if _is_move_of_guest(edit):
-            return ending is not None  # It could not have started there otherwise.
-        has_recovered = not self._was_due_anyway(ending, edit) if ending else self._ends_with(edit, subject)
-        return has_recovered and not self._is_explained_otherwise(edit, subject)
-
-    def _was_due_anyway(self, ending: JudgedAction, edit: Action) -> bool:
-        """Return whether HA or a boot brought something back at the first try, and no reboot had applied the edit."""
-        is_first_try = not self._last_refusal_us(ending.disruption)
-        return is_first_try and not ending.is_by_person and self._applied_by(edit).verb is not Verb.REBOOT
-
-    def _is_explained_otherwise(self, edit: Action, subject: Disruption) -> bool:
-        """Return whether another recovery accounts for the end of an outage."""
-        if not subject.guest:
-            return self._has_other_recovery(edit, edit.at.us, subject.end_us)
-        # A guest stays down until it is started, so an earlier recovery can have been all that it needed.
-        since_us = max(self._last_refusal_us(subject), subject.start_us, subject.last_failure_us)
-        if edit.resource == subject.resource and self._has_storage_returned(since_us, subject.end_us):
-            return True
-        return self._has_other_recovery(edit, since_us, subject.end_us)
-
-    def _uses_of(self, subject: Disruption) -> list[JudgedAction]:
-        return [step for step in self._by_subject.get(subject, ()) if tries_again(step.action, subject)]
-
-    def _last_refusal_us(self, subject: Disruption) -> int:
-        """Return when an attempt to bring a subject back last failed, or 0."""
-        return max((use.action.at.us for use in self._uses_of(subject) if use.action.has_succeeded is False), default=0)
-
-    def _ends_with(self, edit: Action, subject: Disruption) -> bool:
-        """Return whether an outage without a step that ended it was over as soon as an edit could take effect."""
-        if subject.end is None:
-            return False
-        if subject.is_of_job:
-            return subject.end.meaning is not Meaning.OUTPUT  # The next run is its next use.
-        own = (step.action for step in self._by_subject.get(subject, ()))
-        if subject.is_cut_off and any(action.verb is Verb.START and action.at >= edit.at for action in own):
-            return False  # A second instance took over.
-        if subject.is_lasting or subject.last_failure_us == subject.start_us:
-            return subject.end_us <= self._due_us(edit)
-        # The end of mere errors is dated by a later use, so they must have stopped with the edit.
-        return edit.at.us - _NOTICED_US <= subject.last_failure_us <= self._due_us(edit)
-
-    def _has_other_recovery(self, edit: Action, since_us: int, until_us: int) -> bool:
-        """Return whether something came back in a period that the edit cannot have brought back."""
-        for back in self._comebacks:
-            if since_us <= back.at.us <= until_us + ROUNDING_US and not self._has_brought_back(edit, back):
-                return True
-        returns = (step.action for step in self._returns if since_us <= step.action.at.us <= until_us)
-        return any(not _can_have_enabled(edit, action) for action in returns)
-
-    def _has_storage_returned(self, since_us: int, until_us: int) -> bool:
-        """Return whether a storage in the errors came back in a period, even if that is another incident."""
-        storages = self._test.quoted_names.union(name for failure in self._failures for name in failure.storages)
-        lost = (
-            Capability(aspect, *key) for key in product(storages, self._test.nodes) for aspect in _ASPECTS_OF_STORAGES
-        )
-        outages = filter(None, (self._index.outages.latest(capability, until_us) for capability in lost))
-        return any(outage.restored_at and since_us <= outage.restored_at.us <= until_us for outage in outages)
-
-    def _has_brought_back(self, edit: Action, back: Comeback) -> bool:
-        if back.kind is ComebackKind.NODE or not edit.at.us - ROUNDING_US <= back.at.us <= self._due_us(edit):
-            return False
-        if edit.guest:
-            return edit.has_freed_space and back.kind in (ComebackKind.SPACE, ComebackKind.WRITES)
-        parts = _PARTS_OF_CONNECTIONS.get(back.kind)
-        if parts is None or is_network_edit(edit):
-            return True
-        return edit.resource is not None and any(belongs_to(PARTS[name], edit.resource) for name in parts)
-
-    def _due_us(self, edit: Action) -> int:
-        """Return by when the effect of an edit has shown."""
-        applied = self._applied_by(edit)
-        return applied.last_us + (STARTUP_US if applied.verb in (Verb.REBOOT, Verb.BOOT) else _NOTICED_US)
-
-    def _applied_by(self, edit: Action) -> Action:
-        """Return the next restart of a node or service that was needed, or else the edit itself."""
-        restarts = (action for action in self._needed if action.verb in RESTARTS and not action.guest)
-        return next((restart for restart in restarts if restart.at >= edit.at), edit)
-
-
-def _can_have_enabled(edit: Action, success: Action) -> bool:
-    """Return whether a service or a storage can owe its return to an edit. A boot and forced quorum need none."""
-    return not edit.guest and edit.at <= success.at and success.verb not in (Verb.BOOT, Verb.FORCE)
-
-
-def _is_made_by(change: Change, edit: Action) -> bool:
-    """Return whether an edit set the new value of a change. Its further lines show the old one."""
-    return any(line in edit.evidence for line in change.evidence[:1])
-
-
-def _is_start_of_unit(action: Action) -> bool:
-    is_of_unit = action.resource is not None and action.resource.kind is ResourceKind.SERVICE
-    return is_of_unit and action.verb is Verb.START and action.has_succeeded is True and not action.is_automatic
-
-
-def _is_move_of_guest(action: Action) -> bool:
-    return action.verb is Verb.MOVE and action.part == CONFIGURATION
-
-
-def _options_of(edit: Action) -> Sequence[str]:
-    """Return the options of a guest that an edit is known to have changed."""
-    return edit.options or ([edit.change.key] if edit.change and edit.change.key else [])
