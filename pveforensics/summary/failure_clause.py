@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failure_rows import row_of_failures
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import SubjectTotal, sum_periods
@@ -12,6 +13,8 @@ from pveforensics.summary.clauses import describe, write_clause
 from pveforensics.summary.headline_parts import HeadlinePart, stated_by_failures
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.total_words import date_lasting_failure, date_past_failure
+
+_EXITS = ("crash", "unknown")
 
 
 def state_main_failure(
@@ -44,7 +47,17 @@ def _state(
         sentence = (Phrase(clause, strong=True), *date_lasting_failure(total, times))
         return HeadlinePart(sentence, stated_by_failures(group))
     when = date_past_failure(total, times, with_duration=with_duration)
+    if with_duration and _is_exit_of_daemon(group, total):
+        downtime = Phrase(f" and was down for {describe_length([total])}", strong=True)
+        when = (*date_past_failure(total, times, with_duration=False), downtime)
     is_one_moment = total.first.start is not None and total.first.start_us == total.last.end_us
     if is_one_moment and all(map(logs.has_rejoined_at_once, group)):
         when += (Phrase(" and rejoined within a second", strong=True),)
     return HeadlinePart((Phrase(describe(group, logs), strong=True), *when))
+
+
+def _is_exit_of_daemon(group: Sequence[Finding], total: SubjectTotal) -> bool:
+    """Return whether one daemon crashed or was killed, and is back. The length is not that of the crash."""
+    is_single = len(group) == len(total.periods) == 1 and group[0].rule == "daemon-crashed"
+    has_exited = any(match.first.fields.get("ended") in _EXITS for match in group[0].facts)
+    return is_single and has_exited and total.last.end is not None and bool(total.seconds)

@@ -15,6 +15,7 @@ from pveforensics.incidents.failures import (
     is_failed_start,
 )
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_by_subject, sum_rows
@@ -205,10 +206,23 @@ def write_opening(logs: LogContext, incident: AssessedIncident, headline: Headli
     restored = [guest for guest in guests if guest.last.end]
     news = (alike for alike in (lasting, restored) if not stated.issuperset(guest.first.subject for guest in alike))
     for alike in news:
+        if _repeats_failure(incident, alike, opening):
+            continue
         qualifier = qualify_downtime(incident.impact, alike, is_by_reboot=incident.has_only_rebooted_guests)
         ending = _earlier_start(incident, alike) + _doubt_about_end(incident, alike)
         opening.append(Phrase(f" {describe_guests(alike, 3)}{qualifier}{ending}."))
     return plain_text(_insert_names(logs, incident, tuple(opening)))
+
+
+def _repeats_failure(incident: AssessedIncident, guests: Sequence[SubjectTotal], opening: Sequence[Phrase]) -> bool:
+    """Return whether the first sentence already says that just these guests were out, and for how long."""
+    head = incident.view.head
+    named = {guest for failure in incident.view.group for guest in failure.guests}
+    if head.headline.about != "guests" or named != {guest.first.subject for guest in guests}:
+        return False
+    if describe_length(guests):
+        return _do_guests_give_duration(incident) and any(phrase.text.startswith(" for ") for phrase in opening)
+    return head.impact.effect == "unreachable" and guests[0].last.ongoing
 
 
 def _with_guests_of_forced_shutdown(logs: LogContext, incident: AssessedIncident, headline: HeadlinePart) -> str:

@@ -66,11 +66,17 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
         of_opening = []
     of_origin = [] if incident.cause.finding == incident.head else _proof_of(report, incident.cause.finding)
     if not shown:
-        errors = (line for line in _lines_of(report, told) if _has_timestamp(line) and is_specific(line.text))
-        return [*of_opening, *of_origin, *errors]
+        return [*of_opening, *of_origin, *_find_other_errors(report, incident, _lines_of(report, told))]
     reasons = [] if is_specific(shown[0].text) else _find_reasons(report, incident)
     opens_with_failure = any(sentence.topic == NarrativeTopic.FAILURE for sentence in told[:1])
     return [*reasons, *of_opening, *of_origin] if opens_with_failure else [*of_opening, *of_origin, *reasons]
+
+
+def _find_other_errors(report: ReportContent, incident: schema.IncidentSummary, lines: _Lines) -> _Lines:
+    """Return the known errors of a story whose main failure logged nothing. Those of a lost quorum only follow it."""
+    findings = report.look_up([key for role in incident.roles for key in role.findings])
+    of_quorum = _lines_of(report, (finding for finding in findings if finding.class_ == "quorum_loss"))
+    return [line for line in lines if _has_timestamp(line) and is_specific(line.text) and line not in of_quorum]
 
 
 def _is_stop_of_guest(report: ReportContent, incident: schema.IncidentSummary, line: schema.Evidence) -> bool:

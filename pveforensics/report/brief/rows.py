@@ -100,7 +100,7 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
     """Leave out what is over and adds nothing to the downtime of the guests and nodes, unless the headline is about it."""
     failed = {row.subject for row in outages if not row.planned}
     were_guests_out = any(row.kind == "guest" and not row.planned for row in outages)
-    told_kinds = _find_told_kinds(outages, main_kind)
+    lost_backups = _find_lost_backups(outages)
     of_nodes = group_by_key(
         (row.subject, row) for row in outages if row.kind == "node" and row.condition != "left_cluster"
     )
@@ -116,17 +116,20 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
             return row.subject.replace("node:", "quorum:") in failed or _ends_with(row, of_nodes[row.subject])
         if row.kind == "quorum" and were_guests_out and not does_quorum_add:
             return not row.ongoing
-        if row.kind in told_kinds or (row.during_repair and row.subject in inquorate):
+        if row.kind == main_kind or (row.during_repair and row.subject in inquorate):
             return False
         return not row.ongoing and _is_detail(row, were_guests_out=were_guests_out)
 
-    return [row for row in outages if not is_needless(row)] or outages
+    return [row for row in outages if row in lost_backups or not is_needless(row)] or outages
 
 
-def _find_told_kinds(outages: Sequence[OutageRow], main_kind: str) -> set[str]:
-    """Return the kinds of rows that are no detail: that of the headline, and backups that failed with a storage."""
-    has_storage_failed = any(row.kind == "storage" and not row.planned for row in outages)
-    return {main_kind, "backup"} if has_storage_failed else {main_kind}
+def _find_lost_backups(outages: Sequence[OutageRow]) -> list[OutageRow]:
+    """Return the backups whose task failed with a storage. One that hung has a row for that already."""
+    if not any(row.kind == "storage" and not row.planned for row in outages):
+        return []
+    backups = [row for row in outages if row.kind == "backup" and not row.planned]
+    hung = {row.subject for row in backups if row.effect == "hung"}
+    return [row for row in backups if row.start_bound == "exact" and row.subject not in hung]
 
 
 def _is_detail(row: OutageRow, *, were_guests_out: bool) -> bool:

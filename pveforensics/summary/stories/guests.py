@@ -176,16 +176,17 @@ class GuestPart:
     def _tell_second_start(self, row: ImpactRow) -> Statement:
         failure = self.failed_starts[row.guest][0]
         at = _time_of_return([row])
-        reason = stated_reason(failure) or ("" if quoted_reason(failure) else " for a reason that is not in the logs")
+        reason = stated_reason(failure) or _describe_error(quoted_reason(failure))
         text = (
             f"{_label([row])} first failed to start{reason}. "
             f"It came up{self._destination([row])} {sentence_time(at)}{_describe_downtime([row])}."
             f"{_describe_data([row])}"
         )
         lines = [*lines_of([failure])[:2], *_last_lines([row])]
-        return Statement(
-            NarrativeRole.RECOVERY, text, lines, "first failed to start", at, topic=NarrativeTopic.EXPLANATION
-        )
+        told = (finding for finding in self._incident.view.findings if finding.id in self._covered)
+        is_told_by_ha = any(finding.rule == "start-fails" and row.guest in finding.guests for finding in told)
+        topic = NarrativeTopic.BY_ROLE if is_told_by_ha else NarrativeTopic.EXPLANATION
+        return Statement(NarrativeRole.RECOVERY, text, lines, "first failed to start", at, topic=topic)
 
     def _with_destinations(self, rows: _Rows) -> str:
         """Return words such as `VM 100 on beta and VM 101 on gamma`."""
@@ -209,6 +210,13 @@ def _has_no_guest_started(rows: _Rows) -> bool:
     """Return whether even the guests that should have started by themselves are all still down."""
     due_to_start = [row for row in rows if row.effect == "down" and row.stays_down != "no_onboot"]
     return bool(due_to_start) and all(row.ongoing for row in due_to_start)
+
+
+def _describe_error(error: str) -> str:
+    """Return how a start failed. The command of a timeout says nothing about its reason."""
+    if not error:
+        return " for a reason that is not in the logs"
+    return " with a timeout" if is_bare_timeout(error) else f" with the error “{error}”"
 
 
 def _tell_refused_start(failure: Finding, rows: _Rows) -> Statement:

@@ -5,14 +5,16 @@ from collections.abc import Collection, Iterator
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failure_rows import SAME_SPAN_US
 from pveforensics.incidents.failures import is_reboot
+from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.sorted_times import SortedTimes
-from pveforensics.model import NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model import NarrativeRole, NarrativeTopic, NodeState, join_names
 from pveforensics.model.wording import list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
+from pveforensics.timebase import SECOND
 
 _MOST_LISTED = 3
 _DEPARTURES = ("corosync-stopped", "left-cleanly", "removed-while-running", "stop-announced")
@@ -44,7 +46,7 @@ def tell_shutdowns(incident: AssessedIncident, covered: Collection[str]) -> Iter
             yield Statement(NarrativeRole.EFFECT, text, lines_of([shutdown]), deed, at).as_detail()
 
 
-def tell_relapses(incident: AssessedIncident) -> Iterator[Statement]:
+def tell_relapses(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield when the main failure came back."""
     later = incident.relapses
     if not later or incident.long_standing:
@@ -52,6 +54,7 @@ def tell_relapses(incident: AssessedIncident) -> Iterator[Statement]:
     when = join_names([sentence_time(relapse) for relapse in later[:_MOST_LISTED]], _MOST_LISTED)
     if len(later) > _MOST_LISTED:
         when = f"{len(later):,} more times, last {sentence_time(later[-1])}"
+    yield from _tell_power_off(logs, incident)
     lines = [line for row in reversed(incident.main.rows[1:]) for line in row.evidence[:1]]
     if incident.view.head.is_node_end:
         # The story of a node's end dates only the first one, and the table of the brief joins them all.
@@ -61,6 +64,26 @@ def tell_relapses(incident: AssessedIncident) -> Iterator[Statement]:
         yield Statement(
             NarrativeRole.EFFECT, f"The same failure occurred again {when}.", lines, at=later[0]
         ).as_detail()
+
+
+def _tell_power_off(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield a long shutdown between the periods of an outage. The table would suggest that all had worked meanwhile."""
+    first_us, last_us = incident.main.first.end_us, incident.main.last.start_us
+    stops = ((node.name, period) for node in logs.nodes.values() for period in node.periods if period.planned)
+    between = {
+        name: (period.start, period.end, period.evidence)
+        for name, period in stops
+        if period.state is NodeState.SHUT_DOWN and period.start and period.end
+        if first_us <= period.start.us and period.start.us + LONG_OUTAGE_S * SECOND <= period.end.us <= last_us
+    }
+    if not between:
+        return
+    starts, ends, lines = zip(*between.values(), strict=True)
+    if max(starts) >= min(ends):
+        return  # The nodes were off in turn, so no period holds for all of them.
+    subject = f"{list_nodes(between, logs.count_nodes())} {'was' if len(between) == 1 else 'were'}"
+    text = f"From {max(starts).utc_words()} to {min(ends).utc_words()}, {subject} shut down on request."
+    yield Statement(NarrativeRole.EFFECT, text, lines[0], at=max(starts))
 
 
 def _nodes_down_again(incident: AssessedIncident) -> set[str]:

@@ -192,7 +192,7 @@ class _Narration:
         self._labeled += aggravations[NarrativeRole.CONTRIBUTING]
         # A trigger comes first even if its effect is dated by an earlier sign of life.
         events = [*tell_failure_under_repair(index, incident), *background.tell_trigger(incident)]
-        setbacks = [*tell_relapses(incident), *tell_shutdowns(incident, self._covered)]
+        setbacks = [*tell_relapses(index, incident), *tell_shutdowns(incident, self._covered)]
         stops = list(tell_first_stop(incident)) or list(background.tell_opening_stop(incident))
         stops = stops or list(tell_failed_moves(incident, self._covered))
         stops += tell_opening_shutdowns(index, incident, self._covered)
