@@ -16,6 +16,7 @@ from pveforensics.report.safe_text import shorten
 from pveforensics.rulepack.reasons import is_specific, is_trouble, shorten_command
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
+_MOST_LINES = 3
 _LONGEST_LINE = 360
 _END_OF_MESSAGE = 24
 """Lines that end in this many equal characters are one message, as several logs or repeats have it."""
@@ -44,10 +45,11 @@ def find_proofs(report: ReportContent, incident: schema.IncidentSummary, recover
     """
     of_recovery = _prove_recovery(report, incident, recovery) if recovery else []
     of_failure = [line for line in _prove_failure(report, incident) if line not in of_recovery]
-    of_cause = [line for line in _prove_cause(report, incident, of_failure) if line not in of_recovery]
-    of_faults = [_select_logged(report, lines) for lines in (of_cause, of_failure)]
+    claims = (*_prove_cause(report, incident, of_failure), of_failure)
+    cited = [[line for line in lines if line not in of_recovery] for lines in claims]
+    of_faults = [_select_logged(report, lines) for lines in cited]
     if not any(of_faults):
-        of_faults = [[row for row in rows if _stands_alone(report, row)] for rows in (of_cause, of_failure)]
+        of_faults = [[row for row in rows if _stands_alone(report, row)] for rows in cited]
     return [*of_faults, _select_logged(report, of_recovery)] if any(of_faults) else []
 
 
@@ -57,19 +59,23 @@ def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _
     return [line for line in lines if is_trouble(line.text)] if lines and _ROUTINE.search(lines[0].text) else lines
 
 
-def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> _Lines:
-    """Return the lines of what began the outage, and then the errors that the line of the failure leaves out."""
+def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> list[_Lines]:
+    """Return the lines of what began the outage, and those that say why it failed. Often, these are the same."""
     told = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
     of_opening = _lines_of(report, told[:1])
     shown = _select_logged(report, of_failure)[:1]
     if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):
         of_opening = []
-    of_origin = [] if incident.cause.finding == incident.head else _proof_of(report, incident.cause.finding)
+    origins = report.look_up([incident.cause.finding] if incident.cause.finding != incident.head else [])
+    of_origin = [line for origin in origins for line in _proof_of(report, origin.id)]
     if not shown:
-        return [*of_opening, *of_origin, *_find_other_errors(report, incident, _lines_of(report, told))]
-    reasons = [] if is_specific(shown[0].text) else _find_reasons(report, incident)
-    opens_with_failure = any(sentence.topic == NarrativeTopic.FAILURE for sentence in told[:1])
-    return [*reasons, *of_opening, *of_origin] if opens_with_failure else [*of_opening, *of_origin, *reasons]
+        reasons = _find_other_errors(report, incident, _lines_of(report, told))
+    else:
+        reasons = [] if is_specific(shown[0].text) else _find_reasons(report, incident)
+    if not of_opening or told[0].topic == NarrativeTopic.FAILURE:
+        return [[*reasons, *of_opening, *of_origin] if shown else [*of_opening, *of_origin, *reasons]]
+    is_origin = of_opening[0] in _lines_of(report, origins)
+    return [of_opening] if is_origin else [of_opening, [*of_origin, *reasons]]
 
 
 def _find_other_errors(report: ReportContent, incident: schema.IncidentSummary, lines: _Lines) -> _Lines:
@@ -146,7 +152,7 @@ def _common_time_us(report: ReportContent, line: schema.Evidence) -> int | None:
 
 
 def select_lines(proofs: Iterable[_Lines], private: Anonymizer) -> list[schema.Evidence]:
-    """Return one line of each proof in order of time, with its text as the brief shows it."""
+    """Return one line of each of the first proofs in order of time, with its text as the brief shows it."""
     by_message: dict[str, schema.Evidence] = {}
     for lines in proofs:
         shown = (replace(line, text=_abridge(private.log_line(line.text))) for line in filter(_is_quotable, lines))
@@ -154,7 +160,7 @@ def select_lines(proofs: Iterable[_Lines], private: Anonymizer) -> list[schema.E
             message = best.text[-_END_OF_MESSAGE:]
             # The list of tasks has the same errors as the journal, but without a readable time.
             by_message[message] = max(by_message.get(message, best), best, key=_has_timestamp)
-    return sorted(by_message.values(), key=lambda line: line.at or "")
+    return sorted(list(by_message.values())[:_MOST_LINES], key=lambda line: line.at or "")
 
 
 def label_line(line: schema.Evidence, report: ReportContent, clock: ReportClock) -> str:

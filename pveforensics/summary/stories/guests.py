@@ -11,6 +11,7 @@ from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, NarrativeTopic, join_names
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, sort_names
+from pveforensics.rulepack.reasons import is_bare_timeout
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
 from pveforensics.summary.stories.general import stated_reason, time_of_last
 from pveforensics.summary.stories.statements import Statement, lines_of

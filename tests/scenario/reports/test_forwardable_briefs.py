@@ -112,3 +112,19 @@ def test_only_a_further_round_of_metric_errors_shows_that_a_poll_passed(seconds,
 
 def test_an_all_clear_beside_a_known_problem_tells_the_planned_stops():
     assert [text.split(", ")[1][:6] for text in brief_of("ordinary-night-plain").story] == ["CT 244", "CT 241"]
+
+
+@pytest.mark.parametrize(("name", "is_told"), [("corosync-switch-rebooted", True), ("fenced-three-times", False)])
+def test_a_long_shutdown_between_two_periods_is_told(name, is_told):
+    assert any("shut down on request" in text for text in brief_of(name).story) is is_told
+
+
+def test_detached_guests_belong_to_the_incident_of_the_edit_that_cost_their_node_its_quorum():
+    subjects = {row.subject for row in leading_rows(recording_case("restart-without-authkey"))}
+    assert subjects >= {"ct:202", "vm:101", "quorum:pve3"}
+
+
+@pytest.mark.parametrize(("name", "has_row"), [("disk-stall-hung-tasks", True), ("backup-killed", False)])
+def test_a_backup_that_failed_with_a_storage_has_a_row_beside_the_guests(name, has_row):
+    subjects = (subject for row in brief_of(name).rows for subject in row.subjects)
+    assert any(subject.startswith("backup:") for subject in subjects) is has_row
