@@ -13,7 +13,7 @@ from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.failures import is_failed_start, is_risk
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, is_active_between, time_of_findings
-from pveforensics.model import Criticality, Ending, Finding
+from pveforensics.model import Criticality, Ending, FailureHarm, Finding
 from pveforensics.model.dependencies import Dependencies
 from pveforensics.outages.known_problems import error_of
 from pveforensics.timebase import DAY, MINUTE, SECOND
@@ -42,7 +42,7 @@ def pair_same_failures(
         *_on_several_nodes(findings),
         *_same_storage(findings),
         *_undated_on_same_storage(findings),
-        *_on_adjoining_lines([each for each in failures if not _is_status(each)], dependencies),
+        *_on_adjoining_lines([each for each in failures if not _adjoins_by_chance(each)], dependencies),
         *_statuses_of_guests(failures, periods),
         *_statuses_of_jobs(failures),
         *_of_moved_jobs(failures),
@@ -88,6 +88,12 @@ def _cited_lines(failures: Sequence[Finding]) -> dict[str, list[tuple[int, int]]
     lines = ((line, index) for index, finding in enumerate(failures) for line in finding.evidence)
     by_path = group_by_key((line.path, (line.line, index)) for line, index in lines)
     return {path: sorted(rows) for path, rows in by_path.items()}
+
+
+def _adjoins_by_chance(finding: Finding) -> bool:
+    """Return whether the neighbors of a finding's lines mean nothing, as for a harmless error of every poll."""
+    is_harmless = finding.class_ == "service_failure" and finding.traits.harm is FailureHarm.NONE
+    return _is_status(finding) or (is_harmless and finding.intermittent)
 
 
 def _is_status(finding: Finding) -> bool:

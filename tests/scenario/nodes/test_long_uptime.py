@@ -348,3 +348,12 @@ def test_a_crash_needs_only_the_last_minutes_of_the_system_log(tmp_path, old_boo
     texts = {name: "".join(f"{DAY}T{line[:8]}+00:00 oak {line[9:]}\n" for line in own) for name, own in logs.items()}
     files = {f"oak/{name}": text for name, text in texts.items()} | {"elm/syslog": log(*FENCE, node="elm")}
     assert main_failure(case_of(tmp_path, files)).rule == rule
+
+
+def test_a_metric_server_that_is_down_is_no_part_of_a_failed_start(tmp_path):
+    error = "pvestatd[800]: node status update error: metrics send error 'influx': failed to send metrics: Connection refused"
+    polls = [f"09:{minute}:10 {error}" for minute in range(41, 55)]
+    case = analyze(tmp_path, [*CRASH, *autostart("09:41", {199: NO_ISO}), *polls], BROKEN_VM)
+    incidents = {finding: incident.id for incident in case.incidents for finding in incident.findings}
+    by_rule = {finding.rule: incidents.get(finding.id) for finding in case.findings}
+    assert by_rule["metrics-not-sent"] != by_rule["guest-start-failed"]
