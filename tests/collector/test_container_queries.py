@@ -90,6 +90,12 @@ def test_the_addresses_of_configured_nics_are_read_in_the_network_namespace_alon
     assert (root / "arguments").read_text() == "--net=proc/8/ns/net ip\n"
 
 
+def test_the_address_of_an_interface_that_is_down_is_not_listed(root):
+    up, down = "2: eth0    inet 10.0.0.7/24 scope global eth0", "4: lan    inet 10.0.1.7/24 scope global lan"
+    install(root, "nsenter", f'echo "{up}"; case " $* " in *" up "*) ;; *) echo "{down}" ;; esac')
+    assert [row["address"] for row in rows_of(root, "container_addresses")] == ["10.0.0.7"]
+
+
 def test_the_volumes_of_a_running_container_are_measured_and_its_bind_mounts_are_not(root):
     disk = os.statvfs(root)
     rows = rows_of(root, "container_space")

@@ -68,12 +68,12 @@ sub running_containers {
     return map { +{ %$_, init => $inits{ $_->{vmid} } } } grep { $_->{type} eq 'ct' && $inits{ $_->{vmid} } } guests();
 }
 
-# Print the addresses on the configured NICs of each running container. Bridges of its own, such as docker0, reach no other guest.
+# Print the addresses on the configured NICs of each running container that are up. Bridges of its own, such as docker0, reach no other guest.
 # Only its network namespace is entered, so that `ip` is the program of the node.
 sub query_container_addresses {
     for my $container (running_containers()) {
         my %options = reverse map { /^(net\d+):.*?\bname=([^,]+)/ } @{ $container->{lines} };
-        my @lines = try_command('nsenter', "--net=proc/$container->{init}/ns/net", qw(ip -oneline address show scope global));
+        my @lines = try_command('nsenter', "--net=proc/$container->{init}/ns/net", qw(ip -oneline address show up scope global));
         my @addresses = grep { $options{ $_->[0] // '' } } map { [m{^\d+: (\S+)\s+inet6? ([\da-f.:]+)(?:/(\d+))?}] } @lines;
         for my $entry (splice @addresses, 0, $MOST_ADDRESSES) {
             my ($name, $address, $prefix) = @$entry;
