@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.jobs.good_backups import find_good_backups
+from pveforensics.history.nodes.daemon_stops import daemon_stops
 from pveforensics.history.storage.named_storages import storages_mounted_by, storages_of_mount
 from pveforensics.history.storage.signs_of_use import starts_from_storage
 from pveforensics.history.storage.silenced_polls import POLL_S, POLLER, is_polled, last_possible_error
@@ -120,9 +121,24 @@ def _first_poll(view: TimelineIndex, node: str, since: Instant, until: Instant) 
     for at, change in view.events_between(node, since.us, until.us, "service.started", "service.stopped"):
         if unit_named_by(change) == POLLER:
             running_since = at if change.kind == "service.started" else since
-            polled = min(running_since.plus(POLL_S), until)
+            polling_since = _after_any_hang(view, node, running_since, until)
+            if polling_since is None:
+                return None
+            polled = min(polling_since.plus(POLL_S), until)
             return polled.meant_as(Meaning.DETECTED) if view.covered(node, since, max(at, polled)) else None
     return None
+
+
+def _after_any_hang(view: TimelineIndex, node: str, since: Instant, until: Instant) -> Instant | None:
+    """Return from when a running pvestatd polled. A hang ends with the report of a slow round, or with a kill."""
+    stops = (stop for stop in daemon_stops(view, node) if stop.unit == POLLER and stop.stopped > since)
+    stop = next(stops, None)
+    if stop and stop.kill:
+        return stop.start[0] if stop.start else None
+    for at, slow in view.events_between(node, since.plus(POLL_S).us, until.us, "pvestatd_slow"):
+        if at.plus(-float(slow.fields["seconds"])) <= since.plus(POLL_S):
+            return at
+    return since
 
 
 def _last_failed_poll(outage: Interval) -> Instant | None:

@@ -473,6 +473,27 @@ def test_only_an_undisputed_line_shows_that_a_share_was_mounted_after_pmxcfs_fai
     assert (end and end.seconds_since(START)) == end_s
 
 
+POLLS_KILLED = [
+    (1800, POLLS_STOP),
+    (1890, "systemd[1]: pvestatd.service: State 'stop-sigterm' timed out. Killing."),
+    (1890, "systemd[1]: Stopped pvestatd.service - PVE Status Daemon."),
+]
+
+
+@pytest.mark.parametrize(
+    ("lines", "end_s"),
+    [
+        ([(1810, "pvestatd[70]: status update time (295.100 seconds)")], 1840),
+        ([(1810, "pvestatd[70]: status update time (6.100 seconds)")], 1540),
+        ([*POLLS_KILLED, (1891, POLLS_START)], 1921),
+        (POLLS_KILLED, 2000),
+    ],
+    ids=["its first round hung", "a later round was slow", "killed and started", "killed"],
+)
+def test_a_hung_pvestatd_mounts_no_share(lines, end_s):
+    assert end_of_unmounted_share((1510, POLLS_START), *lines, (2000, UNMOUNT)).seconds_since(START) == end_s
+
+
 @pytest.mark.parametrize(("unmounted", "end_s"), [("/srv/nas", 1540), ("/mnt/pve/nas", 1500)])
 def test_an_unmount_counts_for_the_share_that_has_its_path(unmounted, end_s):
     lines = (1510, POLLS_START), (2000, f"systemd[1]: Unmounted {unmounted}.")
