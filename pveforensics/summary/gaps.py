@@ -77,11 +77,13 @@ def _missing_logs(index: CaseIndex) -> list[str]:
     logged = {source.node for source in index.case.sources if source.format} | index.log_ends.keys()
     if not logged:
         return ["The bundle has no system logs."]
-    missing = sort_names(index.nodes.keys() - logged - {UNKNOWN_NODE})
     if share := _share_of_logged_nodes(index, logged):
         return share
+    missing = _nodes_with(index, "none")
     if not missing:
-        return _votes_without_logs(index) or _only_excerpts(index)
+        loose = _nodes_with(index, "excerpts")
+        sentence = [f"The bundle has no system logs from {list_nodes(loose)}, only excerpts."] if loose else []
+        return _votes_without_logs(index) or sentence
     # A log whose node has no real name may belong to one of the missing nodes.
     if UNKNOWN_NODE in logged or any(node.name_basis in ("placeholder", "id") for node in index.nodes.values()):
         return [f"No log could be attributed to {join_names(missing)}."]
@@ -89,13 +91,10 @@ def _missing_logs(index: CaseIndex) -> list[str]:
     return [f"The bundle has no {logs} from {list_nodes(missing)}."]
 
 
-def _only_excerpts(index: CaseIndex) -> list[str]:
-    """Return a sentence on the nodes that have only loose lines, such as a shell history, while others have logs."""
-    logged = {source.node for source in index.case.sources if source.format not in ("", "excerpt")}
-    others = sort_names(index.nodes.keys() - logged - index.log_ends.keys() - {UNKNOWN_NODE})
-    if not logged or not others or UNKNOWN_NODE in logged:
-        return []
-    return [f"The bundle has no system logs from {list_nodes(others)}, only excerpts."]
+def _nodes_with(index: CaseIndex, logs: str) -> list[str]:
+    """Return the nodes whose state `no_log` says that they have only these logs."""
+    gaps = (gap for node in index.nodes.keys() - {UNKNOWN_NODE} for gap in index.intervals(f"node:{node}", "no_log"))
+    return sort_names(gap.node for gap in gaps if gap.fields["logs"] == logs)
 
 
 def _share_of_logged_nodes(index: CaseIndex, logged: set[str]) -> list[str]:

@@ -26,6 +26,7 @@ from pveforensics.index.sorted_times import line_times_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner, Interval, join_names
 from pveforensics.model.wording import sort_names
+from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.logs.coverage import HOLE_US
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
@@ -69,20 +70,32 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return the `node:<n>` intervals running, stopping, ended, outlived_log, watchdog_due and no_log.
 
     `stopping` lasts from the shutdown request to the last sign of life. `ended` spans the gap in the node's own log,
-    and `outlived_log` is the part of it in which the node was still running. The field `logs` of `no_log` is `none`,
-    `daemons` or `silent`.
+    and `outlived_log` is the part of it in which the node was still running. The field `logs` of `no_log` is `none` or
+    `excerpts` for a node without any system log, and `daemons` or `silent` for a gap in one.
     """
     found: list[Interval] = []
     for node in view.nodes:
         lives = lives_with_ends(view, node)
         found += (interval for life, ending in lives for interval in _intervals_of_life(view, life, ending))
         found += _log_gaps(view, node, [life for life, _ in lives])
-    without = (node for node in view.naming.nodes if node not in view.naming.in_bundle)
     return (
         *found,
-        *(Interval(f"node:{node}", "no_log", None, None, {"logs": "none"}) for node in without),
+        *_nodes_without_log(view),
         *runs_by_uptime(view),
     )
+
+
+def _nodes_without_log(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the nodes without any log, and those that have only loose lines, such as a shell history, unlike others."""
+    logs = (source for source in view.timeline.sources if source.format not in ("", "excerpt"))
+    logged = {source.node for source in logs} | {span.node for span in view.timeline.coverage}
+    # A log without a node can be that of any, and a bundle of loose lines is an excerpt as a whole.
+    expects_logs = bool(logged) and UNKNOWN not in logged
+    for node in view.naming.nodes:
+        if node not in view.naming.in_bundle:
+            yield Interval(f"node:{node}", "no_log", None, None, {"logs": "none"})
+        elif expects_logs and node not in logged and node != UNKNOWN:
+            yield Interval(f"node:{node}", "no_log", None, None, {"logs": "excerpts"})
 
 
 @remembered

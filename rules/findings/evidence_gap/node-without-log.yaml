@@ -10,7 +10,7 @@ check: "Nodes without logs"
 component: cluster
 per: node
 find:
-  - {as: gap, state: node.no_log, where: {logs: none}, on: same}
+  - {as: gap, state: node.no_log, where: {logs: [none, excerpts]}, on: same}
   - {as: server, absence: {state: node.backup_server, on: same}, coverage: best_effort}
 diagnose:
   - text: "Collect the logs of {node} and analyze them together with these logs"

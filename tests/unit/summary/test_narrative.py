@@ -3,7 +3,7 @@
 from msgspec.structs import replace
 from small_cases import NIC_HANG, NO_QUORUM, account, at, chain, downtime, finding, line, meant, node, rebooted, reset
 
-from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline, Reason
+from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline, Interval, Reason
 from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.summary.clauses import in_mid_sentence
 from pveforensics.timebase import Meaning
@@ -145,7 +145,8 @@ def test_messages_that_merely_stop_are_no_recovery():
 
 
 def test_a_missing_log_is_among_the_unknowns():
-    case = account(finding(), nodes=[node("gamma", log_end=None)])
+    no_log = Interval("node:gamma", "no_log", None, None, {"logs": "none"})
+    case = account(finding(), nodes=[node("gamma", log_end=None)], intervals=[no_log])
     assert told(case, "unknown") == ["Whether anything else failed at that time.", "The bundle has no logs from gamma."]
 
 
