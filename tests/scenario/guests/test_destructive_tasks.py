@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.pve import words_of
 from support.bundles.repair_logs import GUEST
-from support.bundles.task_logs import TaskLog
+from support.bundles.task_logs import CONTAINER_FILE, TaskLog
 from support.checks.case_facts import cause_rule, fields_of, guests_out
 
 VM_FILE = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
@@ -52,6 +52,15 @@ def test_a_vm_that_was_removed_or_has_been_restored_is_not_erased(second, kind):
     assert not fields_of(log.analyze(), "erased")
 
 
+@pytest.mark.parametrize("keeps_configuration", [False, True])
+def test_a_failed_restore_has_erased_a_container_whose_configuration_is_gone(keeps_configuration):
+    log = TaskLog()
+    log.run(100, 110, "vzshutdown", 200)
+    log.run(200, 400, "vzrestore", 200, "unable to restore CT 200 - command 'tar xpf -' failed: exit code 2")
+    log.others[CONTAINER_FILE] = "arch: amd64\nrootfs: fast:vm-200-disk-0,size=8G\n" if keeps_configuration else ""
+    assert bool(fields_of(log.analyze(), "erased")) is not keeps_configuration
+
+
 def after_removal(kind, name, storage=THIN_POOL, status="OK"):
     log = stopped_vm(WITH_DISK)
     log.others["alpha/etc/pve/storage.cfg"] = storage
@@ -72,6 +81,14 @@ def after_removal(kind, name, storage=THIN_POOL, status="OK"):
 def test_the_removal_of_a_pool_is_the_cause_of_the_start_that_misses_it(kind, name, storage, error):
     log = after_removal(kind, name, storage)
     log.run(800, 801, "qmstart", 100, error)
+    assert cause_rule(log.analyze()) == "destroyed-storage"
+
+
+def test_the_removal_of_a_directory_is_the_cause_of_its_missing_mount():
+    log = after_removal("dirremove", "fast", "dir: fast\n\tpath /mnt/pve/fast\n\tis_mountpoint 1\n")
+    error = "directory is expected to be a mount point but is not mounted: '/mnt/pve/fast'"
+    for second in range(210, 600, 30):
+        log.say(second, f"pvestatd[900]: unable to activate storage 'fast' - {error}")
     assert cause_rule(log.analyze()) == "destroyed-storage"
 
 

@@ -4,7 +4,7 @@ import pytest
 from support.bundles.pve import case_on_disk, words_of
 from support.bundles.repair_logs import GUEST
 from support.bundles.task_logs import CONTAINER_FILE, TaskLog
-from support.checks.case_facts import fields_of, main_failure, topics
+from support.checks.case_facts import fields_of, leading_incident, main_failure, sentences_about, topics
 
 VM_FILE = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
 NOT_ENLARGED = "Failed to update the container's filesystem: command 'resize2fs /dev/loop0' failed: exit code 1"
@@ -55,6 +55,44 @@ def test_the_reported_outage_of_a_guest_that_cannot_return_is_ongoing(tmp_path, 
     assert found.at_end.ongoing == (main_failure(found).id,)
     assert any("full clone" in step.remedy.text for step in found.steps) is (kind == "qmtemplate")
     assert "qm start" not in words_of(found)
+
+
+def test_a_container_that_became_a_template_is_not_to_be_started(tmp_path):
+    log = TaskLog()
+    log.run(100, 110, "vzshutdown", 200)
+    log.run(200, 202, "vztemplate", 200)
+    log.others[CONTAINER_FILE] += "template: 1\n"
+    found = case_on_disk(tmp_path, log.files(), outages=("200",), at="2026-03-14T02:05Z")
+    assert "template" in found.summary.headline
+    assert "pct start" not in words_of(found)
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "end", "word"),
+    [
+        ("qmreset", 100, 281, "reset"),
+        ("qmsnapshot", 100, 880, "snapshot"),
+        ("qmmove", "100-scsi1>101-scsi1", 281, "disk"),
+    ],
+)
+def test_a_ticket_gets_the_operation_that_can_disturb_a_vm_without_a_stop(tmp_path, kind, name, end, word):
+    log = running_vm()
+    log.run(280, end, kind, name)
+    assert word in sentences_about(leading_incident(with_ticket(tmp_path, log)))
+
+
+def test_a_vm_that_stays_off_after_a_rollback_is_told_with_it():
+    log = running_vm()
+    log.run(200, 230, "qmrollback", 100)
+    log.vm_ends(202)
+    assert "rollback" in log.analyze().summary.headline
+
+
+def test_a_shutdown_through_the_agent_is_told_with_the_exit_of_its_vm():
+    log = running_vm()
+    log.sudo(271, "qm guest cmd 100 shutdown")
+    log.vm_ends(280)
+    assert "qm guest cmd 100 shutdown" in sentences_about(leading_incident(log.analyze()))
 
 
 @pytest.mark.parametrize(

@@ -37,3 +37,21 @@ def test_a_task_that_can_disturb_its_guest_is_not_routine(kind, name, seconds, g
     log = TaskLog()
     log.run(200, 200 + seconds, kind, name)
     assert [guest for _, guest in notable_actions(log)] == guests
+
+
+@pytest.mark.parametrize(("status", "count"), [("OK", 3), ("permission denied", 0)])
+def test_a_task_that_changes_a_node_is_a_change_if_it_succeeded(status, count):
+    log = TaskLog()
+    for second, kind, name in ((100, "acmerevoke", ""), (200, "auth-realm-sync", "ad"), (300, "wipedisk", "sdb")):
+        log.run(second, second + 1, kind, name, status)
+    assert len(log.analyze().history.changes) == count
+
+
+def test_a_guest_from_another_cluster_starts_without_a_task_and_without_an_outage():
+    log = TaskLog()
+    log.run(200, 400, "qmtunnel", 100)
+    log.say(210, "pvedaemon[8192]: VM 100 started with PID 4711.")
+    log.run(500, 700, "vzmtunnel", 200)
+    log.container_starts(690)
+    found = log.analyze()
+    assert (found.summary.status, list(found.outages)) == ("no_failure", [])
