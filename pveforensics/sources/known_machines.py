@@ -19,16 +19,19 @@ class ListedGuest(NamedTuple):
 
 
 def list_guests(documents: Iterable[Document]) -> dict[str, ListedGuest]:
-    """Return the guests that a configuration or a list shows, by ID."""
+    """Return the guests that a configuration, a list or the status of their units shows, by ID."""
     configured: dict[str, ListedGuest] = {}
     listed: dict[str, ListedGuest] = {}
+    asked: dict[str, ListedGuest] = {}
     for dump in (dump for document in documents for dump in document.snapshots):
         if dump.kind == "guest_config" and dump.fields["vmid"]:
             fields = dump.fields
             configured[f"{fields['type']}:{fields['vmid']}"] = ListedGuest(fields["name"], fields["node"])
         elif type_ := _TYPES_OF_LISTS.get(dump.kind):
             listed |= {f"{type_}:{row.get('vmid')}": ListedGuest(row.get("name", ""), "") for row in dump.rows}
-    return listed | configured
+        elif dump.kind == "container_units" and dump.fields["name"]:
+            asked[dump.fields["guest"]] = ListedGuest(dump.fields["name"], dump.node)
+    return asked | listed | configured
 
 
 def names_of_nodes(

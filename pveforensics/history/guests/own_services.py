@@ -1,4 +1,4 @@
-"""Follows the services inside a guest through its own log."""
+"""Follows the services inside a guest through its own log, or the status that `pct exec` printed."""
 
 import enum
 from collections.abc import Iterator, Mapping, Sequence
@@ -6,14 +6,19 @@ from dataclasses import dataclass, field
 from itertools import pairwise
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import end_of_logs_us
+from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.model.guest_logs import BOOT_KINDS, UNIT_KINDS, GuestLog
 from pveforensics.model.outages import RELAPSE_US
 from pveforensics.setup.dated import setup_of
+from pveforensics.sources.documents.dumps.unit_status import OF_CONTAINER
 from pveforensics.sources.logs import unit_errors
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
@@ -151,6 +156,34 @@ class _UnitLife:
 
 def track(view: TimelineIndex) -> Iterator[Interval]:
     """Yield `guest:<sid>@<n>` service_down for each outage of a service, and service_ignored for other failed units."""
+    listed = {(state.guest, state.fields["unit"]): state for state in _listed_failures(view)}
+    for state in _logged_states(view):
+        service = (state.guest, state.fields["unit"])
+        if service in listed and state.fields["closed_by"] != ClosedBy.STARTED:
+            # The log has the error, and the status shows that the service is still down.
+            del listed[service]
+            yield replace(state, state="service_down", end=None, fields={**state.fields, "closed_by": ClosedBy.NOTHING})
+        else:
+            yield state
+    yield from listed.values()
+
+
+def _listed_failures(view: TimelineIndex) -> Iterator[Interval]:
+    """Yield the services that have failed according to the last status that shows them."""
+    listings = view.dumps(OF_CONTAINER)
+    last = {(dump.fields["guest"], row["unit"]): (dump, row) for dump in listings for row in dump.rows}
+    for (guest, name), (dump, row) in last.items():
+        unit = name.removesuffix(".service")
+        has_failed = row["active"] == "failed" or (row["active"] == "activating" and row["result"])
+        if not has_failed or unit == name or _HOUSEKEEPING.match(unit):
+            continue
+        fields = {"guest": guest, "unit": unit, "result": row["result"], "how": "ended", "closed_by": ClosedBy.NOTHING}
+        fields |= dict.fromkeys(("error", "lacks_nesting", "unprivileged"), "")
+        since = row_time(view, dump.node, row["since"])
+        yield Interval(f"guest:{guest}@{dump.node}", "service_down", since, None, fields, lines_of_rows(dump, row))
+
+
+def _logged_states(view: TimelineIndex) -> Iterator[Interval]:
     for log in view.timeline.guest_logs:
         states = [
             _state_of(view, log, unit, outage, is_job=life.is_job, shows_starts=shows_starts)

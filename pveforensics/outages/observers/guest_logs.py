@@ -8,10 +8,8 @@ from pveforensics.model.outages import Aspect, Capability, Effect, Observation
 from pveforensics.outages.observers.states import of_state, worked
 
 
-def observe_guest_logs(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
+def observe_guest_logs(_view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
     """Yield the edges of each outage. A guest's log proves nothing about anything but that guest."""
-    if not view.timeline.guest_logs:
-        return
     kills = (state.fields for state in intervals if state.qualified_state == "memory.exhausted")
     killed = {(kill["guest"], kill["guest_unit"]) for kill in kills}
     for state in intervals:

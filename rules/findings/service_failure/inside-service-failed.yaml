@@ -1,7 +1,7 @@
 id: inside-service-failed
 class: service_failure
 title: "{svc.fields.unit} in {guests} failed"
-summary: "The log of {guests} shows that {svc.fields.unit} {svc.fields.how}[[ at {svc.start}]].[[ It logged “{svc.fields.error}”.]]"
+summary: "In {guests}, {svc.fields.unit} {svc.fields.how}[[ at {svc.start}]].[[ It logged “{svc.fields.error}”.]]"
 phrases:
   svc.fields.how: {restart: failed to restart, start: failed to start, ended: "{svc.fields.result}"}
   svc.fields.result: {oom-kill: was terminated by the OOM killer, core-dump: crashed, signal: was killed, timeout: timed out, watchdog: stopped responding, "*": failed}
@@ -51,7 +51,7 @@ fix:
 prevent:
   - text: "Monitor {svc.fields.unit} in {guests}, because Proxmox VE shows the guest as running without it"
 why: |
-  Proxmox VE does not see the services inside a guest. This finding rests on the guest's own log.
+  Proxmox VE does not see the services inside a guest. This finding rests on the guest's own log, or on the output of `systemctl` in it.
 references:
   - https://www.freedesktop.org/software/systemd/man/latest/systemd.exec.html#Process%20Exit%20Codes
 always_tells: It reads a log that only the administrator can add, and is never listed as passed or not run.

@@ -1,7 +1,9 @@
 """An output from inside a guest says nothing about its node, and that of a node counts wherever it is saved."""
 
 import pytest
+from support.bundles.pve import case
 from support.bundles.storage_logs import NODE, analyzed, rules, stamp
+from support.checks.case_facts import fields_of, headline_rules, main_failure
 
 FULL = "Filesystem     1K-blocks   Used Available Use% Mounted on\n{}       498900 498900    0  100% /\n"
 FULL_DISK = FULL.format("/dev/sda1")
@@ -104,3 +106,48 @@ def test_the_configuration_of_a_guest_is_read_in_its_directory():
 def test_the_forwarding_table_of_a_bridge_has_no_routes(line, is_route):
     report = with_files({"alpha/table.txt": f"{line}\n"})
     assert any(source.kind == "ip_routes" for source in report.sources) == is_route
+
+
+STATUS = """× {unit}.service - A service
+     Loaded: loaded (/lib/systemd/system/{unit}.service; enabled; preset: enabled)
+     Active: {state} since Sat 2026-03-14 02:10:04 UTC; 5min ago
+    Process: 211 ExecStart=/usr/sbin/{unit} (code=exited, status=1/FAILURE)
+"""
+FAILED = "failed (Result: exit-code)"
+JOURNAL = """
+Mar 14 02:10:04 shop {unit}[211]: Fatal error: cannot open /srv/data
+Mar 14 02:10:04 shop systemd[1]: {unit}.service: Main process exited, code=exited, status=1/FAILURE
+Mar 14 02:10:04 shop systemd[1]: {unit}.service: Failed with result 'exit-code'.
+"""
+ASK = "root@alpha:~# pct exec 202 -- systemctl"
+
+
+@pytest.mark.parametrize("is_alone", [False, True], ids=["in a bundle", "alone"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{ASK} status redis\n{STATUS}".format(unit="redis", state=FAILED),
+        f"{ASK} status redis\n{STATUS}{JOURNAL}".format(unit="redis", state=FAILED),
+        f"{ASK} --failed\n{FAILED_UNITS.replace('networking', 'redis')}",
+    ],
+    ids=["status", "with its journal", "list"],
+)
+def test_a_failed_service_that_pct_exec_shows_is_that_of_its_container(text, is_alone):
+    report = case({"paste.txt": text}) if is_alone else with_files({"alpha/paste.txt": text})
+    assert (headline_rules(report), main_failure(report).guests) == ({"inside-service-failed"}, ("ct:202",))
+    assert [state["unit"] for state in fields_of(report, "service_down")] == ["redis"]
+    assert [node.name for node in report.nodes] == ["alpha"]
+    assert not fields_of(report, "down")
+    assert report.summary.status == "ongoing"
+
+
+@pytest.mark.parametrize(("unit", "state"), [("redis", "active (running)"), ("systemd-logind", FAILED)])
+def test_a_running_or_unneeded_service_of_a_container_is_no_failure(unit, state):
+    text = f"{ASK} status {unit}\n{STATUS}".format(unit=unit, state=state)
+    assert not added_rules(with_files({"alpha/paste.txt": text}))
+
+
+def test_the_next_command_shows_the_units_of_the_node_again():
+    text = f"{ASK} status ssh\n{STATUS}".format(unit="ssh", state="active (running)")
+    report = with_files({"alpha/paste.txt": f"{text}root@alpha:~# systemctl --failed\n{FAILED_UNITS}"})
+    assert [state["unit"] for state in fields_of(report, "down")] == ["networking"]

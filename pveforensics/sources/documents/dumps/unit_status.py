@@ -5,14 +5,20 @@ status`, and the errors that tools print when their daemon is not running.
 """
 
 import re
+from collections.abc import Sequence
+
+from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, score_by_lines
+from pveforensics.sources.documents.dumps.container_blocks import containers_of_lines
 from pveforensics.sources.documents.dumps.dates import find_date
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
-from pveforensics.sources.readings import DocumentReading
+from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
 
 KIND = "unit_status"
+OF_CONTAINER = "container_units"
+"""The kind of a dump with the units of a container. Its fields are `guest` and, if it is shown, its `name`."""
 LISTS_FAILED = "lists_failed"
 """The field of a dump that has all failed units of its node."""
 STANDALONE = "standalone"
@@ -28,6 +34,8 @@ _LOADED = LazyPattern(r"^\s*Loaded: (?P<load>[a-z-]+) \((?:[^;)]*; (?P<startup>[
 _ACTIVE = LazyPattern(
     r"^\s*Active: (?P<active>[a-z]+)(?: \((?:Result: (?P<result>[^)]*)|[^)]*)\))?(?: \(Result: (?P<late>[a-z-]+)\))?(?: since (?P<since>[^;]+)(?:; *(?P<age>.*))?)?\s*$"
 )
+_JOURNAL_LINE = LazyPattern(r"^\s*\w{3} [ \d]\d \d\d:\d\d:\d\d (?P<host>[\w.-]+) \S+: ")
+_MOST_CONTAINERS = 100
 _JOB = LazyPattern(r"^\s+Job: (?P<job>\d+)\s*$")
 _PROPERTY = LazyPattern(r"^(?P<name>Id|ActiveState|UnitFileState|Result)=(?P<value>\S*)\s*$")
 """A line of `systemctl show`."""
@@ -78,6 +86,26 @@ def _row(
 
 
 def read(page: DocumentPage) -> DocumentReading:
+    """Return a snapshot of the node's units, and one for each container that was asked with `pct exec`."""
+    if b"pct exec" not in page.data and b"lxc-attach" not in page.data:
+        return _read_units(page)
+    owners = list(containers_of_lines(page.lines))
+    snapshots: list[UndatedSnapshot] = []
+    for owner in list(dict.fromkeys(("", *owners)))[:_MOST_CONTAINERS]:
+        lines = tuple(line if each == owner else "" for line, each in zip(page.lines, owners, strict=True))
+        (units,) = _read_units(replace(page, lines=lines)).snapshots
+        if units.rows:
+            snapshots.append(_of_container(units, owner, lines) if owner else units)
+    return DocumentReading(snapshots=tuple(snapshots))
+
+
+def _of_container(units: UndatedSnapshot, container: str, lines: Sequence[str]) -> UndatedSnapshot:
+    """Return the units as those of a container, with its name from the last lines of its journal below them."""
+    hosts = (found["host"] for found in map(_JOURNAL_LINE.match, lines) if found)
+    return replace(units, kind=OF_CONTAINER, fields={"guest": container, "name": next(hosts, "")})
+
+
+def _read_units(page: DocumentPage) -> DocumentReading:
     """Return one snapshot with a row for each unit, including the healthy ones."""
     unit = startup = ""
     properties: dict[str, str] = {}
