@@ -27,6 +27,7 @@ _TITLE = LazyPattern(r"[A-Z][a-z]+")
 """A capitalized word, which is more likely a section title than a node name."""
 _PREFIX = re.compile(rf"(?!\d+-)({_HOST}): ?".encode())
 _QUOTED = re.compile(rb'\s*("(?:[^"\\]|\\["\\/bfnrt]|\\u[0-9a-f]{4})*"),?\s*$')
+_MAIL = LazyPattern(r"^(?:> )+")
 _LIST_BEGINS = (b'_lines": [', b'"msg": [')
 _LONGEST_HEADING = 200
 _MOST_LINES = 10_000_000
@@ -130,7 +131,7 @@ def _collect_headings(lines: Sequence[bytes]) -> tuple[dict[str, dict[int, str]]
     for index, raw in enumerate(lines):
         if not raw or raw.isspace():
             continue
-        line = raw.decode("utf-8", "replace").rstrip() if len(raw) <= _LONGEST_HEADING else ""
+        line = _MAIL.sub("", raw.decode("utf-8", "replace").rstrip()) if len(raw) <= _LONGEST_HEADING else ""
         if asked := node_asked(line):
             forms["asked"][index] = asked
         elif prompt := _node_of_prompt(line):
