@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.marks import WITHHELD
 from pveforensics.model.actions import AUTOMATIC_ACTORS
 from pveforensics.redaction.people import replace_accounts
 
@@ -57,6 +58,7 @@ class AccountNames:
 
     def __init__(self, doc: schema.Document, guest_names: Iterable[str]) -> None:
         accounts = {account for account in _accounts_in(doc) if " " not in account} - AUTOMATIC_ACTORS | {"root"}
+        accounts.discard(WITHHELD)  # The same mark stands for the arguments of a command.
         storages = (storage for finding in doc.findings for storage in finding.storages)
         self._things = {*doc.cluster.nodes, *storages, *guest_names}
         names = {account.partition("@")[0] for account in accounts}

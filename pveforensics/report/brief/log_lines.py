@@ -61,18 +61,18 @@ def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _
 
 def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> list[_Lines]:
     """Return the lines of what began the outage, and those that say why it failed. Often, these are the same."""
-    told = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
-    of_opening = _lines_of(report, told[:1])
+    events = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
+    of_opening = _lines_of(report, events[:1])
     shown = _select_logged(report, of_failure)[:1]
     if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):
         of_opening = []
     origins = report.look_up([incident.cause.finding] if incident.cause.finding != incident.head else [])
     of_origin = [line for origin in origins for line in _proof_of(report, origin.id)]
     if not shown:
-        reasons = _find_other_errors(report, incident, _lines_of(report, told))
+        reasons = _find_other_errors(report, incident, _lines_of(report, events))
     else:
         reasons = [] if is_specific(shown[0].text) else _find_reasons(report, incident)
-    if not of_opening or told[0].topic == NarrativeTopic.FAILURE:
+    if not of_opening or events[0].topic == NarrativeTopic.FAILURE:
         return [[*reasons, *of_opening, *of_origin] if shown else [*of_opening, *of_origin, *reasons]]
     is_origin = of_opening[0] in _lines_of(report, origins)
     return [of_opening] if is_origin else [of_opening, [*of_origin, *reasons]]

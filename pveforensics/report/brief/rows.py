@@ -1,6 +1,6 @@
 """Selects the outages that the table and the chart of a brief show."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from operator import attrgetter
 from typing import NamedTuple
@@ -101,9 +101,7 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
     failed = {row.subject for row in outages if not row.planned}
     were_guests_out = any(row.kind == "guest" and not row.planned for row in outages)
     lost_backups = _find_lost_backups(outages)
-    of_nodes = group_by_key(
-        (row.subject, row) for row in outages if row.kind == "node" and row.condition != "left_cluster"
-    )
+    of_nodes = _group_by_node(outages)
     losses = [row for row in outages if row.kind == "quorum" and not row.during_repair]
     inquorate = set(map(attrgetter("subject"), losses))
     # A row for only some of the losses of quorum would say that there were no others.
@@ -121,6 +119,11 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
         return not row.ongoing and _is_detail(row, were_guests_out=were_guests_out)
 
     return [row for row in outages if row in lost_backups or not is_needless(row)] or outages
+
+
+def _group_by_node(outages: Sequence[OutageRow]) -> Mapping[str, Sequence[OutageRow]]:
+    """Return the rows of each node, except those that only show it to have left the cluster."""
+    return group_by_key((row.subject, row) for row in outages if row.kind == "node" and row.condition != "left_cluster")
 
 
 def _find_lost_backups(outages: Sequence[OutageRow]) -> list[OutageRow]:

@@ -90,8 +90,8 @@ def without_longer_form(story: Sequence[str], moved: Sequence[str]) -> list[str]
 
 def without_told_remarks(story: Sequence[str], title: str, remarks: Sequence[str]) -> list[str]:
     """Return a story without the sentences that only repeat a remark of the headline, with names from its title."""
-    told = [RepeatFilter(f"{title} {remark}") for remark in remarks]
-    return [text for text in story if not any(opening.has(text) for opening in told)]
+    openings = [RepeatFilter(f"{title} {remark}") for remark in remarks]
+    return [text for text in story if not any(opening.has(text) for opening in openings)]
 
 
 def without_shorter_form(remarks: Sequence[str], moved: Sequence[str]) -> list[str]:

@@ -184,8 +184,8 @@ class GuestPart:
             f"{_describe_data([row])}"
         )
         lines = [*lines_of([failure])[:2], *_last_lines([row])]
-        told = (finding for finding in self._incident.view.findings if finding.id in self._covered)
-        is_told_by_ha = any(finding.rule == "start-fails" and row.guest in finding.guests for finding in told)
+        described = (finding for finding in self._incident.view.findings if finding.id in self._covered)
+        is_told_by_ha = any(finding.rule == "start-fails" and row.guest in finding.guests for finding in described)
         topic = NarrativeTopic.BY_ROLE if is_told_by_ha else NarrativeTopic.EXPLANATION
         return Statement(NarrativeRole.RECOVERY, text, lines, "first failed to start", at, topic=topic)
 
