@@ -19,7 +19,7 @@ _CLAUSES = {
     ComebackKind.QDEVICE: "{names} reached the QDevice again",
     ComebackKind.WRITES: "storage{s} {names} became usable again",
     ComebackKind.SPACE: "storage{s} {names} had free space again",
-    ComebackKind.ONE_INSTANCE: "one of the two instances of {names} ended",
+    ComebackKind.ONE_INSTANCE: "one of the two instances of {each}{names} ended",
     ComebackKind.SERVER: "storage{s} {names} came back online",
 }
 
@@ -55,7 +55,8 @@ def describe_last_comeback(comebacks: Sequence[Comeback]) -> str:
 
 def _describe(group: Sequence[Comeback]) -> str:
     names = sort_names({back.name for back in group})
-    return _CLAUSES[group[0].kind].format(names=join_names(names, _MOST_NAMES), s="s" if len(names) > 1 else "")
+    plural, each = ("s", "each of ") if len(names) > 1 else ("", "")
+    return _CLAUSES[group[0].kind].format(names=join_names(names, _MOST_NAMES), s=plural, each=each)
 
 
 def _group(comebacks: Sequence[Comeback]) -> list[list[Comeback]]:

@@ -345,11 +345,12 @@ class Brief:
 
 def _without_repeats(steps: Iterable[BriefStep]) -> Iterator[BriefStep]:
     """Yield equal steps in a row as one. Each keeps its line if it has an outcome, or if it ended another outage."""
-    for _, alike in groupby(steps, key=lambda step: (step.text, step.style)):
+    for _, alike in groupby(steps, key=lambda step: step.text):
         first, *repeats = alike
         deed, *outcome = split_sentences(first.text) or [""]
         deed = deed.removesuffix(".")
-        if repeats and not outcome and first.style == _STYLE_WITHOUT_RESULT:
+        has_result = any(step.style != _STYLE_WITHOUT_RESULT for step in (first, *repeats))
+        if repeats and not (outcome or has_result):
             times = "twice" if len(repeats) == 1 else f"{len(repeats) + 1} times"
             yield first._replace(text=f"{deed} {times}.")
         else:

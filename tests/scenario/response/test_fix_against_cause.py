@@ -114,6 +114,7 @@ def test_a_known_fix_leaves_no_question():
         ("networking-disabled", "prepared", "network"),
         ("qmeventd-not-running", "prepared", "qmeventd"),
         ("startup-delay-holds-others", "prepared", "VM 137"),
+        ("nic-renamed", "prepared", "network connection"),
         ("emergency-mode", "ended", "emergency"),
         ("root-full-of-backups", "ended", "space"),
         ("both-copies-run-collected", "ended", "instances"),
