@@ -25,9 +25,7 @@ class CommonPart(Enum):
 def find_common_part(view: IncidentView, cause: RootCause, origin: Origin) -> CommonPart | None:
     """Return the part outside the nodes to which their simultaneous failure points."""
     head = view.head
-    is_only_guessed = cause.basis is CauseBasis.WEIGHED and (cause.confidence or 0) < LIKELY
-    is_open = cause.basis is CauseBasis.UNKNOWN or is_only_guessed
-    if not is_open or origin.trigger or origin.correction or head.start is None:
+    if head.start is None or not _is_cause_open(cause, origin):
         return None
     if head.rule == "nodes-fall-with-guest":
         return None  # This finding has several nodes, but the time of only the first.
@@ -40,3 +38,8 @@ def find_common_part(view: IncidentView, cause: RootCause, origin: Origin) -> Co
         return CommonPart.NETWORK
     is_remote = any(match.first.fields.get("kind") in _REMOTE_STORAGES for match in head.facts)
     return CommonPart.STORAGE_SERVER if is_remote and not has_disrupted_cluster(view) else None
+
+
+def _is_cause_open(cause: RootCause, origin: Origin) -> bool:
+    is_only_guessed = cause.basis is CauseBasis.WEIGHED and (cause.confidence or 0) < LIKELY
+    return (cause.basis is CauseBasis.UNKNOWN or is_only_guessed) and not (origin.trigger or origin.correction)

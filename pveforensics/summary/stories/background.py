@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from pveforensics.findings.matched_facts import matches_of
-from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.fences import describe_earlier_fault
 from pveforensics.incidents.causes.root_cause import cause_name, find_lead_up
@@ -13,13 +12,11 @@ from pveforensics.incidents.failures import (
     is_failed_start,
     is_failure,
     is_only_observed,
-    is_orderly_shutdown,
     quoted_reason,
     runs_twice,
 )
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
-from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import LIKELY, Course, Event, Finding, NarrativeRole, NarrativeTopic
 from pveforensics.model.action_wording import describe_deed
@@ -197,19 +194,6 @@ def tell_removals_from_ha(removals: Mapping[str, Event]) -> Iterator[Statement]:
     text = f"{list_guests(removals)} had been removed from HA earlier, so HA did not restart {pronoun}."
     lines = [line for removal in removals.values() for line in removal.evidence[:1]]
     yield Statement(NarrativeRole.MECHANISM, text, lines, "removed from HA", topic=NarrativeTopic.EXPLANATION)
-
-
-def tell_left_out(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield which guests needed a manual start after a boot, unless that is the main failure."""
-    is_reboot = is_orderly_shutdown(incident.view.head)
-    stops = find_guest_stops_of_round(index, incident.view.group) if is_reboot else incident.guests
-    late = [down for down in stops if "left_out" in down.interval.fields]
-    guests = {down.guest for down in late}.difference(incident.view.head.guests)
-    if not guests:
-        return
-    text = f"{list_guests(guests)} had to be started manually, because “Start at boot” was not enabled."
-    lines = [line for down in late if down.guest in guests for line in down.interval.evidence[-1:]]
-    yield Statement(NarrativeRole.MECHANISM, text, lines, "started manually", topic=NarrativeTopic.EXPLANATION)
 
 
 def tell_requester(requests: Sequence[Action]) -> Iterator[Statement]:

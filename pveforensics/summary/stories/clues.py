@@ -1,10 +1,11 @@
-"""Tells the facts that narrow down a cause which no line states."""
+"""Tells the facts that narrow down why something failed or stayed down, where no line states that."""
 
 from collections.abc import Iterator
 
 from pveforensics.history.storage.sampled_storages import find_exhaustion
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import failure_time, lacks_path_in_hook, quoted_reason
+from pveforensics.incidents.failures import failure_time, is_orderly_shutdown, lacks_path_in_hook, quoted_reason
+from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.metrics.samples import Quantity
 from pveforensics.metrics.store import MetricStore
@@ -35,9 +36,7 @@ def tell_full_storage(index: CaseIndex, incident: AssessedIncident, store: Metri
     """Yield that the storage of a guest had filled up when the guest failed without an error of its own."""
     root = incident.cause.finding
     at = failure_time(root)
-    is_unexplained = incident.cause.basis is CauseBasis.UNKNOWN or root.rule == "guest-process-ended"
-    is_of_one_guest = incident.view.depth is Depth.GUEST and len(root.guests) == len(root.nodes) == 1
-    if at is None or not (is_unexplained and is_of_one_guest) or incident.trigger or quoted_reason(root):
+    if at is None or not _is_unexplained_failure_of_guest(incident):
         return
     guest, node = root.guests[0], root.nodes[0]
     # After a restore, nothing shows where the disks had been.
@@ -51,6 +50,13 @@ def tell_full_storage(index: CaseIndex, incident: AssessedIncident, store: Metri
             since = full.first.at
             text = f"By {since.utc_words()}, storage {storage.name} on {node} had filled up.{remark}"
             yield Statement(NarrativeRole.MECHANISM, text, [cite_sample(full.first, Quantity.DISK_USED)], at=since)
+
+
+def _is_unexplained_failure_of_guest(incident: AssessedIncident) -> bool:
+    root = incident.cause.finding
+    is_open = incident.cause.basis is CauseBasis.UNKNOWN or root.rule == "guest-process-ended"
+    is_of_one_guest = incident.view.depth is Depth.GUEST and len(root.guests) == len(root.nodes) == 1
+    return is_open and is_of_one_guest and not (incident.trigger or quoted_reason(root))
 
 
 def tell_stale_mount(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
@@ -71,3 +77,16 @@ def tell_stale_mount(index: CaseIndex, incident: AssessedIncident) -> Iterator[S
     if at > last_offline:
         text = f"{opening_time(at)}, the server responded again, but the mount stayed unusable, likely because it was stale."
         yield Statement(NarrativeRole.MECHANISM, text, first.evidence, "stale", at, topic=NarrativeTopic.EXPLANATION)
+
+
+def tell_left_out(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield which guests needed a manual start after a boot, unless that is the main failure."""
+    is_reboot = is_orderly_shutdown(incident.view.head)
+    stops = find_guest_stops_of_round(index, incident.view.group) if is_reboot else incident.guests
+    late = [down for down in stops if "left_out" in down.interval.fields]
+    guests = {down.guest for down in late}.difference(incident.view.head.guests)
+    if not guests:
+        return
+    text = f"{list_guests(guests)} had to be started manually, because “Start at boot” was not enabled."
+    lines = [line for down in late if down.guest in guests for line in down.interval.evidence[-1:]]
+    yield Statement(NarrativeRole.MECHANISM, text, lines, "started manually", topic=NarrativeTopic.EXPLANATION)

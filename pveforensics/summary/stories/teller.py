@@ -185,7 +185,7 @@ class _Narration:
             effects += map(Statement.as_detail, self._general.tell_survivors())
         restarts[:0] = background.tell_holdup(index, incident, guests.failed_starts)
         restarts += background.tell_removals_from_ha(self._teller.find_removals_from_ha(incident))
-        restarts += background.tell_left_out(index, incident)
+        restarts += clues.tell_left_out(index, incident)
         restarts += background.tell_old_replica(index, incident, self._covered)
         aggravations = group_by_key((each.role, each) for each in background.tell_aggravations(incident))
         restarts += aggravations[NarrativeRole.EFFECT]
