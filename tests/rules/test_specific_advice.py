@@ -32,6 +32,12 @@ def test_every_goal_names_its_object():
     assert [goal for procedure in named for goal in goals_of(procedure) if not FACT.search(goal)] == []
 
 
+def test_the_checks_for_an_unexplained_failure_name_their_node():
+    general = (rule for rule in PACK.rules if rule.id.startswith(("outage-of-", "unrecognized-")))
+    on_node = (remedy.text for rule in general for remedy in rule.remedies if remedy.node == "{node}")
+    assert [text for text in on_node if "{" not in text] == []
+
+
 def test_no_advice_is_a_phrase_that_fits_any_failure():
     goals = [goal for procedure in PACK.procedures for goal in goals_of(procedure)]
     remedies = [remedy.text for rule in PACK.rules for remedy in rule.remedies]

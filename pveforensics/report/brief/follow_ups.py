@@ -47,13 +47,19 @@ def choose_follow_ups(
     # Data may need saving whatever the status is.
     has_next_step = bool(remaining) and remaining[0].is_repair and (is_lasting or remaining[0].protects_data)
     next_steps = [remaining.pop(0)._replace(is_next=True)] if has_next_step else []
-    tests = tests[:1]
-    by_value = (*remaining[:2], *tests, *prevention[:1], *remaining[2:], *prevention[1:])
-    chosen = [goal for goal in (*remaining, *tests, *prevention) if goal in by_value[:_MOST_FOLLOW_UPS]]
+    chosen = _choose_best(remaining, tests[:1], prevention)
     if next_steps and chosen and chosen[0].is_repair and chosen[0].is_change:
         # The order of repairs can protect data, and the next step is at the other end of the page.
         chosen[0] = chosen[0]._replace(text=f"After the next step, {lower_first(chosen[0].text)}")
     return [*next_steps, *chosen]
+
+
+def _choose_best(remaining: list[FollowUp], tests: list[FollowUp], prevention: list[FollowUp]) -> list[FollowUp]:
+    """Return the best of each kind in the order of the kinds. Only a second change outranks a test or a measure."""
+    changes = [goal for goal in remaining[1:] if goal.is_change]
+    by_value = dict.fromkeys((*remaining[:1], *changes[:1], *tests, *prevention[:1], *remaining, *prevention))
+    best = list(by_value)[:_MOST_FOLLOW_UPS]
+    return [goal for goal in (*remaining, *tests, *prevention) if goal in best]
 
 
 def find_checks_of_status(report: ReportContent) -> list[str]:

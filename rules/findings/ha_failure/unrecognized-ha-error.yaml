@@ -28,7 +28,7 @@ find:
   - {as: error, state: error.unrecognized, where: {class: ha_failure}}
 guests: ["vm:{error.fields.vm}", "ct:{error.fields.ct}"]
 diagnose:
-  - text: "Check the state of the HA manager and its resources"
+  - text: "Check the state of the HA manager and its resources[[ on {node}]]"
     on: "{node}"
     command: "ha-manager status"
     expect: "the master and the LRMs have current timestamps, and no resource is in the state `error`."

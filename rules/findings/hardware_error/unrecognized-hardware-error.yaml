@@ -27,12 +27,12 @@ confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: hardware_error}}
 diagnose:
-  - text: "Check the health of the disk"
+  - text: "Check the health of the disk[[ on {node}]]"
     on: "{node}"
     command: "smartctl -x /dev/{error.fields.disk}"
     expect: "the overall health is `PASSED`, and the error log is empty."
     where: {disk: {contains: [sd, nvme]}}
-  - text: "Check that all disks are present and running"
+  - text: "Check that all disks are present and running[[ on {node}]]"
     on: "{node}"
     command: "lsblk -o NAME,HCTL,MODEL,SERIAL,STATE"
     where: {about: {not: ""}}
@@ -40,7 +40,7 @@ diagnose:
     on: "{node}"
     command: "journalctl -t {error.fields.program}[[ --since {error.start}]] --no-pager | head -n 100"
     where: {program: {not: ["", kernel]}}
-  - text: "Read the kernel messages from the first error on"
+  - text: "Read the kernel messages[[ of {node}]] from the first error on"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {error.start}]] --no-pager | head -n 100"
     where: {program: kernel}

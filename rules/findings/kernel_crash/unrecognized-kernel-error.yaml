@@ -27,10 +27,10 @@ confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: kernel_crash}}
 diagnose:
-  - text: "Read the kernel messages from the first error on"
+  - text: "Read the kernel messages[[ of {node}]] from the first error on"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {error.start}]] --no-pager | head -n 100"
-  - text: "Check which kernel is running"
+  - text: "Check which kernel is running[[ on {node}]]"
     on: "{node}"
     command: "uname -r"
 why: |

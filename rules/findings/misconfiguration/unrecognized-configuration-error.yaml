@@ -27,7 +27,7 @@ confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: misconfiguration}}
 diagnose:
-  - text: "Check that corosync accepts its configuration"
+  - text: "Check that corosync accepts its configuration[[ on {node}]]"
     on: "{node}"
     command: "corosync -t"
     where: {program: {not: [pve-ha-crm, pve-ha-lrm, ha-manager, proxmox-firewall]}}

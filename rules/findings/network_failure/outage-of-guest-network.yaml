@@ -21,7 +21,7 @@ find:
 guests: "{outage.fields.guests}"
 impact: {effect: unreachable, text: "Without a network connection"}
 diagnose:
-  - text: "List the ports of the bridges"
+  - text: "List the ports of the bridges[[ on {node}]]"
     on: "{node}"
     command: "bridge link"
 why: |

@@ -32,11 +32,11 @@ diagnose:
     command: "ip -s -s link show {error.fields.nic}"
     expect: "the state is `UP`, and the error counters do not rise."
     where: {nic: {not: ""}}
-  - text: "Check the state and the error counters of the NICs"
+  - text: "Check the state and the error counters of the NICs[[ on {node}]]"
     on: "{node}"
     command: "ip -s -s link"
     where: {nic: ""}
-  - text: "Check the corosync links"
+  - text: "Check the corosync links[[ on {node}]]"
     on: "{node}"
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`."
@@ -45,7 +45,7 @@ diagnose:
     on: "{node}"
     command: "journalctl -t {error.fields.program}[[ --since {error.start}]] --no-pager | head -n 100"
     where: {program: {not: ["", kernel]}}
-  - text: "Read the kernel messages from the first error on"
+  - text: "Read the kernel messages[[ of {node}]] from the first error on"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {error.start}]] --no-pager | head -n 100"
     where: {program: kernel}

@@ -20,7 +20,7 @@ breaks: "{capability}"
 find:
   - {as: outage, state: outage.quorum}
 diagnose:
-  - text: "Check the members and the votes"
+  - text: "Check the members and the votes[[ on {node}]]"
     on: "{node}"
     command: "pvecm status"
 why: |

@@ -19,7 +19,7 @@ find:
 jobs: "{outage.fields.name}"
 impact: {interrupts: replication}
 diagnose:
-  - text: "Check the state of the replication jobs"
+  - text: "Check the state of the replication jobs[[ on {node}]]"
     on: "{node}"
     command: "pvesr status"
 why: |

@@ -30,7 +30,7 @@ find:
 jobs: "{error.fields.job}"
 guests: ["vm:{error.fields.vm}", "ct:{error.fields.ct}"]
 diagnose:
-  - text: "Check the state of the replication jobs"
+  - text: "Check the state of the replication jobs[[ on {node}]]"
     on: "{node}"
     command: "pvesr status"
     expect: "every job has the state `OK` and a recent last sync."

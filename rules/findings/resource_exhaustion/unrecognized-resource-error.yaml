@@ -27,14 +27,14 @@ confidence: 0.7
 find:
   - {as: error, state: error.unrecognized, where: {class: resource_exhaustion}}
 diagnose:
-  - text: "Check the free memory, disk space and file handles"
+  - text: "Check the free memory, disk space and file handles[[ on {node}]]"
     on: "{node}"
     command: "head -n 5 /proc/meminfo; timeout -k 5 20 df -h; cat /proc/sys/fs/file-nr"
   - text: "Read the messages of {error.fields.program} from the first error on"
     on: "{node}"
     command: "journalctl -t {error.fields.program}[[ --since {error.start}]] --no-pager | head -n 100"
     where: {program: {not: ["", kernel]}}
-  - text: "Read the kernel messages from the first error on"
+  - text: "Read the kernel messages[[ of {node}]] from the first error on"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {error.start}]] --no-pager | head -n 100"
     where: {program: kernel}

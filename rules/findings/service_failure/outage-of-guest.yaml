@@ -19,7 +19,7 @@ phrases:
   outage.fields.effect: {down: "went down unexpectedly", cannot_start: "could not be started"}
 guests: "{outage.fields.guests}"
 diagnose:
-  - text: "List the failed tasks"
+  - text: "List the failed tasks[[ on {node}]]"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10"
   - text: "Read the journal of {node} from the start of the outage"

@@ -22,7 +22,7 @@ find:
   - {as: outage, state: outage.service, where: {aspect: web, effect: unreachable}}
   - {as: kill, event: service.daemon_error, where: {program: pveproxy, signal: KILL}, on: same, between: [outage.end - 30s, outage.end], optional: true}
 diagnose:
-  - text: "Check what was done to pveproxy and the firewall at the start of the outage"
+  - text: "Check what was done to pveproxy and the firewall[[ of {node}]] at the start of the outage"
     on: "{node}"
     command: "journalctl -u pveproxy -u pve-firewall --since {outage.start} --no-pager | head -n 100"
   - text: "Check the logs of the clients for the error that they got"

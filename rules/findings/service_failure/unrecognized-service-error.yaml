@@ -32,7 +32,7 @@ diagnose:
     on: "{node}"
     command: "systemctl status {error.fields.service} --no-pager"
     where: {service: {contains: [pve-, corosync, proxy, daemon, statd, scheduler, watchdog, ceph-, zfs-]}}
-  - text: "List the failed units"
+  - text: "List the failed units[[ on {node}]]"
     on: "{node}"
     command: "systemctl --failed"
   - text: "Read the messages of {error.fields.program} from the first error on"

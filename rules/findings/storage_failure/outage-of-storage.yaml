@@ -23,7 +23,7 @@ phrases:
 guests: "{outage.fields.guests}"
 storages: "{outage.fields.name}"
 diagnose:
-  - text: "Check the state and the usage of the storage"
+  - text: "Check the state and the usage of the storage[[ on {node}]]"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
 why: |

@@ -34,24 +34,24 @@ diagnose:
     command: "timeout -k 5 20 pvesm status --storage {error.fields.storage}"
     expect: "the status is `active`."
     where: {storage: {not: ""}}
-  - text: "Check that all storages are active"
+  - text: "Check that all storages are active[[ on {node}]]"
     on: "{node}"
     command: "timeout -k 5 20 pvesm status"
     expect: "every enabled storage is `active`."
     where: {storage: "", program: {not: [proxmox-backup-proxy, proxmox-backup-api, proxmox-backup-manager]}}
-  - text: "Check the state of the ZFS pools and LVM volumes"
+  - text: "Check the state of the ZFS pools and LVM volumes[[ on {node}]]"
     on: "{node}"
     command: "timeout -k 5 20 zpool status -x; timeout -k 5 20 lvs -a"
     where: {pool: {not: ""}}
-  - text: "Check the health of Ceph"
+  - text: "Check the health of Ceph[[ on {node}]]"
     on: "{node}"
     command: "timeout -k 5 20 ceph -s"
     where: {backend: Ceph}
-  - text: "Check the iSCSI sessions"
+  - text: "Check the iSCSI sessions[[ on {node}]]"
     on: "{node}"
     command: "iscsiadm -m session -P 1"
     where: {backend: iSCSI}
-  - text: "Check which disks and mount points belong to the device"
+  - text: "Check which disks and mount points belong to the device[[ on {node}]]"
     on: "{node}"
     command: "lsblk -o NAME,KNAME,TYPE,SIZE,RO,MOUNTPOINT"
     where: {storage: "", pool: "", address: "", backend: "", about: {not: ""}}
@@ -59,7 +59,7 @@ diagnose:
     on: "{node}"
     command: "journalctl -t {error.fields.program}[[ --since {error.start}]] --no-pager | head -n 100"
     where: {program: {not: ["", kernel]}}
-  - text: "Read the kernel messages from the first error on"
+  - text: "Read the kernel messages[[ of {node}]] from the first error on"
     on: "{node}"
     command: "journalctl _TRANSPORT=kernel[[ --since {error.start}]] --no-pager | head -n 100"
     where: {program: kernel}

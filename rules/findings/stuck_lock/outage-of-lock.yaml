@@ -21,7 +21,7 @@ find:
   - {as: outage, state: outage.lock}
 guests: "{outage.fields.guests}"
 diagnose:
-  - text: "List the running tasks, one of which may hold the lock"
+  - text: "List the running tasks[[ on {node}]], one of which may hold the lock"
     on: "{node}"
     command: "pvenode task list --source active"
 why: |

@@ -29,10 +29,10 @@ find:
 guests: ["vm:{error.fields.vm}", "ct:{error.fields.ct}"]
 storages: "{error.fields.storage}"
 diagnose:
-  - text: "List the failed tasks"
+  - text: "List the failed tasks[[ on {node}]]"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
-  - text: "List the running tasks, one of which may hold the lock"
+  - text: "List the running tasks[[ on {node}]], one of which may hold the lock"
     on: "{node}"
     command: "pvenode task list --source active"
   - text: "Read the messages of {error.fields.program} from the first error on"

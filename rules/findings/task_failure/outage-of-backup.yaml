@@ -16,7 +16,7 @@ find:
 guests: "{outage.fields.guests}"
 impact: {interrupts: backups}
 diagnose:
-  - text: "List the failed backups"
+  - text: "List the failed backups[[ on {node}]]"
     on: "{node}"
     command: "pvenode task list --typefilter vzdump --errors 1 --limit 10"
 why: |

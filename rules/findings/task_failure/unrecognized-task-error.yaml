@@ -29,7 +29,7 @@ find:
   - {as: error, state: error.unrecognized, where: {class: task_failure}}
 guests: ["vm:{error.fields.vm}", "ct:{error.fields.ct}"]
 diagnose:
-  - text: "List the failed tasks"
+  - text: "List the failed tasks[[ on {node}]]"
     on: "{node}"
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {program: {not: [proxmox-backup-proxy, proxmox-backup-api, proxmox-backup-manager]}}
