@@ -166,5 +166,6 @@ def _can_tell_more(incident: schema.IncidentSummary, check: AdvisedAction, *, is
         # It looks beyond the nodes, as into the log of a switch, where a chain of linked failures began.
         is_of_first_link = incident.cause.basis == CauseBasis.LINKED and incident.cause.finding in check.finding_ids
         return is_open or is_of_first_link
-    # A command shows the present state of what works again, or the log of an error that the page quotes.
-    return is_open and (incident.status != Status.RECOVERED or bool(select_questions(incident.narrative)))
+    # Otherwise, a command would show the present state of what is over, or the log of an error that the page quotes.
+    is_unsettled = incident.status == Status.ONGOING or bool(select_questions(incident.narrative))
+    return is_open and is_unsettled

@@ -50,7 +50,7 @@ diagnose:
     expect: "a file for `analyze --guest-log {vmid}=vm{vmid}.log`. Without the guest agent, save the journal inside the VM."
   - text: "To determine the cause, read the logs of the applications inside {guests}"
     where: {open: cause, has_log: "yes"}
-  - text: "To determine the cause, check which files of the web interface differ from their packages"
+  - text: "If the web interface was blank, check which of its files on {node} differ from their packages"
     where: {kind: web, open: cause}
     on: "{node}"
     command: "dpkg --verify pve-manager proxmox-widget-toolkit libjs-extjs"
