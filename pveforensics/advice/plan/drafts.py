@@ -140,7 +140,11 @@ def write_goal(procedure: Procedure, needs: Sequence[Need]) -> str:
 
 
 def _name_subjects(needs: Sequence[Need]) -> list[str]:
-    """Return each subject once with all of its nodes, such as `nas on 8 nodes`."""
+    """Return each subject once with its nodes, such as `nas on 8 nodes`. Nodes that all share follow the last."""
     parts = (need.subject.partition(" on ") for need in needs)
     nodes_by_name = group_by_key((name, node) for name, _, node in parts)
-    return [f"{name} on {list_nodes(nodes)}" if all(nodes) else name for name, nodes in nodes_by_name.items()]
+    places = {name: f" on {list_nodes(nodes)}" if all(nodes) else "" for name, nodes in nodes_by_name.items()}
+    if len(set(places.values())) > 1 or len(places) > MOST_NAMED:
+        return [name + place for name, place in places.items()]
+    *others, last = places
+    return [*others, last + places[last]]

@@ -17,6 +17,7 @@ _MOST_FOLLOW_UPS = 3
 _MOST_NAMED_GUESTS = 3
 _FIX_OF_START_ERROR = "guest-start-error"
 """This procedure applies the fixes that its findings have for their errors, so its own goal names none."""
+_START_OF_SERVICES = "services-down"
 _START_IF_WANTED = "guest-left-stopped"
 
 
@@ -55,9 +56,9 @@ def choose_follow_ups(
 
 
 def _choose_best(remaining: list[FollowUp], tests: list[FollowUp], prevention: list[FollowUp]) -> list[FollowUp]:
-    """Return the best of each kind in the order of the kinds. Only a second change outranks a test or a measure."""
+    """Return the best of each kind in the order of the kinds. Only a further change outranks a test or a measure."""
     changes = [goal for goal in remaining[1:] if goal.is_change]
-    by_value = dict.fromkeys((*remaining[:1], *changes[:1], *tests, *prevention[:1], *remaining, *prevention))
+    by_value = dict.fromkeys((*remaining[:1], *changes, *tests, *prevention[:1], *remaining, *prevention))
     best = list(by_value)[:_MOST_FOLLOW_UPS]
     return [goal for goal in (*remaining, *tests, *prevention) if goal in best]
 
@@ -97,7 +98,7 @@ def _left_to_do(
     """Yield the repairs in their order, and last what can wait. A step that somebody might take at once keeps its caution."""
     leftovers = [repair for repair in repairs if repair.stage == RepairStage.LEFTOVERS]
     for repair in _without_implied_starts(repair for repair in repairs if repair not in leftovers):
-        for goal in _goals_of(report, repair):
+        for goal in (*_goals_of(report, repair), *_starts_after_services(repair)):
             yield FollowUp(goal, is_change=True, is_repair=True, protects_data=repair.stage == RepairStage.DATA)
     for action in actions:
         if action.purpose == Purpose.NOW and _stands_alone(action):
@@ -126,6 +127,20 @@ def _goals_of(report: ReportContent, repair: schema.Repair) -> list[str]:
     goal = as_sentence(repair.goal)
     failures = report.look_up(repair.findings) if repair.procedure == _FIX_OF_START_ERROR else []
     return [_describe_fixes(failure, repair) or goal for failure in failures] or [goal]
+
+
+def _starts_after_services(repair: schema.Repair) -> list[str]:
+    """Return the start of the guests that ends a repair of services. Its goal alone would leave them down."""
+    if repair.procedure != _START_OF_SERVICES:
+        return []
+    commands = {step.command for step in repair.steps}
+    guests = [guest for guest in repair.guests if _start_command(guest) in commands]
+    return [f"Start {list_guests(guests, _MOST_NAMED_GUESTS)}."] if guests else []
+
+
+def _start_command(guest: str) -> str:
+    kind, _, vmid = guest.partition(":")
+    return f"{'pct' if kind == 'ct' else 'qm'} start {vmid}"
 
 
 def _describe_fixes(failure: schema.Finding, repair: schema.Repair) -> str:

@@ -36,7 +36,7 @@ fix:
     command: "ls -lh {stray.fields.path}/dump"
     caution: "These files could be the only recent backups. Check before you delete any of them."
 prevent:
-  - text: "Configure the storage to be active only while its disk is mounted"
+  - text: "Configure storage {stray.fields.storage} to be active only while its disk is mounted"
     on: "{node}"
     command: "pvesm set {stray.fields.storage} --is_mountpoint {stray.fields.mount}"
     where: {mount_known: "yes"}

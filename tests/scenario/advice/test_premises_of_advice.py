@@ -117,6 +117,12 @@ def test_an_explained_failure_that_is_over_gets_no_check():
     assert follow_ups(recording_case("migration-target-lacks-bridge")) == []
 
 
+def test_a_guest_that_waits_for_services_is_started_after_them():
+    services, start, *_ = follow_ups(recording_case("hosts-entry-half-repaired"))
+    assert "pvestatd" in services
+    assert start.endswith("start CT 200.")
+
+
 def readings_of_journal(case):
     return [step for step in case.steps if step.remedy.command.startswith("journalctl --until")]
 
