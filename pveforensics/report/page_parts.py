@@ -60,6 +60,7 @@ def render_page(
     )
 
 
+@functools.lru_cache(maxsize=1024)  # The guests of a failed node have the same times in their rows.
 def prose_html(clock: ReportClock, text: str, near: int | None = None, *, has_utc: bool = True) -> Markup:
     """Return a sentence as markup, with its code in `<code>` and its times ready for the Show UTC button."""
     pieces = split_prose(str(show_hidden_characters(text)), clock, near)
