@@ -22,7 +22,7 @@ def wording_of(line: DatedLine) -> tuple[str, str, str]:
     return line.node, line.program.lower(), _without_spacing(line.message)
 
 
-@functools.lru_cache(maxsize=2**8)  # Most lines of an excerpt repeat a few messages.
+@functools.lru_cache(maxsize=2**13)  # Each line of an excerpt is compared several times.
 def _without_spacing(message: str) -> str:
     return _SPACING.sub("", message[: 2 * _COMPARED])[:_COMPARED]
 

@@ -44,7 +44,7 @@ def shape_of(line: DatedLine) -> tuple[str, str, str]:
     return line.node, line.program, _without_numbers(line.message)
 
 
-@functools.lru_cache(maxsize=2**8)  # Most lines of an excerpt repeat a few messages.
+@functools.lru_cache(maxsize=2**13)  # Each line of an excerpt is compared several times.
 def _without_numbers(message: str) -> str:
     return _NUMBERS.sub("#", message[:LONGEST_MESSAGE])
 
