@@ -34,11 +34,11 @@ def kind_of_database_part(head: bytes) -> str:
     return f"{DATABASE}-wal" if config_db.is_wal(head) else ""
 
 
-def kind_of_container(head: bytes) -> str:
+def kind_of_container(head: bytes, *, is_of_one_node: bool = False) -> str:
     """Return `REPORT`, `SEVERAL` or `IN_JSON` for a decoded text that contains others, or else an empty string."""
     if is_report(head):
         return REPORT
-    if parts_of_nodes(head):
+    if not is_of_one_node and parts_of_nodes(head):
         return SEVERAL
     return IN_JSON if may_store_outputs(head) else ""
 
