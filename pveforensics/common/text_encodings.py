@@ -30,6 +30,13 @@ _NARROW = re.compile(rb"[\t\r\n -~]{64}")
 _PRINTABLE = LazyPattern("[\r\n\t -\u04ff\u2011-\u25ff]")
 """This matches letters, white space and box-drawing characters."""
 _LETTERS = re.compile(rb"[\xc2-\xf4][\x80-\xbf]+")
+_SAVED_AGAIN = re.compile(rb"\xef\xbb\xbf|\xff\xfe|\xfe\xff|\0?(?:[\t\n\r -~]\0){2}|> |[\t -~]*(?:\r|\xc2\xa0)")
+"""This matches a byte order mark, UTF-16, and a first line with a quote mark, a carriage return or a no-break space."""
+
+
+def is_saved_again(head: bytes) -> bool:
+    """Return whether the first line of a file that a node wrote shows that an editor or a mail program has changed it."""
+    return _SAVED_AGAIN.match(head) is not None
 
 
 def is_binary(head: bytes) -> bool:

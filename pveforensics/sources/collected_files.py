@@ -2,10 +2,10 @@
 
 from pveforensics.bundle.member import HEAD
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.text_encodings import is_saved_again
 from pveforensics.sources.documents.dumps import collect_manifest
 from pveforensics.sources.members import MadeMember, TextMember
 from pveforensics.sources.readings import Document
-from pveforensics.sources.saved_text.decoding import is_saved_again
 
 _STORED_OUTPUT = LazyPattern(r"(?:^|/)commands/[^/]+\.txt$")
 _SPLIT_LINE = LazyPattern(r"(?<=.)(?P<errors>(?:Unit [\w-]+\.service could not be found\.\n)+)(?P<rest>.*\n)")

@@ -23,14 +23,6 @@ _RETURN_BEFORE_LINE = re.compile(r"\r(?![\r\n (]|\d+[% ])")
 
 _MOST_QUOTE_LEVELS = 8
 
-_SAVED_AGAIN = re.compile(rb"\xef\xbb\xbf|\xff\xfe|\xfe\xff|\0?(?:[\t\n\r -~]\0){2}|> |[\t -~]*(?:\r|\xc2\xa0)")
-"""This matches a byte order mark, UTF-16, and a first line with a quote mark, a carriage return or a no-break space."""
-
-
-def is_saved_again(head: bytes) -> bool:
-    """Return whether the first line of a file that a node wrote shows that an editor or a mail program has changed it."""
-    return _SAVED_AGAIN.match(head) is not None
-
 
 def decode_member(member: TextMember) -> TextMember:
     """Return a member that yields the plain text of a file, judging by its first kilobytes.
