@@ -80,11 +80,11 @@ def _is_repaired_outage(truth):
 
 def analyze_episode(episode, at=None):
     with tempfile.TemporaryDirectory() as folder:
-        return _analyze(episode.write(Path(folder)), at)
+        return analyze_bundle(episode.write(Path(folder)), at=at)
 
 
-def _analyze(bundle, at=None):
-    return analyze([str(bundle)], _shipped_pack(), Options(logs=False, jobs=1, at=at))
+def analyze_bundle(bundle, **options):
+    return analyze([str(bundle)], _shipped_pack(), Options(logs=False, jobs=1, **options))
 
 
 @functools.cache
@@ -195,8 +195,10 @@ def _find_claims_of_less_evidence(archive, episode, seed):
         return not path.startswith(omitted) if omits_node else is_in_plain_bundle(path)
 
     with tempfile.TemporaryDirectory() as folder:
-        reduced = _analyze(write_reduced(archive, Path(folder, "reduced.tar"), keeps))
-    return dict.fromkeys(find_added_claims(_analyze(archive), reduced), f"without {omitted}" if omits_node else "plain")
+        reduced = analyze_bundle(write_reduced(archive, Path(folder, "reduced.tar"), keeps))
+    return dict.fromkeys(
+        find_added_claims(analyze_bundle(archive), reduced), f"without {omitted}" if omits_node else "plain"
+    )
 
 
 def _find_false_recovery(episode, before):
