@@ -60,6 +60,11 @@ class TicketMatch(Struct, frozen=True, eq=False):
         return self.start.us if self.start else 0
 
     @property
+    def first_minute_us(self) -> int:
+        """The beginning of the minute of its start. Nobody knows the second."""
+        return self.start_us - self.start_us % MINUTE
+
+    @property
     def end_us(self) -> int:
         """The time of its stated end, or FOREVER_US. If both times are in the same minute, it has all of that."""
         return max(self.ticket.end.us, self.start_us + MINUTE - 1) if self.ticket.end else FOREVER_US
@@ -133,7 +138,7 @@ def bears_on(row: OutageRow, match: TicketMatch, now_us: int) -> bool:
     has_begun = earliest_start_us(row, now_us) <= (match.end_us if match.ticket.end else _last_onset_us(match))
     # What is still out at the end of the logs says nothing about a much later time.
     may_be_reported_late = _is_failure(row) or row.ongoing
-    return has_begun and last_us >= (match.earliest_end_us if may_be_reported_late else match.start_us)
+    return has_begun and last_us >= (match.earliest_end_us if may_be_reported_late else match.first_minute_us)
 
 
 def _last_onset_us(match: TicketMatch) -> int:
@@ -173,7 +178,7 @@ def _is_recent_stop(row: OutageRow, match: TicketMatch) -> bool:
     """Return whether a ticket can be a few minutes late for a requested stop that was no part of a repair."""
     if not row.planned or row.during_repair or row.step_of or match.ticket.day_end:
         return False
-    has_just_ended = match.start_us - _JUST_BEFORE_US <= row.end_us < match.start_us
+    has_just_ended = match.start_us - _JUST_BEFORE_US <= row.end_us < match.first_minute_us
     if not has_just_ended or row.start_us < match.start_us - LATE_US:
         return False
     shortest_us = (match.end_us - match.start_us) / 2 if match.ticket.has_length else MINUTE

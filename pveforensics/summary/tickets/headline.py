@@ -37,7 +37,7 @@ def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePh
     else:
         opening = HeadlinePart((Phrase(statement, strong=True), *_date_ticket(first, times), Phrase(".")))
     if is_outside_logs(logs, first):
-        return opening + remark("The logs do not cover that time.")
+        return opening + remark("The logs do not cover that time." if logs.end else "The bundle has no dated log.")
     if len(matches) == 1 and first.stops and (length := describe_length(sum_by_subject(first.stops)[:1])):
         return opening + remark(f"The only logged downtime is a requested stop of {length}.", strong=False)
     return opening + remark("The logs neither confirm nor rule out this outage.", strong=False)

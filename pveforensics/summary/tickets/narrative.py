@@ -14,10 +14,19 @@ from pveforensics.incidents.tickets.needs import nodes_of_subject
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.rates import rate_words
 from pveforensics.metrics.samples import Quantity
-from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic, cite_sample, join_names
+from pveforensics.model import (
+    Evidence,
+    NarrativeRole,
+    NarrativeSentence,
+    NarrativeTopic,
+    OutageRow,
+    cite_sample,
+    join_names,
+)
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.guest_logs import GuestLog
+from pveforensics.model.outages import Effect
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import guest_label, name_guests
@@ -225,7 +234,7 @@ def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[Narra
         yield from _tell_start_at_boot(index, match)
         if match.verdict is not TicketVerdict.CONFIRMED:
             yield from _tell_fall(match.ticket)
-        if match.verdict is TicketVerdict.RELATED_FAILURE:
+        if match.verdict is TicketVerdict.RELATED_FAILURE and not any(map(_is_loss_of_node, match.measured)):
             question = _unknown(f"Whether this is why {label} was reported unavailable{_stated_period(match)}.")
             yield _tell_failed_start(index, incident, match) or question
         elif match.verdict is TicketVerdict.EARLIER_OUTAGE:
@@ -234,6 +243,11 @@ def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[Narra
             yield _unknown(f"Why {label} was reported unavailable for longer,{_stated_period(match)}.")
     if incident.tickets and incident.rank == 1:
         yield from _tell_other_subjects(index, incident)
+
+
+def _is_loss_of_node(row: OutageRow) -> bool:
+    """Return whether a node was down, which leaves no doubt about anything on it."""
+    return row.kind == "node" and row.effect == Effect.DOWN
 
 
 def _tell_other_subjects(index: CaseIndex, incident: AssessedIncident) -> Iterator[NarrativeSentence]:

@@ -133,6 +133,20 @@ def test_a_failure_without_a_row_leads_if_it_can_affect_the_subject(tmp_path, su
     assert ("reported-outage" not in headline_rules(case), case.reported[0].confirmed) == (is_related, False)
 
 
+@pytest.mark.parametrize(("error", "is_related"), [("cluster not ready - no quorum?", True), (None, False)])
+def test_a_lost_quorum_explains_only_a_guest_that_had_to_be_started(tmp_path, error, is_related):
+    node = quiet_node(1).file("etc/pve/nodes/alpha/qemu-server/310.conf", "name: crm\n")
+    node.log(20, "pmxcfs[1305]: [status] notice: node lost quorum")
+    if error:
+        upid = f"UPID:alpha:0000138F:000BE618:{second_of(30):X}:qmstart:310:ops@pve:"
+        node.log(30, f"pvedaemon[731]: <ops@pve> starting task {upid}")
+        node.log(30.1, f"pvedaemon[731]: <ops@pve> end task {upid} {error}")
+    case = answer(node, tmp_path, "crm", at=30)
+    assert ("quorum:alpha" in measured_subjects(case), "guest-start-failed" in headline_rules(case)) == (
+        is_related,
+    ) * 2
+
+
 def test_the_related_failures_are_those_of_the_rules():
     rules = load_pack(examples=False).rules
     assert {rule for entry in RELATED_FAILURES for rule in entry.get("rules", ())} <= {rule.id for rule in rules}

@@ -66,6 +66,13 @@ def test_a_short_stop_confirms_a_ticket_that_begins_in_it():
     assert match(101, None, row(100, 103, planned=True)).verdict is TicketVerdict.CONFIRMED
 
 
+def test_a_stop_that_ended_in_the_minute_of_a_ticket_confirms_it():
+    ticket = Ticket("vm:100", at(103).plus(40))
+    stop = row(100, 103, planned=True)
+    assert match_ticket(ticket, [stop], at(END_OF_LOGS)).verdict is TicketVerdict.CONFIRMED
+    assert match(104, None, stop).earlier == [stop]
+
+
 def test_without_an_end_the_row_lasts_at_least_until_the_end_of_the_logs():
     (reported,) = match(END_OF_LOGS - 10, None).reported
     assert (reported.ongoing, reported.duration_s, reported.bound) == (True, 600, "at_least")
