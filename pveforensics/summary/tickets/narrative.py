@@ -239,10 +239,17 @@ def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[Narra
             yield _tell_failed_start(index, incident, match) or question
         elif match.verdict is TicketVerdict.EARLIER_OUTAGE:
             yield _unknown(f"Whether {label} was unavailable again{_stated_period(match)}, or was only reported late.")
-        elif match.verdict is TicketVerdict.SHORTER_FAILURE and match.reported:
+        elif match.verdict is TicketVerdict.SHORTER_FAILURE and _has_unexplained_time(match):
             yield _unknown(f"Why {label} was reported unavailable for longer,{_stated_period(match)}.")
     if incident.tickets and incident.rank == 1:
         yield from _tell_other_subjects(index, incident)
+
+
+def _has_unexplained_time(match: TicketMatch) -> bool:
+    """Return whether a ticket has time beside its failure. One that was only noticed late can have begun with it."""
+    first = match.measured[0]
+    was_noticed_late = first.start_bound == "latest" and not first.start_close
+    return any(not (was_noticed_late and row.end_us <= first.start_us) for row in match.reported)
 
 
 def _is_loss_of_node(row: OutageRow) -> bool:
