@@ -49,7 +49,7 @@ def _web(case, _):
 
 def _second(case, row):
     """It first names a guest that worked."""
-    affected = {other.subject for other in case.outages if other.end_us >= row.start_us - HOUR}
+    affected = {other.subject for other in case.outages if other.end_us >= row.start_us or not other.planned}
     working = sorted(case.history.guest_nodes.keys() - affected)
     return {"outages": (working[0], row.subject), **_rough_times(row)} if working else None
 
