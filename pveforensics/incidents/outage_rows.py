@@ -27,7 +27,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.guest_logs import GUEST_SERVICE
-from pveforensics.model.incidents import STILL_STOPPED
+from pveforensics.model.incidents import NOT_RESTARTED, STILL_STOPPED
 from pveforensics.model.outages import RELAPSE_US, Aspect, Capability, Effect, Outage
 from pveforensics.outages.depths import has_stopped_something
 from pveforensics.outages.groups import OutageGroup
@@ -409,15 +409,17 @@ def row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, s
         duration_s=downtime.duration_s,
         bound=bound_of_duration(downtime),
         during_repair=_is_of_repair(index, downtime),
-        condition=STILL_STOPPED if _is_still_stopped(downtime) else "",
+        condition=_condition_of_stop(downtime),
         presumed_running=presumed_running,
         stopped_at=_stop_for_restart(index, downtime),
     )
 
 
-def _is_still_stopped(downtime: DowntimeRow) -> bool:
-    is_left_off = downtime.stays_down in ("no_onboot", "stopped_on_request") and downtime.restart == "not_logged"
-    return bool(downtime.planned) and is_left_off
+def _condition_of_stop(downtime: DowntimeRow) -> str:
+    """Return the condition of a requested stop after which the log shows no start, or else an empty string."""
+    if not downtime.planned or downtime.restart != "not_logged":
+        return ""
+    return STILL_STOPPED if downtime.stays_down in ("no_onboot", "stopped_on_request") else NOT_RESTARTED
 
 
 def _stop_for_restart(index: CaseIndex, downtime: DowntimeRow) -> Instant | None:

@@ -340,6 +340,8 @@ LITTLE_TRAFFIC = "little_traffic"
 """The condition of a reported row that has the edges of a fall of traffic instead of those of its ticket."""
 STILL_STOPPED = "still_stopped"
 """The condition of a planned row whose guest nothing has started since. Nobody is known to miss it."""
+NOT_RESTARTED = "not_restarted"
+"""The condition of any other planned row without a later start, such as that of a guest which was removed."""
 
 
 class OutageRow(Struct, frozen=True):

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.model import Interval, OutageRow
-from pveforensics.model.incidents import LITTLE_TRAFFIC, REPORTED, STILL_STOPPED
+from pveforensics.model.incidents import LITTLE_TRAFFIC, NOT_RESTARTED, REPORTED, STILL_STOPPED
 from pveforensics.model.outages import Effect
 from pveforensics.model.tickets import EARLY_US, LATE_US, OVERNIGHT_US, Ticket
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
@@ -121,7 +121,7 @@ def _match_times(
 
 def as_missed(row: OutageRow, end_of_logs: Instant | None) -> OutageRow:
     """Return a row as the author of a ticket sees it. A requested stop that lasts is ongoing once somebody minds."""
-    if row.condition != STILL_STOPPED or row.start is None or end_of_logs is None:
+    if row.condition not in (STILL_STOPPED, NOT_RESTARTED) or row.start is None or end_of_logs is None:
         return row
     return replace(row, ongoing=True, duration_s=end_of_logs.seconds_since(row.start), bound="at_least")
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.incidents.action_results import REACTION_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
@@ -238,11 +239,22 @@ def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[Narra
             question = _unknown(f"Whether this is why {label} was reported unavailable{_stated_period(match)}.")
             yield _tell_failed_start(index, incident, match) or question
         elif match.verdict is TicketVerdict.EARLIER_OUTAGE:
+            yield from _tell_reported_time(index, match)
             yield _unknown(f"Whether {label} was unavailable again{_stated_period(match)}, or was only reported late.")
         elif match.verdict is TicketVerdict.SHORTER_FAILURE and _has_unexplained_time(match):
             yield _unknown(f"Why {label} was reported unavailable for longer,{_stated_period(match)}.")
     if incident.tickets and incident.rank == 1:
         yield from _tell_other_subjects(index, incident)
+
+
+def _tell_reported_time(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+    """Yield what happened around the time of a late ticket, which the story of the earlier outage does not reach."""
+    as_reported = replace(match, measured=())
+    over_us = max(row.end_us for row in match.measured) + REACTION_US
+    changes = [action for action in find_earlier_changes(index, as_reported) if action.at.us > over_us]
+    yield from _tell_changes(changes[-_MOST_CHANGES:])
+    if match.ticket.guest:
+        yield from _tell_own_log(index, as_reported)
 
 
 def _has_unexplained_time(match: TicketMatch) -> bool:

@@ -84,6 +84,11 @@ def test_nobody_reports_an_old_or_short_outage_that_late(tmp_path, node, at):
     assert measured_subjects(answer(node, tmp_path, "erp", at=at)) == set()
 
 
+def test_the_last_outage_does_not_hide_a_change_just_before_a_late_ticket(tmp_path):
+    case = answer(with_kill(quiet_node(), 30, 50).update(296, VM, "-memory 256"), tmp_path, "erp", at=5 * HOUR)
+    assert (measured_subjects(case), missing_from(brief_of(case), "06:56")) == ({VM}, [])
+
+
 def test_a_ticket_with_an_end_only_mentions_the_earlier_outage(tmp_path):
     case = answer(with_kill(quiet_node(), 30, 50), tmp_path, "erp", at=5 * HOUR, ended=5 * HOUR + 20)
     assert measured_subjects(case) == set()
