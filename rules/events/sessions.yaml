@@ -168,6 +168,22 @@
   not:
     - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (iptables-save > /root/rules)'
 
+- id: cron-removal
+  kind: cron.command
+  says: Cron started a command that ends a process, or removes, moves or unmounts something. The line does not show its result.
+  program: [cron, crond]
+  match: '^\(root\) CMD \((?:.*; *)?(?:/\S*/)?(?:rm|mv|umount|kill|pkill|killall) '
+  general: true
+  routine: true
+  versions: all
+  source: 'Debian package cron: do_command.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (/usr/bin/pkill -9 corosync)'
+      fields: {}
+  not:
+    - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (find /tmp -mtime +7 -exec rm {} +)'
+
 - id: cron-administration
   kind: cron.command
   says: Cron started a command that manages guests or services. The line does not show its result.

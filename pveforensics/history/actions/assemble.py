@@ -74,6 +74,8 @@ _EDITS = (Verb.CHANGE, Verb.SET, Verb.REMOVE)
 _HA_REQUESTS = (Verb.DISABLE, Verb.START, Verb.STOP)
 """What a change of the HA resource of a guest can turn out to be."""
 _MOST_OPEN_CHAINS = 3
+_SILENT_REMOVALS = ("ifdown ", "ip ", "kill ", "killall ", "mv ", "pkill ", "rm ", "umount ")
+_HARMFUL_VERBS = (Verb.ABORT, Verb.BLOCK, Verb.MOVE, Verb.PAUSE, Verb.REMOVE, Verb.STOP, Verb.UNMOUNT)
 _CONDITION = LazyPattern(r"&&|\|\||\b(?:if|while|until|case) ")
 _WRITTEN_WITH = {
     ResourceKind.ACCOUNT: ("file:/etc/pve/user.cfg", "file:/etc/passwd", "file:/etc/shadow", "file:/etc/group"),
@@ -151,14 +153,14 @@ def _is_bare_cron_line(chain: Sequence[Action]) -> bool:
     """Return whether nothing shows that cron carried out a command, although that would have left a trace."""
     line = chain[0]
     is_bare = len(chain) == 1 and line.actor == CRON_JOB and line.trace is ActionTrace.REQUEST
-    return is_bare and not _cuts_network_silently(line)
+    return is_bare and not _does_silent_harm(line)
 
 
-def _cuts_network_silently(line: Action) -> bool:
-    """Return whether a script without conditions blocks traffic or takes an interface down, which nothing logs."""
-    is_of_nic = line.resource is not None and line.resource.kind is ResourceKind.NIC
-    is_cut = line.verb is Verb.BLOCK or (is_of_nic and line.verb is Verb.STOP)
-    return is_cut and not any(_CONDITION.search(cited.text) for cited in line.evidence)
+def _does_silent_harm(line: Action) -> bool:
+    """Return whether a script without conditions takes something away with a command that nothing logs."""
+    takes_away = line.verb is Verb.BLOCK or line.command.startswith(_SILENT_REMOVALS)
+    is_harmful = takes_away and line.verb in _HARMFUL_VERBS
+    return is_harmful and not any(_CONDITION.search(cited.text) for cited in line.evidence)
 
 
 def _continues(chain: Sequence[Action], trace: Action) -> bool:

@@ -140,17 +140,18 @@ class _TriggerSearch:
             self._index, self._test, own, self._failed_us - _LONGEST_DELAY_US, self._failed_us + SECOND
         )
         for action, bearing in search.find_last_of_each():
-            yield from self._as_trigger(action, bearing)
-        yield from self._find_cron_triggers()
+            if not _is_only_cron_line(action):
+                yield from self._as_trigger(action, bearing)
+        yield from self._find_cron_triggers(own)
         if self._test.has_lost_connection:
             yield from map(Trigger, search.find_applied_network_edits(self._failed_us - NOTICED_US))
 
-    def _find_cron_triggers(self) -> Iterator[Trigger]:
+    def _find_cron_triggers(self, own: Sequence[Resource]) -> Iterator[Trigger]:
         """Yield the commands of cron that would be triggers if a person had typed them, except for harmless habits."""
-        recent = self._index.actions.on_resource(None, self._failed_us - NOTICED_US, self._failed_us + SECOND)
+        recent = self._index.actions.around_resources(own, self._failed_us - NOTICED_US, self._failed_us + SECOND)
         for action in (action for action in recent if action.actor == CRON_JOB and action.command):
             bearing = self._test.bearing_of(replace(action, actor=""))
-            if bearing is Bearing.NEEDED and not self._has_run_without_effect(action):
+            if bearing >= Bearing.NEEDED and not self._has_run_without_effect(action):
                 yield from self._as_trigger(action, bearing)
 
     def _has_run_without_effect(self, action: Action) -> bool:
@@ -181,8 +182,9 @@ class _TriggerSearch:
         if is_failed_start(self._root) and self._test.has_value_in_error(edit):
             return True
         is_of_storage = edit.resource is not None and edit.resource.kind is ResourceKind.STORAGE
+        is_reconfigured = is_of_storage and not edit.command.startswith(("rm ", "truncate "))
         is_recent = self._failed_us - edit.at.us <= _SETTLING_US
-        return is_of_storage and is_recent and self._test.is_in_error(edit) and not self._test.is_short_of_space
+        return is_reconfigured and is_recent and self._test.is_in_error(edit) and not self._test.is_short_of_space
 
     def _has_started_since(self, action: Action) -> bool:
         """Return whether a guest of the failure has started since an action. That says nothing about its replica."""
@@ -267,6 +269,11 @@ class _TriggerSearch:
             if is_same and action.command and action.trace is ActionTrace.REQUEST:
                 return Trigger(action, is_certain=cause.need is None or cause.need.basis != "suspected")
         return None
+
+
+def _is_only_cron_line(action: Action) -> bool:
+    """Return whether cron started a command, and no later trace shows its result."""
+    return action.actor == CRON_JOB and action.trace is ActionTrace.REQUEST and action.end is None
 
 
 def _edits_same_part(action: Action, fix: Action) -> bool:

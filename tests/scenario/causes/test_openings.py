@@ -5,6 +5,9 @@ from support.bundles.repair_logs import START, RepairLog
 from support.checks.case_facts import leading_incident
 
 DROP = "iptables -I INPUT -p udp --dport 5405 -j DROP"
+ISO = "/var/lib/vz/template/iso/tools.iso"
+MISSING_ISO = "volume 'local:iso/tools.iso' does not exist"
+MISSING_SHARE = "unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable"
 
 
 def log_with_lost_quorum():
@@ -61,3 +64,51 @@ def test_the_restart_of_another_daemon_does_not_open_a_loss_of_quorum():
     log = log_with_lost_quorum()
     log.restart(1980, "pve-ha-crm")
     assert 1980 not in told_seconds(log.analyze())
+
+
+@pytest.mark.parametrize(
+    ("script", "runs", "triggers"),
+    [
+        ("pkill -9 pvestatd", [1999], [1999]),
+        ("pkill -9 pvestatd", [799, 1999], []),
+        ("pkill -HUP pvestatd", [1999], []),
+        ("pkill -9 spiceproxy", [1999], []),
+    ],
+)
+def test_a_signal_from_cron_is_a_trigger_if_it_ended_the_failed_daemon(script, runs, triggers):
+    log = RepairLog()
+    for second in runs:
+        log.say(second, f"CRON[991]: (root) CMD ({script})")
+    log.say(2000, "systemd[1]: pvestatd.service: Main process exited, code=killed, status=9/KILL")
+    log.say(2000, "systemd[1]: pvestatd.service: Failed with result 'signal'.")
+    assert causes(log.analyze()) == triggers
+
+
+@pytest.mark.parametrize(
+    ("script", "error", "triggers"),
+    [
+        (f"rm {ISO}", MISSING_ISO, [1990]),
+        (f"mv {ISO} /srv/old.iso", MISSING_ISO, [1990]),
+        ("rm /var/lib/vz/template/iso/other.iso", MISSING_ISO, []),
+        ("umount -l /mnt/pve/nas", MISSING_SHARE, [1990]),
+        ("umount /mnt/usb", MISSING_SHARE, []),
+        ("rm -f /mnt/pve/nas/dump/old.log", MISSING_SHARE, []),
+        ("rm -f /mnt/pve/nas/dump/old.log", "storage 'nas' is not online", []),
+    ],
+)
+def test_a_removal_by_cron_is_a_trigger_if_the_error_misses_its_object(script, error, triggers):
+    log = RepairLog()
+    log.say(1990, f"CRON[991]: (root) CMD ({script})")
+    log.task(2000, "qmstart", 100, status=error)
+    assert causes(log.analyze()) == triggers
+
+
+@pytest.mark.parametrize(("pid", "triggers"), [(4321, [1999]), (4322, [])])
+def test_cron_has_killed_a_vm_only_if_it_named_its_process(pid, triggers):
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.say(21, "pvedaemon[4098]: VM 100 started with PID 4321.")
+    log.say(1999, f"CRON[991]: (root) CMD (kill -9 {pid})")
+    log.say(2000, "qmeventd[998]: Starting cleanup for 100")
+    log.task(2300, "qmstart", 100)
+    assert causes(log.analyze()) == triggers
