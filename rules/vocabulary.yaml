@@ -136,7 +136,7 @@ states:
     renamed: {fields: user needs purpose chain defect expected actual problem former guests sids types storages clustered, shown_by: guest_config}
     misaddressed: {fields: user needs purpose chain defect expected actual problem number new_line, shown_by: ip_addresses}
     without_route: {fields: user needs purpose chain defect expected actual problem basis iface file number gateway subnet port clustered sids detached
-      extent perhaps last_reply tunnel other table destination address spare error, shown_by: ip_routes}
+      extent perhaps cause last_reply tunnel tunnel_started other table destination address spare error, shown_by: ip_routes}
     isolated: {fields: last_reply iface file number gateway subnet, shown_by: ip_routes}
     without_dns: {fields: user needs purpose chain defect expected actual problem server, shown_by: name_servers}
     not_forwarding: {fields: user needs purpose chain defect expected actual problem bridge sids subnet outbound lacks_nat firewall_bridges

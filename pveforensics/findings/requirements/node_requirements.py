@@ -97,7 +97,9 @@ def _lost_route(view: TimelineIndex, node: str, guests: Sequence[Guest]) -> Iter
             continue
         extent = "remote" if "gateway" in defect.facts or defect.problem == "no_gateway" else "all"
         affected = _guests_sharing(view, node, guests, defect)
-        yield _as_state("without_route", unmet, defect, extent=extent, clustered=clustered, **affected)
+        # Missing time replies are a symptom, and do not show where the traffic is lost.
+        cause = "" if defect.problem == "suspect" else defect.problem
+        yield _as_state("without_route", unmet, defect, cause=cause, extent=extent, clustered=clustered, **affected)
 
 
 def _guests_sharing(view: TimelineIndex, node: str, guests: Sequence[Guest], defect: NodeDefect) -> dict[str, str]:
@@ -139,7 +141,7 @@ def _lost_carrier(view: TimelineIndex, unmet: UnmetRequirement, guests: Sequence
     if not has_guests and not is_logged and is_gateway_responding(view, port.node) is not True:
         problem = "down" if unmet.defect.actual == "DOWN" else "no_link"
         defect = NodeDefect(unmet.defect.kind, unmet.defect.expected, unmet.defect.actual, problem=problem)
-        yield _as_state("without_route", unmet, defect, port=port.name, extent="all")
+        yield _as_state("without_route", unmet, defect, cause=problem, port=port.name, extent="all")
 
 
 def _gateways_of(guest: Guest) -> set[str]:

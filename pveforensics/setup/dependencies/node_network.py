@@ -51,7 +51,8 @@ _AGE = LazyPattern(r"([0-9]{1,5})([mhd]?)")
 _SECONDS_OF_UNIT = {"": 1, "m": 60, "h": 3600, "d": 86_400}
 
 _MOST_NAME_SERVERS = 3  # The resolver of glibc ignores any further ones.
-_VPN_INTERFACES = ("tailscale", "tun", "wg", "zt")
+_UNITS_OF_VPNS = {"tailscale": "tailscaled", "tun": "openvpn", "wg": "wg-quick", "zt": "zerotier"}
+"""How the names of the interfaces of each VPN begin, and those of its units."""
 _TAILSCALE_DNS = ("100.100.100.100", "fd7a:115c:a1e0::53")
 
 
@@ -321,10 +322,20 @@ def _check_gateway(view: TimelineIndex, node: str, facts: dict[str, str], *, is_
         facts = {**facts, "last_reply": _age_of_reply(view, node, gateway)}
         return NodeDefect(DefectKind.DOWN, "REACHABLE", neighbor["state"], evidence=lines, problem=problem, facts=facts)
     if silent and not is_gateway_responding(view, node) and not find_own_traffic_drop(view, node):
-        tunnel = next((name for name in network_of(view, node).live if name.startswith(_VPN_INTERFACES)), "")
-        facts = {**facts, "basis": "suspected", "tunnel": tunnel}
+        facts = {**facts, "basis": "suspected", **_describe_tunnel(view, node)}
         return NodeDefect(DefectKind.DOWN, evidence=silent, problem="suspect", facts=facts)
     return None
+
+
+def _describe_tunnel(view: TimelineIndex, node: str) -> dict[str, str]:
+    """Return a VPN interface that is up, and so can divert traffic, with the last start of its daemon."""
+    for interface in network_of(view, node).live.values():
+        units = [unit for prefix, unit in _UNITS_OF_VPNS.items() if interface.name.startswith(prefix)]
+        if units and "UP" in interface.flags and interface.addresses:
+            started = view.dated_events(node, "service.started")
+            starts = [at for at, event in started if event.fields.get("unit", "").startswith(units[0])]
+            return {"tunnel": interface.name, "tunnel_started": starts[-1].utc_words() if starts else ""}
+    return {}
 
 
 def _age_of_reply(view: TimelineIndex, node: str, address: str) -> str:

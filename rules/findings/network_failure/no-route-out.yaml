@@ -1,10 +1,11 @@
 id: no-route-out
 class: network_failure
 title: "{node} has no working default route"
-summary: "{node} is cut off from {route.fields.extent} because {route.fields.problem}.[[ ifupdown2 reported “{route.fields.error}”.]]"
+summary: "{node} is cut off from {route.fields.extent}[[ because {route.fields.cause}]].[[ ifupdown2 reported “{route.fields.error}”.]]"
 phrases:
+  route.fields.basis: {suspected: "None of its time servers responds any longer."}
   route.fields.extent: {all: the network, remote: other networks}
-  route.fields.problem:
+  route.fields.cause:
     no_link: "{route.fields.port} has no link"
     no_address: "{route.fields.iface} does not have its address {route.fields.expected}"
     down: "{route.fields.port} is administratively down"
@@ -26,7 +27,6 @@ phrases:
     no_route: "the default route through gateway {route.fields.gateway} is missing"
     outside: "gateway {route.fields.gateway} is outside the subnet {route.fields.subnet} of {route.fields.iface}"
     silent: "gateway {route.fields.gateway} does not respond on {route.fields.iface}"
-    suspect: "its traffic appears not to reach gateway {route.fields.gateway}"
 check: "Address, default route and gateway of each node"
 course: fault
 kind: state
@@ -37,9 +37,9 @@ headline:
   since_many: "have been cut off from {route.fields.extent}"
   now: "is cut off from {route.fields.extent}"
   now_many: "are cut off from {route.fields.extent}"
-  because: "{route.fields.problem}"
-  lead: "[[ifupdown2 reported “{route.fields.error}”.]][[The gateway last responded to a time request {route.fields.last_reply} before the collection.]][[ {route.fields.perhaps} on the same bridge may be affected too.]][[The cause was not determined. The routes of the VPN interface {route.fields.tunnel} are the first thing to check.]]"
-  reason: "{route.fields.problem}"
+  because: "[[{route.fields.cause}]]"
+  lead: "[[ifupdown2 reported “{route.fields.error}”.]][[The gateway last responded to a time request {route.fields.last_reply} before the collection.]][[ {route.fields.perhaps} on the same bridge may be affected too.]][[{route.fields.basis}]][[ The routes of the VPN interface {route.fields.tunnel} are the first thing to check.]][[ Its service was started at {route.fields.tunnel_started}.]]"
+  reason: "[[{route.fields.cause}]]"
   weight: 20
 impact: {effect: unreachable, text: "Running without its gateway", interrupts: cluster}
 criticality: high

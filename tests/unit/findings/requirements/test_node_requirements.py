@@ -791,3 +791,17 @@ def test_the_links_are_checked_before_another_address_of_a_member_is_changed_bac
     repairs = report_on(tmp_path, renumbered_member("10.7.0.1")).repairs
     commands = [step.command for repair in repairs for step in repair.steps]
     assert commands.index("corosync-cfgtool -s") < commands.index("ifreload -a")
+
+
+@pytest.mark.parametrize(("link", "is_suspect"), [("wg0 ", True), ("vmbr1 ", False)])
+def test_missing_time_replies_blame_no_gateway_and_point_to_a_vpn(tmp_path, link, is_suspect):
+    changes = network(links=("nic0 master vmbr0", "vmbr0 "))
+    changes["commands/ip-address.txt"] = changes["commands/ip-address.txt"].replace(
+        "2: nic0",
+        f"9: {link.strip()}: <UP,LOWER_UP> mtu 1420 state UNKNOWN\n    inet 10.9.0.2/24 scope global\n2: nic0",
+    )
+    sources = f"MS Name/IP address Stratum Poll Reach LastRx Last sample\n{'=' * 79}\n"
+    changes |= command("chronyc -n sources", f"{sources}^? 10.0.0.1 2 3 0 75 +2692ns[+3038ns] +/- 14us\n")
+    (finding,) = (each for each in report_on(tmp_path, changes).findings if each.rule == "no-route-out")
+    assert not finding.headline.because
+    assert (link in finding.headline.lead) is is_suspect
