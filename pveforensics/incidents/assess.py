@@ -217,7 +217,7 @@ def assess_incident(
     ongoing = find_lasting_failures(index, view)
     response = None if missed else find_response(index, view, outages, rows, status)
     origin = find_origin(index, cause.finding, response, _find_candidates(index, view, cause.finding))
-    cause = explain_by_repair(cause, origin, response)
+    cause = explain_by_repair(index, cause, origin, response)
     response = _after_trigger(index, view, response, origin.trigger)
     if _is_dated_by_tickets(view, missed):
         response = find_response_to_tickets(index, tickets)

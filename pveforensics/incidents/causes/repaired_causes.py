@@ -2,38 +2,56 @@
 
 from msgspec.structs import replace
 
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.root_cause import Explanation, RootCause
 from pveforensics.incidents.causes.triggers import Origin
 from pveforensics.incidents.failures import is_failed_start, lacks_path_in_hook, quoted_reason
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.model import LIKELY, CauseBasis, Finding
 from pveforensics.model.actions import Action, Verb
-from pveforensics.model.dependencies import ResourceKind
 
 _IN_MEMORY = "/run/"
 _DEVICE_LINKS = "/dev/zvol/"
+_MOUNT_POINT = LazyPattern(r"mp\d+")
 
 
-def explain_by_repair(cause: RootCause, origin: Origin, response: IncidentResponse | None) -> RootCause:
+def explain_by_repair(
+    index: CaseIndex, cause: RootCause, origin: Origin, response: IncidentResponse | None
+) -> RootCause:
     """Return an unknown cause with the reason that its fix suggests. A trigger or an error says more than that."""
     is_open = cause.basis is CauseBasis.UNKNOWN and origin.trigger is None and not quoted_reason(cause.finding)
     changes = response.fix.changes if response and is_open else ()
-    clause = _name_lack(cause.finding, changes[0].action) if len(changes) == 1 else ""
+    clause = _name_lack(index, cause.finding, changes[0].action) if len(changes) == 1 else ""
     if not clause:
         return cause
     return replace(cause, basis=CauseBasis.WEIGHED, confidence=LIKELY, reason=Explanation(clause, LIKELY))
 
 
-def _name_lack(failure: Finding, fix: Action) -> str:
+def _name_lack(index: CaseIndex, failure: Finding, fix: Action) -> str:
     """Return a clause on what a change supplied, or an empty string if it can have had several purposes."""
-    resource = fix.resource
-    if resource is None:
-        return ""
-    if resource.kind is ResourceKind.PATH and lacks_path_in_hook(failure):
-        remark = ", which does not survive a reboot," if resource.name.startswith(_IN_MEMORY) else ""
-        return f"its bind mount source {resource.name}{remark} was missing"
-    if resource.name.startswith(_DEVICE_LINKS) and fix.command.startswith("ln "):
+    name = fix.resource.name if fix.resource else ""
+    if lacks_path_in_hook(failure) and name in _find_mount_sources(index, failure):
+        remark = ", which does not survive a reboot," if name.startswith(_IN_MEMORY) else ""
+        return f"its bind mount source {name}{remark} was missing"
+    if name.startswith(_DEVICE_LINKS) and fix.command.startswith("ln "):
         return "the device link of its disk was missing"
-    # The start of a container writes to its file system, whereas that of a VM does not look inside its disks.
-    is_enlarged_container = fix.verb is Verb.RESIZE and fix.guest.startswith("ct:") and fix.guest in failure.guests
-    return "its disk was full" if is_enlarged_container and is_failed_start(failure) else ""
+    return "its disk was full" if _has_enlarged_root(failure, fix) and not lacks_path_in_hook(failure) else ""
+
+
+def _find_mount_sources(index: CaseIndex, failure: Finding) -> set[str]:
+    """Return what the containers of a failure mount. Their hook scripts are paths too, but no sources."""
+    dependencies = index.case.history.dependencies
+    states = (dependencies.state_of(dependencies.guest(guest)) for guest in failure.guests)
+    mounts = (need for state in states for need in state.requirements if _MOUNT_POINT.fullmatch(need.key))
+    return {source.name for mount in mounts for source in mount.any_of}
+
+
+def _has_enlarged_root(failure: Finding, fix: Action) -> bool:
+    """Return whether a container that did not start got a larger disk, other than that of a mount point.
+
+    The start of a container writes to its root file system, whereas that of a VM does not look inside its disks.
+    """
+    is_own_resize = fix.verb is Verb.RESIZE and fix.guest.startswith("ct:") and fix.guest in failure.guests
+    is_of_mount_point = any(map(_MOUNT_POINT.fullmatch, fix.command.split()))
+    return is_own_resize and not is_of_mount_point and is_failed_start(failure)

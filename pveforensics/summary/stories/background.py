@@ -85,9 +85,9 @@ def tell_old_replica(logs: LogContext, incident: AssessedIncident, covered: Coll
 
 def _tell_manual_moves(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield that a guest has old data because somebody moved it to its replica."""
-    outdated = {row.guest for row in incident.impact if row.data_age_s}
     for down in incident.guests:
-        if down.guest in outdated and down.was_moved_by_hand and down.node_after:
+        is_on_replica = bool(down.data_age_s) and "on_own_disks" not in down.interval.fields
+        if is_on_replica and down.was_moved_by_hand and down.node_after:
             text = f"{list_guests([down.guest])} was moved manually to {down.node_after}, which had its replica."
             lines, topic = down.interval.evidence, NarrativeTopic.EXPLANATION
             yield Statement(NarrativeRole.EFFECT, text, lines, "moved manually", down.down_from, topic=topic)

@@ -7,14 +7,16 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time, is_orderly_shutdown, lacks_path_in_hook, quoted_reason
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import Quantity
-from pveforensics.metrics.store import MetricStore
 from pveforensics.model import CauseBasis, NarrativeRole, NarrativeTopic, cite_sample
 from pveforensics.model.actions import Verb
 from pveforensics.model.outages import Depth
 from pveforensics.model.wording import list_guests
+from pveforensics.setup.earlier.storages import storages_at
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time
+from pveforensics.timebase import Instant
 
 
 def tell_failed_hook(incident: AssessedIncident) -> Iterator[Statement]:
@@ -32,24 +34,33 @@ def tell_failed_hook(incident: AssessedIncident) -> Iterator[Statement]:
         yield Statement(NarrativeRole.MECHANISM, text, lines_of([root]))
 
 
-def tell_full_storage(index: CaseIndex, incident: AssessedIncident, store: MetricStore) -> Iterator[Statement]:
+def tell_full_storage(index: CaseIndex, incident: AssessedIncident, view: TimelineIndex) -> Iterator[Statement]:
     """Yield that the storage of a guest had filled up when the guest failed without an error of its own."""
     root = incident.cause.finding
     at = failure_time(root)
     if at is None or not _is_unexplained_failure_of_guest(incident):
         return
     guest, node = root.guests[0], root.nodes[0]
-    # After a restore, nothing shows where the disks had been.
     own = index.case.history.storages_at(guest, at)
     remark = f" It held a disk of {list_guests([guest])}." if own else ""
+    # After a move of its disks, nothing shows where they had been.
+    names = own or _find_storages_for_disks(view, guest, at)
+    store = view.timeline.metric_store
     for storage in store.subjects("storage"):
-        is_candidate = storage.node == node and (own is None or storage.name in own)
+        is_candidate = storage.node == node and storage.name in names
         full = find_exhaustion(store, storage, None, at) if is_candidate else None
         # A storage that was never seen with free space has not changed.
         if full and full.persists and full.last_free:
             since = full.first.at
             text = f"By {since.utc_words()}, storage {storage.name} on {node} had filled up.{remark}"
             yield Statement(NarrativeRole.MECHANISM, text, [cite_sample(full.first, Quantity.DISK_USED)], at=since)
+
+
+def _find_storages_for_disks(view: TimelineIndex, guest: str, at: Instant) -> list[str]:
+    """Return the storages that can have held the disks of a guest, as opposed to only backups or ISO images."""
+    content = "images" if guest.startswith("vm:") else "rootdir"
+    storages = storages_at(view, at).value or {}
+    return [name for name, storage in storages.items() if content in storage.options.get("content", content)]
 
 
 def _is_unexplained_failure_of_guest(incident: AssessedIncident) -> bool:

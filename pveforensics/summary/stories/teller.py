@@ -96,7 +96,7 @@ class Storyteller:
         """Return what only the metrics show about the storage of a guest that failed."""
         if self._view is None:
             return []
-        return list(clues.tell_full_storage(index, incident, self._view.timeline.metric_store))
+        return list(clues.tell_full_storage(index, incident, self._view))
 
     def find_removals_from_ha(self, incident: AssessedIncident) -> dict[str, Event]:
         """Return the line of the removal for each guest that HA no longer managed when its node failed."""
