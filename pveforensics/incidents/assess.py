@@ -203,8 +203,8 @@ def assess_incident(
     """
     if impact is None:
         impact = _sum_effects(view, find_effects(index, view), table)
-    course = _judge_course(index, view, impact, status, tickets)
-    category, status, missed = course
+    outcome = _judge_outcome(index, view, impact, status, tickets)
+    category, status, missed = outcome
     outages = outages_of_incident(index, view)
     cause = decide_cause(index, view, outages)
     holdup = find_holdup(index, view)
@@ -234,7 +234,7 @@ def assess_incident(
         is_without_downtime=may_deny_downtime and rules_out_downtime(index, view.findings, status, table),
         impact=impact,
         rows=rows,
-        totals=_sum_incident(view, course, rows, main_end),
+        totals=_sum_incident(view, outcome, rows, main_end),
         rating=rate_impact(index, view.findings, rated, status, is_reported=bool(tickets)),
         at=failed_at or view.start or view.end,
         end=_last_sign(view, impact),
@@ -269,7 +269,7 @@ def assess_incident(
     )
 
 
-class _Course(NamedTuple):
+class _IncidentOutcome(NamedTuple):
     """How an incident went. If nothing failed in it, `missed` has the rows of its tickets."""
 
     category: IncidentCategory
@@ -277,21 +277,21 @@ class _Course(NamedTuple):
     missed: Sequence[OutageRow] = ()
 
 
-def _judge_course(
+def _judge_outcome(
     index: CaseIndex,
     view: IncidentView,
     impact: Sequence[ImpactRow],
     status: Status | None,
     tickets: Sequence[TicketMatch],
-) -> _Course:
+) -> _IncidentOutcome:
     status = status or status_of_incident(index, view, impact)
     category = _categorize(index, view, impact, status)
     has_failed = category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING) and not is_only_ticket(view.head)
     if has_failed or not tickets:
-        return _Course(category, status)
+        return _IncidentOutcome(category, status)
     missed = list_missed_rows(tickets)
     category = IncidentCategory.OUTAGE if tickets[0].measured else IncidentCategory.WARNING
-    return _Course(category, status_of_rows(missed), missed)
+    return _IncidentOutcome(category, status_of_rows(missed), missed)
 
 
 def _is_dated_by_tickets(view: IncidentView, missed: Sequence[OutageRow]) -> bool:
@@ -299,9 +299,11 @@ def _is_dated_by_tickets(view: IncidentView, missed: Sequence[OutageRow]) -> boo
     return bool(missed) and not any(map(is_orderly_shutdown, view.findings))
 
 
-def _sum_incident(view: IncidentView, course: _Course, rows: Sequence[OutageRow], main_end: Instant | None) -> Totals:
-    totals = sum_missed_rows(course.missed) if _is_dated_by_tickets(view, course.missed) else sum_rows(rows, main_end)
-    return totals if course.status is Status.RECOVERED else totals._replace(end=None)
+def _sum_incident(
+    view: IncidentView, outcome: _IncidentOutcome, rows: Sequence[OutageRow], main_end: Instant | None
+) -> Totals:
+    totals = sum_missed_rows(outcome.missed) if _is_dated_by_tickets(view, outcome.missed) else sum_rows(rows, main_end)
+    return totals if outcome.status is Status.RECOVERED else totals._replace(end=None)
 
 
 def _find_candidates(index: CaseIndex, view: IncidentView, root: Finding) -> Sequence[CandidateChange]:

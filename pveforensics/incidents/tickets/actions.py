@@ -24,15 +24,19 @@ _KINDS_OF_RESOURCES = {"storage": ResourceKind.STORAGE, "service": ResourceKind.
 
 
 def find_earlier_changes(index: CaseIndex, match: TicketMatch) -> list[Action]:
-    """Return what was done shortly before a ticket, or in the last hour of the logs if it has no time."""
+    """Return what was done shortly before a ticket, or in the last hour of the logs if it has no time.
+
+    A request that failed has changed nothing, but a failed start shows that somebody missed the subject.
+    """
     first = match.rows[0]
     if first.condition == LITTLE_TRAFFIC:
         since_us = first.start_us - _BEFORE_FALL_US
     else:
         since_us = min(first.start_us, match.start_us) - (LATE_US if match.ticket.start else HOUR)
     found = _find_changes(index, match, since_us, _first_step_us(match) - 1)
+    carried_out = (action for action in found if action.has_succeeded is not False or action.verb is Verb.START)
     # A boot and its starts leave everything as it should be. The request for a reboot is listed.
-    return [action for action in found if not (action.is_harmless or _is_of_boot(action))]
+    return [action for action in carried_out if not (action.is_harmless or _is_of_boot(action))]
 
 
 def _is_of_boot(action: Action) -> bool:

@@ -102,9 +102,9 @@ def _is_contained(index: CaseIndex, ticket: Ticket, row: OutageRow) -> bool:
     """Return whether a row is that of a guest on the node of a ticket."""
     if ticket.kind != "node" or row.kind != "guest":
         return False
-    # A guest that failed over is already on another node when its row ends.
-    before = row.start.plus(-1) if row.start else None
-    return ticket.node in map(index.record_of(row.subject).node_at, (before, row.start))
+    # A guest that failed over or was migrated is out for the users of both nodes.
+    stops = index.downtimes_of(row.subject).around(row.start) if row.start else ()
+    return ticket.node in (index.record_of(row.subject).node_at(row.start), *(stop.node_before for stop in stops))
 
 
 def _is_needed(index: CaseIndex, match: TicketMatch, row: OutageRow) -> bool:

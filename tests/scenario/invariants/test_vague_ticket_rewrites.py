@@ -10,7 +10,7 @@ from support.variations import RUNS_ALL
 KNOWN = read_known_changes()
 TRIALS = ticket_trials_of(find_ticket_recordings())
 SAMPLE = (
-    "backup-killed-with-clients/node-ticket",
+    "migration-target-lacks-bridge/node-ticket",
     "fenced-after-corosync-stop-plain/late-ticket",
     "nas-dies/second-ticket",
     "corosync-config-unparsable-with-clients/web-ticket",
