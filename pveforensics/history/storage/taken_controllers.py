@@ -1,6 +1,6 @@
 """Finds the disk controllers that a VM took by PCI passthrough while the node was using their disks."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_requests import guest_requests
@@ -42,7 +42,8 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
 
 def _is_failure_of_local_data(state: Interval) -> bool:
     if state.qualified_state == "disk.failing":
-        return not state.fields["remote"]
+        # Every passthrough detaches the disks of its controller. Only failed I/O shows that the node was using one.
+        return not state.fields["remote"] and not state.fields["lost"]
     if state.qualified_state == "filesystem.damaged":
         return state.fields["how"] != "unrepaired"
     is_pool = state.fields.get("kind") in ("zfs", "zfspool")
@@ -59,7 +60,7 @@ def _taken_by(view: TimelineIndex, start: GuestRequest, failures: TimeSequence[I
         claims = _claims_during(view, start, address)
         if not option and not claims:
             continue
-        if found := _first_failure(view, start, address, map_controllers(detections), failures):
+        if found := _first_failure(view, start, address, detections, failures):
             failure, is_on_controller = found
             fields = {
                 "device": address,
@@ -103,7 +104,7 @@ def _first_failure(
     view: TimelineIndex,
     start: GuestRequest,
     address: str,
-    controllers: Mapping[str, str],
+    detections: Sequence[Event],
     failures: TimeSequence[Interval],
 ) -> tuple[Interval, bool] | None:
     """Return the first failure that the loss of a controller explains, and whether its disk is known to be on that.
@@ -113,10 +114,13 @@ def _first_failure(
     boot_end = boot_end_after(view, start.node, start.at)
     prompt_us = (start.end or start.at).us + _NEXT_WRITE_US
     for failure in failures.between(start.at.us, boot_end.us if boot_end else FOREVER_US):
+        failed_us = (failure.start or start.at).us
+        # A disk that is attached later can get the name that the passthrough has freed.
+        later = (event for _, event in view.events_between(start.node, start.at.us, failed_us, *DETECTIONS))
+        controllers = map_controllers((*detections, *later))
         controller = controllers.get(disk_of_partition(failure.fields.get("dev", "")), "")
         if controller == address:
             return failure, True
-        is_prompt = failure.start is not None and failure.start.us <= prompt_us
-        if is_prompt and not controller and not failure.fields.get("owner"):
+        if failed_us <= prompt_us and not controller and not failure.fields.get("owner"):
             return failure, False
     return None

@@ -104,6 +104,48 @@ examples:
         Mar 14 02:13:08 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:003BC91D:0A31F7C2:69B4C431:qmstart:101:root@pam: OK
         Mar 14 02:40:09 alpha kernel: EXT4-fs (dm-4): Remounting filesystem read-only
     expect: {fires: false}
+  - name: an unused disk is detached
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP
+        Mar 14 02:00:01 alpha kernel: ahci 0000:03:00.0: AHCI 0001.0301 32 slots 6 ports 6 Gbps 0x3f impl SATA mode
+        Mar 14 02:00:01 alpha kernel: scsi host0: ahci
+        Mar 14 02:00:02 alpha kernel: sd 0:0:0:0: [sda] Attached SCSI disk
+        Mar 14 02:13:05 alpha pvedaemon[1501]: <root@pam> starting task UPID:alpha:003BC91D:0A31F7C2:69B4C431:qmstart:101:root@pam:
+        Mar 14 02:13:06 alpha kernel: vfio-pci 0000:03:00.0: resetting
+        Mar 14 02:13:06 alpha kernel: sd 0:0:0:0: [sda] Synchronizing SCSI cache
+        Mar 14 02:13:06 alpha kernel: sd 0:0:0:0: [sda] Synchronize Cache(10) failed: Result: hostbyte=DID_BAD_TARGET driverbyte=DRIVER_OK
+        Mar 14 02:13:06 alpha kernel: sd 0:0:0:0: [sda] Start/Stop Unit failed: Result: hostbyte=DID_BAD_TARGET driverbyte=DRIVER_OK
+        Mar 14 02:13:08 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:003BC91D:0A31F7C2:69B4C431:qmstart:101:root@pam: OK
+    expect: {fires: false}
+  - name: another disk gets the free name, and fails
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP
+        Mar 14 02:00:01 alpha kernel: ahci 0000:03:00.0: AHCI 0001.0301 32 slots 6 ports 6 Gbps 0x3f impl SATA mode
+        Mar 14 02:00:01 alpha kernel: scsi host0: ahci
+        Mar 14 02:00:02 alpha kernel: sd 0:0:0:0: [sda] Attached SCSI disk
+        Mar 14 02:13:05 alpha pvedaemon[1501]: <root@pam> starting task UPID:alpha:003BC91D:0A31F7C2:69B4C431:qmstart:101:root@pam:
+        Mar 14 02:13:06 alpha kernel: vfio-pci 0000:03:00.0: resetting
+        Mar 14 02:13:08 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:003BC91D:0A31F7C2:69B4C431:qmstart:101:root@pam: OK
+        Mar 14 05:00:00 alpha kernel: scsi host6: usb-storage 2-1:1.0
+        Mar 14 05:00:01 alpha kernel: sd 6:0:0:0: [sda] Attached SCSI disk
+        Mar 14 05:20:00 alpha kernel: I/O error, dev sda, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 0
+        Mar 14 05:20:01 alpha kernel: I/O error, dev sda, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 0
+    expect: {fires: false}
+  - name: a disk that the node uses has I/O errors
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP
+        Mar 14 02:00:01 alpha kernel: ahci 0000:03:00.0: AHCI 0001.0301 32 slots 6 ports 6 Gbps 0x3f impl SATA mode
+        Mar 14 02:00:01 alpha kernel: scsi host0: ahci
+        Mar 14 02:00:02 alpha kernel: sd 0:0:0:0: [sda] Attached SCSI disk
+        Mar 14 02:13:05 alpha pvedaemon[1501]: <root@pam> starting task UPID:alpha:003BC91D:0A31F7C2:69B4C431:qmstart:101:root@pam:
+        Mar 14 02:13:06 alpha kernel: vfio-pci 0000:03:00.0: resetting
+        Mar 14 02:13:08 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:003BC91D:0A31F7C2:69B4C431:qmstart:101:root@pam: OK
+        Mar 14 02:13:20 alpha kernel: I/O error, dev sda, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 0
+        Mar 14 02:13:21 alpha kernel: I/O error, dev sda, sector 2048 op 0x0:(READ) flags 0x0 phys_seg 1 prio class 0
+    expect: {fires: {nodes: [alpha]}}
   - name: the log of one other daemon
     lines:
       alpha: |
