@@ -797,7 +797,7 @@
   because: "the archive was truncated"
   sample: "tar: Unexpected EOF in archive"
   fix:
-    - text: "Replace or remove the truncated archive, so that nobody restores it again. The task log names the file"
+    - text: "Use another archive, or copy this one again from its source. Keep the truncated file, because a part of its data may exist nowhere else"
 
 - id: archive-too-large
   means: limit

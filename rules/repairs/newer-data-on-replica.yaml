@@ -8,8 +8,8 @@ goal_when:
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and then save the data of {every_guest} that exists only on {every_target}."
     when: enabled_jobs
     unless: may_be_overwritten
+  # This goal needs no condition. It applies as soon as one of the subjects has an enabled job.
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}."
-    when: enabled_jobs
   - text: "Save any newer data that is left of {subjects}."
     when: may_be_overwritten
 forbids:

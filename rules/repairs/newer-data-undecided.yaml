@@ -10,8 +10,8 @@ goal_when:
     when: [enabled_jobs, may_be_overwritten]
   - text: "Disable the replication of {every_guest}, and save any newer data that is left on {every_target}."
     when: may_be_overwritten
+  # This goal needs no condition. It applies as soon as one of the subjects has an enabled job.
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs} before {every_enabled_jobs:it overwrites|they overwrite} the newest data of {subjects}."
-    when: enabled_jobs
 forbids:
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}
