@@ -156,16 +156,30 @@ class _UnitLife:
 
 def track(view: TimelineIndex) -> Iterator[Interval]:
     """Yield `guest:<sid>@<n>` service_down for each outage of a service, and service_ignored for other failed units."""
-    listed = {(state.guest, state.fields["unit"]): state for state in _listed_failures(view)}
-    for state in _logged_states(view):
-        service = (state.guest, state.fields["unit"])
-        if service in listed and state.fields["closed_by"] != ClosedBy.STARTED:
+    listed = {_service_of(state): state for state in _listed_failures(view)}
+    logged = list(_logged_states(view))
+    latest = {_service_of(state): state for state in logged}
+    for state in logged:
+        service = _service_of(state)
+        if service not in listed or state is not latest[service]:
+            yield state
+        elif state.fields["closed_by"] != ClosedBy.STARTED:
             # The log has the error, and the status shows that the service is still down.
             del listed[service]
             yield replace(state, state="service_down", end=None, fields={**state.fields, "closed_by": ClosedBy.NOTHING})
         else:
+            if _has_begun_before(listed[service], state.end):
+                del listed[service]  # The status was printed before the service was started again.
             yield state
     yield from listed.values()
+
+
+def _service_of(state: Interval) -> tuple[str, str]:
+    return state.guest, state.fields["unit"]
+
+
+def _has_begun_before(state: Interval, at: Instant | None) -> bool:
+    return state.start is not None and at is not None and state.start < at
 
 
 def _listed_failures(view: TimelineIndex) -> Iterator[Interval]:

@@ -133,7 +133,8 @@ def _after_any_hang(view: TimelineIndex, node: str, since: Instant, until: Insta
     """Return from when a running pvestatd polled. A hang ends with the report of a slow round, or with a kill."""
     stops = (stop for stop in daemon_stops(view, node) if stop.unit == POLLER and stop.stopped > since)
     stop = next(stops, None)
-    if stop and stop.kill:
+    # A later kill can be that of a hang that began after the period.
+    if stop and stop.kill and stop.requested <= until:
         return stop.start[0] if stop.start else None
     for at, slow in view.events_between(node, since.plus(POLL_S).us, until.us, "pvestatd_slow"):
         if at.plus(-float(slow.fields["seconds"])) <= since.plus(POLL_S):

@@ -96,10 +96,12 @@ def _next_start(view: TimelineIndex, record: GuestRecord, after: Instant) -> _Gu
     """Return the first start of a guest after a time. A container that is rebooted from inside has no task."""
     later = requests_between(view, record.guest, after.us, FOREVER_US)
     tasks = (task for task in later if task.has_succeeded and task.type in _ATTACHING_TASKS)
-    if task := next(tasks, None):
-        return _GuestStart(task.end or task.at, task.evidence[-1:])
-    runs = (_GuestStart(run.start, run.evidence[:1]) for run in record.runs if run.start and run.start > after)
-    return next(runs, None)
+    task = next(tasks, None)
+    returns = (_GuestStart(down.end, down.evidence[-1:]) for down in record.downtimes if down.end and down.end > after)
+    first = next(returns, None)
+    if task is None or (first is not None and first.at < task.at):
+        return first
+    return _GuestStart(task.end or task.at, task.evidence[-1:])
 
 
 def _silently_attached_ports(view: TimelineIndex, guest: Guest) -> Iterator[tuple[str, LiveInterface]]:

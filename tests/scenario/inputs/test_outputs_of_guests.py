@@ -147,6 +147,16 @@ def test_a_running_or_unneeded_service_of_a_container_is_no_failure(unit, state)
     assert not added_rules(with_files({"alpha/paste.txt": text}))
 
 
+STARTED = "Mar 14 02:12:00 shop systemd[1]: Started redis.service - A service.\n"
+
+
+def test_a_later_start_in_the_log_outdates_the_status_of_a_service():
+    status = f"{ASK} status redis\n{STATUS}".format(unit="redis", state=FAILED)
+    journal = f"root@alpha:~# pct exec 202 -- journalctl{JOURNAL}{STARTED}".format(unit="redis")
+    report = with_files({"alpha/paste.txt": status, "alpha/later.txt": journal})
+    assert [state["closed_by"] for state in fields_of(report, "service_down")] in ([], ["started"])
+
+
 def test_the_next_command_shows_the_units_of_the_node_again():
     text = f"{ASK} status ssh\n{STATUS}".format(unit="ssh", state="active (running)")
     report = with_files({"alpha/paste.txt": f"{text}root@alpha:~# systemctl --failed\n{FAILED_UNITS}"})

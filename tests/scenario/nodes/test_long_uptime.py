@@ -315,6 +315,13 @@ def test_a_container_that_is_restarted_later_had_lost_its_port_in_a_restart_of_t
     assert rows_of(restart_of_network(tmp_path, lines), "ct:200")[0][:2] == ("unreachable", "09:10:02")
 
 
+def test_the_first_restart_of_a_container_attaches_its_port(tmp_path):
+    inside = (f"09:19:58 {UNIT_ENDS}", f"09:20:00 {UNIT_STARTS}")
+    report = restart_of_network(tmp_path, [*inside, *task("09:50:00", "vzreboot", 200, UNIT_ENDS, UNIT_STARTS)])
+    ends = [end for effect, _, end in rows_of(report, "ct:200") if effect == "unreachable"]
+    assert max(ends) <= "09:20:00"
+
+
 def test_a_container_that_is_only_started_later_had_no_port_to_lose(tmp_path):
     assert not rows_of(restart_of_network(tmp_path, task("09:20:00", "vzstart", 200, UNIT_STARTS)), "ct:200")
 

@@ -494,6 +494,11 @@ def test_a_hung_pvestatd_mounts_no_share(lines, end_s):
     assert end_of_unmounted_share((1510, POLLS_START), *lines, (2000, UNMOUNT)).seconds_since(START) == end_s
 
 
+def test_a_kill_of_pvestatd_after_the_unmount_shows_no_earlier_hang():
+    much_later = [(at + 7200, line) for at, line in POLLS_KILLED]
+    assert end_of_unmounted_share((1510, POLLS_START), (2000, UNMOUNT), *much_later).seconds_since(START) == 1540
+
+
 @pytest.mark.parametrize(("unmounted", "end_s"), [("/srv/nas", 1540), ("/mnt/pve/nas", 1500)])
 def test_an_unmount_counts_for_the_share_that_has_its_path(unmounted, end_s):
     lines = (1510, POLLS_START), (2000, f"systemd[1]: Unmounted {unmounted}.")
