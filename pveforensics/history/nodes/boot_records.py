@@ -165,8 +165,9 @@ def _records_of_dump(view: TimelineIndex, node: str, dump: Snapshot) -> Iterator
     for at, row in rows:
         if row["user"] in ("reboot", "shutdown"):
             yield BootRecord(at, row["user"], lines_of_rows(dump, row))
-        elif row.get("end_word") == "crash" and row["user"] != "runlevel":
-            yield BootRecord(at, "crash", lines_of_rows(dump, row))
+        if row.get("end_word") == "crash" and row["user"] not in ("runlevel", "shutdown"):
+            # The crash of a boot must sort after that boot.
+            yield BootRecord(at.plus(0.001) if row["user"] == "reboot" else at, "crash", lines_of_rows(dump, row))
 
 
 def _rows_by_time(view: TimelineIndex, node: str, dump: Snapshot) -> list[tuple[Instant, Mapping[str, str]]]:

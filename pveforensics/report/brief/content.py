@@ -338,7 +338,7 @@ class Brief:
     @property
     def lines(self) -> list[LabeledText]:
         """The log lines that prove the cause, the failure and the recovery."""
-        claims = find_proofs(self._report, self._incident, self._recovery) if self._has_proof else []
+        claims = find_proofs(self._report, self._incident, self._recovery, self._private) if self._has_proof else []
         quoted = select_lines(claims, self._private)
         return [LabeledText(label_line(line, self._report, self.clock), line.text) for line in quoted]
 

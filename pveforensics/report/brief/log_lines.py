@@ -38,7 +38,9 @@ _PERL_LOCATION = LazyPattern(r"(?<!error) at /usr/share/perl5/\S+ line \d+\.$")
 _Lines = Sequence[schema.Evidence]
 
 
-def find_proofs(report: ReportContent, incident: schema.IncidentSummary, recovery: Instant | None) -> list[_Lines]:
+def find_proofs(
+    report: ReportContent, incident: schema.IncidentSummary, recovery: Instant | None, private: Anonymizer
+) -> list[_Lines]:
     """Return the lines that could prove the cause, the main failure and the recovery, each with the best first.
 
     The line of a recovery is never the only one, because it would pass for the proof of the headline.
@@ -50,7 +52,17 @@ def find_proofs(report: ReportContent, incident: schema.IncidentSummary, recover
     of_faults = [_select_logged(report, lines) for lines in cited]
     if not any(of_faults):
         of_faults = [[row for row in rows if _stands_alone(report, row)] for rows in cited]
-    return [*of_faults, _select_logged(report, of_recovery)] if any(of_faults) else []
+    if not any(of_faults):
+        return [[line for line in _find_signs(report, incident, private) if line not in of_recovery]]
+    return [*of_faults, _select_logged(report, of_recovery)]
+
+
+def _find_signs(report: ReportContent, incident: schema.IncidentSummary, private: Anonymizer) -> _Lines:
+    """Return what shows a failure whose proof has no error: a warning beside it, or else the proof if nothing is hidden."""
+    cited = _select_logged(report, _lines_of(report, report.look_up([incident.head])))
+    warnings = [line for line in cited if is_trouble(line.text) or " warning: " in line.text]
+    verbatim = filter(_is_verbatim, _proof_of(report, incident.head))
+    return warnings or [line for line in verbatim if private.log_line(line.text).split() == line.text.split()]
 
 
 def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _Lines:
@@ -132,7 +144,7 @@ def _is_logged(report: ReportContent, line: schema.Evidence) -> bool:
 
 def _stands_alone(report: ReportContent, row: schema.Evidence) -> bool:
     """Return whether an undated line means something without its heading. Others are cited for what their file lacks."""
-    if not _is_quotable(row) or row.text.startswith(_STATUS_RECORD):
+    if not _is_quotable(row):
         return False
     if _GUEST_CONFIGURATION.search(row.path):
         return ",ip=" not in row.text  # The brief hides the address that it is about.
@@ -155,12 +167,18 @@ def select_lines(proofs: Iterable[_Lines], private: Anonymizer) -> list[schema.E
     """Return one line of each of the first proofs in order of time, with its text as the brief shows it."""
     by_message: dict[str, schema.Evidence] = {}
     for lines in proofs:
-        shown = (replace(line, text=_abridge(private.log_line(line.text))) for line in filter(_is_quotable, lines))
+        shown = (replace(line, text=_abridge(private.log_line(line.text))) for line in lines)
         if best := next((line for line in shown if line.text), None):
             message = best.text[-_END_OF_MESSAGE:]
             # The list of tasks has the same errors as the journal, but without a readable time.
             by_message[message] = max(by_message.get(message, best), best, key=_has_timestamp)
-    return sorted(list(by_message.values())[:_MOST_LINES], key=lambda line: line.at or "")
+    return sorted(list(by_message.values())[:_MOST_LINES], key=_place_in_time)
+
+
+def _place_in_time(line: schema.Evidence) -> str:
+    """Return the key that orders lines. A row of command output has the time of the collection, but shows the failure."""
+    is_row = not line.written and _TASK_FOLDER not in line.path
+    return "" if is_row else line.at or ""
 
 
 def label_line(line: schema.Evidence, report: ReportContent, clock: ReportClock) -> str:
@@ -187,7 +205,12 @@ def _has_timestamp(line: schema.Evidence) -> bool:
 
 
 def _is_quotable(line: schema.Evidence) -> bool:
-    return not line.derived and not _ROUTINE.search(line.text)
+    return _is_verbatim(line) and not _ROUTINE.search(line.text)
+
+
+def _is_verbatim(line: schema.Evidence) -> bool:
+    """Return False for a text that was derived from a file, and for a record of numbers that only a program reads."""
+    return not line.derived and not line.text.startswith(_STATUS_RECORD)
 
 
 def _abridge(text: str) -> str:

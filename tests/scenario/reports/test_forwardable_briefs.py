@@ -68,7 +68,11 @@ def test_a_job_that_still_fails_after_a_reboot_is_not_expected():
         ("share-hangs-until-reset", ["unable to activate storage 'synology'"]),
         ("vm-killed", ["Starting cleanup for 7003", "VM 7003 started"]),
         ("second-address-in-migration-network", ["-get_migration_ip' failed"]),
-        ("power-cut-one-node-returns", []),
+        ("power-cut-one-node-returns", ["19:38:05 2026 - crash", "19:38:06 2026 - crash", "vzstart:162"]),
+        ("corosync-nic-renamed", ["nic1: interface not recognized"]),
+        ("qemu-process-killed", ["103.scope"]),
+        ("access-log-owned-by-root-during", ["access.log state=present mode=644 uid=0"]),
+        ("vpn-route", []),
     ],
 )
 def test_the_evidence_has_the_lines_that_prove_the_headline(name, proofs):

@@ -226,7 +226,6 @@ def test_a_long_command_keeps_its_result_and_a_task_loses_its_numbers():
     texts = (
         f"hv1 pvescheduler[7]: 100-0: command '/usr/bin/ssh {'-o Option=yes ' * 40}' failed: exit code 255",
         "hv1 qm[8]: <root@pam> end task UPID:hv1:000004F0:00008A21:6B3447A6:qmstart:100:root@pam: timeout",
-        "hv1 vzdump[9]: <root@pam> end task UPID:hv1:000004F1:00008A22:6B3447A7:vzdump::root@pam: job errors",
     )
     cited = [schema.Evidence(path="syslog", text=text, written="Mar 14 02:00:00") for text in texts]
     command, task = (line.text for line in select_lines([[line] for line in cited], Anonymizer(REPORT)))
