@@ -12,6 +12,7 @@ from pveforensics.model.actions import Verb
 from pveforensics.model.changes import ChangeRole
 
 _READ_TASK_LOG = "pvenode task log "
+_TASK_RESULT = "TASK ERROR: "
 _LIST_BLOCKED_PROCESSES = "ps -eo pid,stat,wchan:32,comm |"
 _FIND_LOCK_HOLDER = ("lslocks ", "fuser -v /var/lock/", "fuser -v /run/lock/")
 _NAMES_LOCK_HOLDER = "lock-held-by-task"
@@ -35,11 +36,12 @@ def without_answered_checks(case: Case, nodes_with_quoted_process: Collection[st
             return with_holder.issuperset(step.findings)
         if command in quoted_logs:
             return True
-        only_informs = (
-            step.purpose == Purpose.DIAGNOSE and not step.remedy.requires and guarded.isdisjoint(step.findings)
-        )
         finding = by_id.get(step.main_finding)
-        return only_informs and finding is not None and _quotes_output(finding, command, step.remedy.node)
+        if finding is None or step.remedy.requires or not guarded.isdisjoint(step.findings):
+            return False
+        if command.startswith(_READ_TASK_LOG):
+            return _quotes_error_of_task(finding, command.removeprefix(_READ_TASK_LOG))
+        return step.purpose == Purpose.DIAGNOSE and _quotes_output(finding, command, step.remedy.node)
 
     return tuple(step for step in case.steps if step.repair or not is_answered(step))
 
@@ -50,6 +52,13 @@ def _find_with_named_holder(case: Case) -> set[str]:
     holders = (finding for finding in case.findings if finding.rule == _NAMES_LOCK_HOLDER)
     locked_guests = {(incident_of.get(holder.id), holder.guests) for holder in holders}
     return {finding.id for finding in case.findings if (incident_of.get(finding.id), finding.guests) in locked_guests}
+
+
+def _quotes_error_of_task(finding: Finding, upid: str) -> bool:
+    """Return whether a finding states an error from the log of a task, which says more than its result."""
+    own = (line.text for line in finding.evidence if PurePosixPath(line.path).name == upid)
+    messages = (text for text in own if not text.startswith(_TASK_RESULT))
+    return any(message == finding.headline.detail for message in messages)
 
 
 def _quotes_output(finding: Finding, command: str, node: str) -> bool:

@@ -146,5 +146,5 @@ def _name_subjects(needs: Sequence[Need]) -> list[str]:
     places = {name: f" on {list_nodes(nodes)}" if all(nodes) else "" for name, nodes in nodes_by_name.items()}
     if len(set(places.values())) > 1 or len(places) > MOST_NAMED:
         return [name + place for name, place in places.items()]
-    *others, last = places
-    return [*others, last + places[last]]
+    *first_names, last_name = places
+    return [*first_names, last_name + places[last_name]]

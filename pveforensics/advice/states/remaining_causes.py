@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.states.context import StateContext
+from pveforensics.incidents.causes.repaired_causes import is_link_of_disk
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.actions import CRON_JOB, Verb
 from pveforensics.model.incidents import GuestOutage
@@ -15,14 +16,31 @@ _REPEATED_BY_START = ("nodes-fall-with-guest", "address-conflict", "address-take
 """The start of a guest with such a finding can cause the next outage."""
 
 
-def find_remaining_causes(context: StateContext, needs: Sequence[Need]) -> Iterator[Need]:
+def find_remaining_causes(context: StateContext) -> Iterator[Need]:
     """Yield the need to remove each such cause. None of them turns on what may be protecting data."""
+    for incident in _dated_outages(context):
+        yield from _cron_job(incident)
+        yield from _device_links(incident)
+        yield from _guests_with_local_disks(context, incident)
+
+
+def find_guests_left_out(context: StateContext, needs: Sequence[Need]) -> Iterator[Need]:
+    """Yield the need to enable "Start at boot" for each guest that a boot left down, unless one of the `needs` does that."""
     enabled_anyway = {need.subject for need in needs if need.procedure == "leftover-autostart"}
-    for incident in context.incidents:
-        if incident.is_outage and not incident.long_standing:
-            yield from _cron_job(incident)
-            yield from _guests_with_local_disks(context, incident)
-            yield from (need for need in _guests_left_out(context, incident) if need.subject not in enabled_anyway)
+    for incident in _dated_outages(context):
+        yield from (need for need in _guests_left_out(context, incident) if need.subject not in enabled_anyway)
+
+
+def _dated_outages(context: StateContext) -> list[AssessedIncident]:
+    return [incident for incident in context.incidents if incident.is_outage and not incident.long_standing]
+
+
+def _device_links(incident: AssessedIncident) -> Iterator[Need]:
+    """Yield the links of disks that were created manually. They are kept in memory, so the next boot removes them."""
+    changes = incident.response.fix.changes if incident.response else ()
+    for link in (change.action for change in changes if is_link_of_disk(change.action)):
+        facts = {"node": link.node, "path": link.resource.name if link.resource else ""}
+        yield Need("leftover-device-link", f"{facts['path']} on {link.node}", facts, (incident.view.head,))
 
 
 def _cron_job(incident: AssessedIncident) -> Iterator[Need]:

@@ -28,13 +28,19 @@ def explain_by_repair(
     return replace(cause, basis=CauseBasis.WEIGHED, confidence=LIKELY, reason=Explanation(clause, LIKELY))
 
 
+def is_link_of_disk(change: Action) -> bool:
+    """Return whether a change created the link of a ZFS volume, which is normally the job of udev."""
+    is_of_volume = change.resource is not None and change.resource.name.startswith(_DEVICE_LINKS)
+    return is_of_volume and change.command.startswith("ln ")
+
+
 def _name_lack(index: CaseIndex, failure: Finding, fix: Action) -> str:
     """Return a clause on what a change supplied, or an empty string if it can have had several purposes."""
     name = fix.resource.name if fix.resource else ""
     if lacks_path_in_hook(failure) and name in _find_mount_sources(index, failure):
         remark = ", which does not survive a reboot," if name.startswith(_IN_MEMORY) else ""
         return f"its bind mount source {name}{remark} was missing"
-    if name.startswith(_DEVICE_LINKS) and fix.command.startswith("ln "):
+    if is_link_of_disk(fix):
         return "the device link of its disk was missing"
     return "its disk was full" if _has_enlarged_root(failure, fix) and not lacks_path_in_hook(failure) else ""
 

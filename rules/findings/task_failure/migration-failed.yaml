@@ -39,6 +39,9 @@ fix:
   - text: "Check which node has {guests} and each of its disks before you retry the migration"
     aim: restore
     where: {left_paused: ""}
+prevent:
+  - text: "Configure the same bridges on all nodes to which {guests} can be migrated"
+    where: {reason: {contains: "bridge '"}}
 why: |
   After a failed migration, the guest usually remains on the source node. Disks that were already copied may remain on
   the target.

@@ -6,6 +6,8 @@ import pytest
 from support.bundles.edited_node import STORAGES, EditedNode
 from support.shared_cases import recording_case
 
+from pveforensics.advice.needs import Need
+from pveforensics.advice.plan.drafts import write_goal
 from pveforensics.case.document import make_document
 from pveforensics.pipeline import analyze
 from pveforensics.report.brief.content import Brief
@@ -94,6 +96,17 @@ def test_data_that_a_run_may_have_overwritten_is_saved_after_disabling_its_job()
     assert re.match(r"Disable replication job 3030-0\b.* any newer data", saving.goal)
 
 
+@pytest.mark.parametrize("procedure", ["newer-data-on-replica", "newer-data-undecided"])
+@pytest.mark.parametrize("enabled", [["101-0"], []], ids=["one job is enabled", "none is"])
+def test_saving_the_data_of_several_guests_begins_with_any_job_that_is_enabled(procedure, enabled):
+    jobs = {"vm:100": [], "vm:101": enabled}
+    facts = ({"guest": guest, "target": "alpha", "enabled_jobs": own} for guest, own in jobs.items())
+    needs = [Need(procedure, f"{each['guest']} on alpha", each) for each in facts]
+    goal = write_goal(next(each for each in load_pack().procedures if each.id == procedure), needs)
+    assert goal.startswith("Disable replication job 101-0") == bool(enabled)
+    assert "VM 100 and VM 101" in goal
+
+
 def test_a_guest_with_a_local_disk_is_not_left_outside_ha_without_a_word():
     repairs = recording_case("ha-local-directory").repairs
     assert [repair.guests for repair in repairs if repair.procedure == "leftover-local-disks"] == [("vm:2040",)]
@@ -114,7 +127,8 @@ def test_the_check_of_a_job_answers_no_other_job():
 
 
 def test_an_explained_failure_that_is_over_gets_no_check():
-    assert follow_ups(recording_case("migration-target-lacks-bridge")) == []
+    (measure,) = follow_ups(recording_case("migration-target-lacks-bridge"))
+    assert measure.startswith("Configure the same bridges")
 
 
 def test_a_guest_that_waits_for_services_is_started_after_them():
