@@ -94,7 +94,7 @@ def _missing_logs(index: CaseIndex) -> list[str]:
 def _nodes_with(index: CaseIndex, logs: str) -> list[str]:
     """Return the nodes whose state `no_log` says that they have only these logs."""
     gaps = (gap for node in index.nodes.keys() - {UNKNOWN_NODE} for gap in index.intervals(f"node:{node}", "no_log"))
-    return sort_names(gap.node for gap in gaps if gap.fields["logs"] == logs)
+    return sort_names(gap.node for gap in gaps if gap.fields.get("logs") == logs)
 
 
 def _share_of_logged_nodes(index: CaseIndex, logged: set[str]) -> list[str]:

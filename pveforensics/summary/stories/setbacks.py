@@ -69,12 +69,13 @@ def tell_relapses(logs: LogContext, incident: AssessedIncident) -> Iterator[Stat
 def _tell_power_off(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield a long shutdown between the periods of an outage. The table would suggest that all had worked meanwhile."""
     first_us, last_us = incident.main.first.end_us, incident.main.last.start_us
-    stops = ((node.name, period) for node in logs.nodes.values() for period in node.periods if period.planned)
+    nodes = (logs.nodes[name] for name in _affected_nodes(incident) if name in logs.nodes)
+    stops = ((node.name, period) for node in nodes for period in node.periods if period.planned)
     between = {
         name: (period.start, period.end, period.evidence)
         for name, period in stops
         if period.state is NodeState.SHUT_DOWN and period.start and period.end
-        if first_us <= period.start.us and period.start.us + LONG_OUTAGE_S * SECOND <= period.end.us <= last_us
+        if _is_long_and_within(period.start.us, period.end.us, first_us, last_us)
     }
     if not between:
         return
@@ -84,6 +85,14 @@ def _tell_power_off(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     subject = f"{list_nodes(between, logs.count_nodes())} {'was' if len(between) == 1 else 'were'}"
     text = f"From {max(starts).utc_words()} to {min(ends).utc_words()}, {subject} shut down on request."
     yield Statement(NarrativeRole.EFFECT, text, lines[0], at=max(starts))
+
+
+def _affected_nodes(incident: AssessedIncident) -> list[str]:
+    return sorted({name for finding in incident.view.findings for name in finding.nodes})
+
+
+def _is_long_and_within(start_us: int, end_us: int, first_us: int, last_us: int) -> bool:
+    return first_us <= start_us and start_us + LONG_OUTAGE_S * SECOND <= end_us <= last_us
 
 
 def _nodes_down_again(incident: AssessedIncident) -> set[str]:

@@ -1,7 +1,7 @@
 id: qdevice-client-not-running
 class: misconfiguration
 title: "{node} lacked the vote of the QDevice, because its client was not running"
-summary: "corosync-qdevice on {node} had not been running[[ since {client.start}]] when the node lost quorum[[ at {votes.start}]].[[ It had reported: “{error.quote}”.]] The vote of the QDevice would have kept quorum."
+summary: "corosync-qdevice on {node} had not been running[[ since {client.start}]] when the node lost quorum[[ at {votes.start}]].[[ It had reported: “{error.quote}”.]] Without the vote of the QDevice, it had too few votes."
 check: {name: "QDevice clients at a loss of quorum", fallback: true}
 predicts: no_quorum
 component: qdevice
