@@ -31,7 +31,7 @@ from pveforensics.advice.states.guests_down import GUEST_STOPPED, find_guests_do
 from pveforensics.advice.states.leftovers import find_leftovers
 from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import guard_facts
-from pveforensics.advice.states.remaining_causes import find_guests_left_out, find_remaining_causes
+from pveforensics.advice.states.remaining_causes import find_remaining_causes
 from pveforensics.advice.states.storage_leftovers import find_storage_leftovers
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
 from pveforensics.advice.taken_addresses import adapt_starts_to_addresses, forbid_starts_with_taken_address
@@ -84,8 +84,7 @@ class RepairPlanner:
         is_safe = len(notes) == len(case.notes) and not is_data_at_risk
         needs += attempt(notes, (), find_leftovers, context, needs, loss=_LOSS) if is_safe else ()
         needs += attempt(notes, (), find_storage_leftovers, context, loss=_LOSS)
-        needs += attempt(notes, (), find_remaining_causes, context, loss=_LOSS)
-        needs += attempt(notes, (), find_guests_left_out, context, needs, loss=_LOSS) if is_safe else ()
+        needs += attempt(notes, (), find_remaining_causes, context, needs, loss=_LOSS)
         needs = combine_needs(_complete(needs, context), self._corrections)
         needs = list(add_storage_checks(needs, needs, context))
         starts = add_storage_checks(_complete(adapt_starts_to_addresses(starts, self._view), context), needs, context)

@@ -16,23 +16,16 @@ _REPEATED_BY_START = ("nodes-fall-with-guest", "address-conflict", "address-take
 """The start of a guest with such a finding can cause the next outage."""
 
 
-def find_remaining_causes(context: StateContext) -> Iterator[Need]:
+def find_remaining_causes(context: StateContext, needs: Sequence[Need]) -> Iterator[Need]:
     """Yield the need to remove each such cause. None of them turns on what may be protecting data."""
-    for incident in _dated_outages(context):
-        yield from _cron_job(incident)
-        yield from _device_links(incident)
-        yield from _guests_with_local_disks(context, incident)
-
-
-def find_guests_left_out(context: StateContext, needs: Sequence[Need]) -> Iterator[Need]:
-    """Yield the need to enable "Start at boot" for each guest that a boot left down, unless one of the `needs` does that."""
-    enabled_anyway = {need.subject for need in needs if need.procedure == "leftover-autostart"}
-    for incident in _dated_outages(context):
-        yield from (need for need in _guests_left_out(context, incident) if need.subject not in enabled_anyway)
-
-
-def _dated_outages(context: StateContext) -> list[AssessedIncident]:
-    return [incident for incident in context.incidents if incident.is_outage and not incident.long_standing]
+    # A boot must not start a guest that one of the `needs` has yet to repair.
+    in_repair = {guest for need in needs for guest in (need.subject, *need.guests)}
+    for incident in context.incidents:
+        if incident.is_outage and not incident.long_standing:
+            yield from _cron_job(incident)
+            yield from _device_links(incident)
+            yield from _guests_with_local_disks(context, incident)
+            yield from (need for need in _guests_left_out(context, incident) if need.subject not in in_repair)
 
 
 def _device_links(incident: AssessedIncident) -> Iterator[Need]:
