@@ -794,7 +794,7 @@
 - id: archive-truncated
   means: damaged
   match: '^(?:tar: Unexpected EOF in archive|\S+ : Read error \(39\) : premature end|gzip: \S+ unexpected end of file)'
-  because: "the archive was truncated"
+  because: "the archive[[ {error.fields.archive}]] was truncated"
   sample: "tar: Unexpected EOF in archive"
   fix:
     - text: "Use another archive, or copy this one again from its source. Keep the truncated file, because a part of its data may exist nowhere else"

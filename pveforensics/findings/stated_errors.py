@@ -123,7 +123,9 @@ def _error_of(source: ErrorSource, draft: FindingDraft, values: Mapping[str, str
     fields = {"storage": only_name(storages), **known.fields}
     fields |= {"during": source.during, "guests": " ".join(draft.finding.guests)}
     fields["reporter"] = reason.node or "the node"
-    fields.setdefault("unit", next(iter(draft.bound.values())).fields.get("unit", "").removesuffix(".service"))
+    own = next(iter(draft.bound.values())).fields
+    fields.setdefault("unit", own.get("unit", "").removesuffix(".service"))
+    fields.setdefault("archive", own.get("archive", ""))
     own_node = "" if source.during in _BETWEEN_NODES else values["node"]
     error = StatedError(
         text=reason.text,

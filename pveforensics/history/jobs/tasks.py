@@ -33,6 +33,7 @@ _DETAILS = (
     "resume_failed",
     "left_paused",
     "undated_end",
+    "archive",
     *START_DETAILS,
 )
 

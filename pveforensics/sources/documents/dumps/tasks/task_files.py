@@ -39,6 +39,7 @@ from pveforensics.sources.documents.dumps.tasks.task_text import (
     notifications_of_job,
     read_backup_states,
     read_task_text,
+    restored_archive,
     restored_vmid,
     says_what_task_does,
     seconds_stopped,
@@ -226,15 +227,15 @@ def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[st
     """Return the extra fields of a failed task, or an empty mapping for any other task.
 
     A backup has `stopped_for_s`, the time for which it kept its guest stopped. Its `undated_end` is yes if the log
-    shows the end of the job but no UPID gives its start time. A restore has the `stage` that it reached. Any other
-    task has `guest_stopped` if it was a live migration whose VM was no longer running.
+    shows the end of the job but no UPID gives its start time. A restore has its `archive`, and the `stage` that it
+    reached. Any other task has `guest_stopped` if it was a live migration whose VM was no longer running.
     """
     if fields["result"] != "error":
         return {}
     if fields["type"] in ("qmstart", "vzstart", "vzreboot"):
         return details_of_failed_start(lines)
     if fields["type"] in ("qmrestore", "vzrestore"):
-        return {"stage": stage_of_restore(lines)}
+        return {"stage": stage_of_restore(lines), "archive": restored_archive(lines)}
     if fields["type"] != "vzdump":
         return details_of_lost_guest(lines)
     has_end = any(line.startswith("INFO: Backup job finished with errors") for line in lines)

@@ -75,6 +75,7 @@ _STATE_STEP = LazyPattern(
     r"INFO: (?:Starting Backup of VM (?P<vmid>\d{1,9}) \((?P<type>qemu|lxc)\)"
     rf"|Backup started at (?P<began>{_DATE})|status = (?P<status>running|stopped))"
 )
+_ARCHIVE = LazyPattern(r"(?<=[ '])/[\w./-]{1,200}/vzdump-(?:lxc|qemu)-\d+-[\w.-]{1,60}")
 _MOST_START_LINES = 200
 _LONGEST_START_LINE = 2000
 _NUMBERED_OPTION = r"(?:ide|sata|scsi|virtio|efidisk|tpmstate|net|hostpci|usb|serial|rng|virtiofs)\d+"
@@ -376,6 +377,11 @@ def _continue_error(error: str, following: Sequence[str]) -> str:
 def restored_vmid(lines: Sequence[str]) -> str:
     """Return the ID of the guest whose backup a restore read, or an empty string."""
     return next((found["vmid"] for line in lines[:100] if (found := _BACKUP_NAME.search(line))), "")
+
+
+def restored_archive(lines: Sequence[str]) -> str:
+    """Return the path of the file that a restore read, or an empty string."""
+    return next((found[0] for line in lines[:100] if (found := _ARCHIVE.search(line[:_LONGEST_START_LINE]))), "")
 
 
 def notifications_of_job(lines: Sequence[str]) -> Iterator[dict[str, str]]:
