@@ -7,11 +7,11 @@ goal_when:
     when: [enabled_jobs, awaits_recovery]
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and then save the data of {every_guest} that exists only on {every_target}."
     when: enabled_jobs
-    unless: may_be_overwritten
+    unless: is_possibly_overwritten
   # This goal needs no condition. It applies as soon as one of the subjects has an enabled job.
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}."
   - text: "Save any newer data that is left of {subjects}."
-    when: may_be_overwritten
+    when: is_possibly_overwritten
 forbids:
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}

@@ -7,9 +7,9 @@ goal_when:
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs} before {every_target} {every_target:returns|return}, because HA restarts {every_guest} from older data. Then save the newer data on {every_target}."
     when: [enabled_jobs, awaits_recovery]
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}."
-    when: [enabled_jobs, may_be_overwritten]
+    when: [enabled_jobs, is_possibly_overwritten]
   - text: "Disable the replication of {every_guest}, and save any newer data that is left on {every_target}."
-    when: may_be_overwritten
+    when: is_possibly_overwritten
   # This goal needs no condition. It applies as soon as one of the subjects has an enabled job.
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs} before {every_enabled_jobs:it overwrites|they overwrite} the newest data of {subjects}."
 forbids:

@@ -157,7 +157,7 @@ class _ReplicaStates:
         recovery = self._last_recoveries.get((route.guest, route.target), {})
         facts["was_due"] = recovery.get("was_due", "")
         facts["ran_back_by"] = recovery.get("ran_back_by", "")
-        facts["may_be_overwritten"] = recovery.get("overwritten") == "possibly"
+        facts["is_possibly_overwritten"] = recovery.get("overwritten") == "possibly"
         facts["is_blocked"] = route.guest in self._blocked
         facts["was_recovered"] = was_recovered
         facts["newer_backup"] = self._newer_backups.get(route.guest, "") if was_recovered else ""
