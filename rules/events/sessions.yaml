@@ -159,6 +159,7 @@
   program: [cron, crond]
   match: '^\(root\) CMD \((?:.*[ /])?(?:iptables -|ip6tables -|nft add |nft insert |ifdown |ip link set )'
   general: true
+  routine: true
   versions: all
   source: 'Debian package cron: do_command.c'
   severity: info

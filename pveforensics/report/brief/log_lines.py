@@ -83,7 +83,10 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
     if not shown:
         reasons = _find_other_errors(report, incident, _lines_of(report, events))
     else:
-        reasons = [] if is_specific(shown[0].text) else _find_reasons(report, incident)
+        reasons = _find_reasons(report, incident)
+        # The table of errors is slow to load, so it is asked only if the answer matters.
+        if reasons and is_specific(shown[0].text):
+            reasons = []
     if not of_opening or events[0].topic == NarrativeTopic.FAILURE:
         return [[*reasons, *of_opening, *of_origin] if shown else [*of_opening, *of_origin, *reasons]]
     is_origin = of_opening[0] in _lines_of(report, origins)
