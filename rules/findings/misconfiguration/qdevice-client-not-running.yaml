@@ -9,6 +9,8 @@ course: fault
 headline:
   subject: "The QDevice client on {node}"
   says: "was not running"
+  since: "has not been running"
+  now: "is not running"
   consequence: "The loss of one node can cost the cluster its quorum."
   reason: "the QDevice client[[ on {elsewhere}]] was not running"
 criticality: medium
