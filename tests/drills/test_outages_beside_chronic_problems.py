@@ -146,7 +146,7 @@ def test_a_reboot_during_a_failed_job_is_listed_and_its_downtime_is_not_denied()
 
 def test_a_reboot_was_not_futile_if_the_errors_came_back_only_after_a_recovery():
     steps = leading_incident(recording_case("bridge-port-wrong")).response
-    assert [step.result for step in steps if time_of_day(step.at) in ("10:43:38", "10:53:47")] == ["unknown"] * 2
+    assert [step.result for step in steps if time_of_day(step.at) in ("10:43:38", "10:53:47")] == ["ended"] * 2
 
 
 def test_a_boot_is_dated_by_a_clock_step_that_falls_between_two_journal_files():

@@ -118,7 +118,7 @@ def test_a_wrong_route_of_a_node_does_not_cut_off_its_guests():
 
 def test_the_return_of_the_node_that_restores_quorum_ends_the_outage():
     steps = leading_incident(recording_case("last-node-fenced-in-maintenance")).response
-    assert [step.result for step in steps if step.node == "pve-west"] == ["unknown", "ended"]
+    assert [step.result for step in steps if step.node == "pve-west"] == ["ended", "ended"]
 
 
 def test_an_announced_shutdown_leaves_no_question_about_a_loss_of_quorum():
