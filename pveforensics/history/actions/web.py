@@ -48,7 +48,7 @@ def _with_known_content(view: TimelineIndex, edit: Action) -> Action:
         return edit
     setup, name = setup_of(view), edit.resource.name
     saved = setup.storages(edit.at.plus(-_SAVE_US / SECOND - 1)).rewritten
-    storage = setup.storages(None).or_else({}).get(name)
+    storage = setup.storages(edit.at.plus(_SAVE_US / SECOND + 1)).or_else({}).get(name)
     if saved is None or storage is None or not storage.disabled or abs(saved.us - edit.at.us) > _SAVE_US:
         return edit
     errors = view.events_of_all_with("storage", name, "storage.offline")
