@@ -21,6 +21,9 @@ from support.recordings.index import FOLDER, names_with_check, recording_path
 SLOW_S = 0.15
 """A function is slow if all its cases together take this long. Lower it if `make test` outgrows five minutes."""
 
+SLOW_SCENARIO_S = 1.0
+"""A scenario may take longer, because it runs the whole analysis, and most fixes have no other test."""
+
 _SHORT_RECORDINGS = {recording_path(name) for name in names_with_check("short")}
 
 
@@ -113,4 +116,8 @@ def find_slow_functions(costs_s: dict[str, tuple[float, float]]) -> list[str]:
         function = function_of(test)
         own_s[function] += case_s
         shared_s[function] = max(shared_s[function], fixtures_s)
-    return sorted(function for function in own_s if own_s[function] + shared_s[function] >= SLOW_S)
+    return sorted(function for function in own_s if own_s[function] + shared_s[function] >= _limit_s(function))
+
+
+def _limit_s(function: str) -> float:
+    return SLOW_SCENARIO_S if function.startswith("tests/scenario/") else SLOW_S

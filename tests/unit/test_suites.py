@@ -67,6 +67,12 @@ def test_a_function_is_slow_by_the_sum_of_its_cases_and_its_shared_fixtures():
     assert timings.find_slow_functions(costs_s) == ["a.py::costly_fixture", "a.py::many"]
 
 
+def test_a_scenario_may_take_longer_than_a_unit_test():
+    costs_s = {"tests/unit/a.py::test": (timings.SLOW_S, 0), "tests/scenario/a.py::test": (timings.SLOW_S, 0)}
+    costs_s["tests/scenario/a.py::costly"] = (timings.SLOW_SCENARIO_S, 0)
+    assert timings.find_slow_functions(costs_s) == ["tests/scenario/a.py::costly", "tests/unit/a.py::test"]
+
+
 def collect(*options):
     only_list = ("--collect-only", "--snapshot-warn-unused", "--verbosity=-1")
     command = [sys.executable, "-P", "-m", "pytest", *only_list, GOLDEN, *options]
