@@ -4,8 +4,8 @@ from pveforensics.report.brief.html import draft_briefs
 from pveforensics.report.content import AnyDocument, ReportContent, read_report
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.outage_lookup import prepare_lookup
-from pveforensics.report.page import Page
+from pveforensics.report.page.layout import Page
+from pveforensics.report.page.outage_lookup import prepare_lookup
 from pveforensics.report.page_parts import render_page
 from pveforensics.report.prose import plain_prose
 

@@ -7,7 +7,7 @@ import log_cases
 import pytest
 from axe_core import AXE, needed, violations
 
-from pveforensics.report.log_pane import MOST_PRINTED
+from pveforensics.report.page.log_pane import MOST_PRINTED
 
 pytestmark = pytest.mark.browser
 

@@ -6,7 +6,7 @@ from unittest import mock
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
-from pveforensics.report.quotes import Quotes
+from pveforensics.report.page.quotes import Quotes
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 

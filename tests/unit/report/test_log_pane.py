@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from pveforensics.case import document, schema
 from pveforensics.model import BundleInfo, LogExcerpt
 from pveforensics.report.html import report_html
-from pveforensics.report.log_pane import MOST_PRINTED
+from pveforensics.report.page.log_pane import MOST_PRINTED
 from pveforensics.report.rerun_commands import timeline_command
 
 

@@ -8,7 +8,7 @@ from small_cases import several_outages
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.report.content import ReportContent
-from pveforensics.report.outage_lookup import prepare_lookup
+from pveforensics.report.page.outage_lookup import prepare_lookup
 
 
 @functools.cache

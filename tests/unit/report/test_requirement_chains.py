@@ -10,7 +10,7 @@ from pveforensics.case.document import make_document
 from pveforensics.case.schema import RequirementRow
 from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
-from pveforensics.report.requirement_chains import find_chains
+from pveforensics.report.page.requirement_chains import find_chains
 
 
 def figures_of(*rows):

@@ -7,7 +7,7 @@ import pytest
 
 from pveforensics.case import schema
 from pveforensics.report.content import location_of
-from pveforensics.report.quotes import Quotes
+from pveforensics.report.page.quotes import Quotes
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.documents import read_document
 

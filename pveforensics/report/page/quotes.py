@@ -7,7 +7,7 @@ from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.metrics.columns import find_subject
 from pveforensics.report.content import location_of
-from pveforensics.report.log_pane import LogPanes
+from pveforensics.report.page.log_pane import LogPanes
 from pveforensics.report.safe_text import shorten, split_at_match
 
 MOST_ADDITIONAL = 500

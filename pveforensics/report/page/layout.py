@@ -13,11 +13,11 @@ from pveforensics.report.drawing.incident import draw_incident
 from pveforensics.report.drawing.lead_up import draw_lead_ups
 from pveforensics.report.drawing.status_lanes import draw_status
 from pveforensics.report.incidents import Card, IncidentKind, IncidentPart, other_incidents
-from pveforensics.report.log_pane import LogPanes
 from pveforensics.report.next_incidents import NextIncidents
 from pveforensics.report.overview import ListedOutage, listed_outages, other_outages, warnings_by_kind
-from pveforensics.report.quotes import Quotes
-from pveforensics.report.requirement_chains import MOST_CHAINS, RequirementChain, find_chains
+from pveforensics.report.page.log_pane import LogPanes
+from pveforensics.report.page.quotes import Quotes
+from pveforensics.report.page.requirement_chains import MOST_CHAINS, RequirementChain, find_chains
 
 _OPEN_CARDS = 4
 _OPEN_CARDS_AMONG_INCIDENTS = 2

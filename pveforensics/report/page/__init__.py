@@ -1,0 +1,1 @@
+"""The parts that only the full HTML report has, and their layout."""
