@@ -25,6 +25,9 @@ def describe_unproven_overwrites(findings: Sequence[Finding]) -> Iterator[str]:
     if recoveries:
         sources = list_nodes(recovery["node_after"] for recovery in recoveries)
         yield f"To check, run `pvesr status` on {sources}."
+    if likely_lost:
+        targets = list_nodes(recovery["node_before"] for recovery in likely_lost)
+        yield f"A sync to {targets} after the failover confirms the overwrite."
 
 
 def _name_data(recoveries: Sequence[Mapping[str, str]]) -> str:

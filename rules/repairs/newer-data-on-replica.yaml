@@ -5,6 +5,8 @@ goal_many: Save any newer data that is left of {subjects}.
 goal_when:
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs} before {every_target} {every_target:returns|return}, because HA restarts {every_guest} from older data. Then save the newer data on {every_target}."
     when: [enabled_jobs, awaits_recovery]
+  - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}. Enable {every_enabled_jobs:the job|the jobs} again once that data is saved or shown to be gone."
+    when: [enabled_jobs, ran_back_by]
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and then save the data of {every_guest} that exists only on {every_target}."
     when: enabled_jobs
     unless: is_possibly_overwritten
