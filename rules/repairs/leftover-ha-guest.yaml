@@ -1,6 +1,6 @@
 id: leftover-ha-guest
 stage: leftovers
-goal: Let HA manage {label} again. It was taken out at {at}.
+goal: Let HA manage {label} again[[, but only on {allowed_nodes}, which have its disks]]. It was taken out at {at}.
 goal_many: Let HA manage {subjects} again.
 table: {Guest: guest, Node: node}
 tested:
@@ -97,4 +97,4 @@ examples:
       alpha/etc/pve/ha/resources.cfg: "vm: 101\n\tstate started\n"
       alpha/var/log/daemon.log: |
         Mar 14 02:12:00 alpha pve-ha-crm[1950]: removing stale service 'vm:100' (no config)
-    expect: {commands: [grep -s . /etc/pve/ha/rules.cfg, ha-manager add vm:100 --state started], says: ["have its disks (alpha,beta)"]}
+    expect: {commands: [grep -s . /etc/pve/ha/rules.cfg, ha-manager add vm:100 --state started], says: ["have its disks (alpha,beta)", "but only on alpha and beta"]}

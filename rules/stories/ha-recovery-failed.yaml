@@ -10,6 +10,9 @@ sentences:
     when: [rule=started-without-its-disk, moved]
   - text: "The replica is on {replica_nodes}, but HA does not consider disks when it chooses a node."
     when: [rule=started-without-its-disk, moved]
+  - text: "{guests} is replicated only to {replicated_to}, but HA does not consider disks when it chooses a node."
+    when: [rule=started-without-its-disk, moved]
+    unless: replica_nodes
   - role: effect
     text: "The start of {guests} on {start_failed} failed {start_failed.at}[[ with {start_error}]]."
     when: [rule=started-without-its-disk, moved]

@@ -16,7 +16,7 @@ from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.history.jobs.tasks import storage_of_backup_job
 from pveforensics.incidents.causes.prerequisites import prerequisites_of_fault
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import ClosedBy, Finding, GuestState, NodeState, RepairStage, Status
+from pveforensics.model import ClosedBy, Finding, GuestState, NodeState, RepairStage, Status, join_names
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.backup_scopes import scope_of_options
@@ -138,13 +138,15 @@ def _guests_outside_ha(context: StateContext) -> Iterator[_Override]:
             continue  # The next recovery would move the guest away from its disks.
         facts = {**context.guest_facts(guest), "state": state, "is_running": guest in running}
         facts["is_replicated"] = is_replicated
-        facts["disk_nodes"] = _nodes_with_disks(context, configured.vmid, configured.node)
+        disk_nodes = _nodes_with_disks(context, configured.vmid, configured.node)
+        facts["disk_nodes"] = ",".join(disk_nodes)
+        facts["allowed_nodes"] = join_names(disk_nodes) if is_replicated else ""
         yield _Override("leftover-ha-guest", guest, action.at, facts, [guest])
 
 
-def _nodes_with_disks(context: StateContext, vmid: str, node: str) -> str:
+def _nodes_with_disks(context: StateContext, vmid: str, node: str) -> list[str]:
     ends = (end for job in context.configuration.jobs_of(vmid) for end in (job.source, job.target))
-    return ",".join(sorted({node, *ends} - {""}))
+    return sorted({node, *ends} - {""})
 
 
 def _ha_modes(context: StateContext) -> Iterator[_Override]:

@@ -16,6 +16,7 @@ FACTS = {
     "retry_failed": "The other node on which HA last tried in vain, with the time of that failure.",
     "local_storage": "The storage of a disk that the configuration shows to be unavailable on other nodes.",
     "replica_nodes": "The other nodes that have a replica of the guest's disks.",
+    "replicated_to": "The targets of the guest's replication jobs, if HA moved it to another node.",
     "gave_up": "The time at which HA put the guest into the error state.",
     "restriction": "Why the HA configuration allows no other node, as a clause.",
 }
@@ -30,11 +31,13 @@ def find_facts(context: StoryContext) -> StoryFacts:
     if len(guests) != 1 or start is None:
         return {}
     guest = guests.pop()
+    move = _find_move(context, guest, start)
     return {
-        **_find_move(context, guest, start),
+        **move,
         **_find_first_start(context, guest, start),
         **_find_obstacles(context, guest),
         "replica_nodes": _find_replicas(context, guest),
+        "replicated_to": _find_other_targets(context, guest, move.get("target")),
         "gave_up": _find_error_state(context, guest, start),
     }
 
@@ -92,6 +95,15 @@ def _find_obstacles(context: StoryContext, guest: str) -> StoryFacts:
             elif fields.get("about") == "disk" and risks:
                 facts["local_storage"] = StoryFact(fields.get("storage", ""), placement.evidence, findings=risks)
     return facts
+
+
+def _find_other_targets(context: StoryContext, sid: str, chosen: object) -> str | None:
+    """Return the nodes to which a guest is replicated, unless one of its jobs involves the node that HA chose."""
+    guest = context.configuration.guests.get(sid)
+    jobs = context.configuration.jobs_of(guest.vmid) if guest else ()
+    if chosen is None or not jobs or any(chosen in (job.source, job.target) for job in jobs):
+        return None
+    return join_names(sorted({job.target for job in jobs}))
 
 
 def _find_replicas(context: StoryContext, sid: str) -> StoryFact | None:
