@@ -42,4 +42,13 @@ def _name_subject(lead: AssessedIncident) -> str:
     if 0 < len(head.guests) <= _MOST_NAMED and not head.is_node_end:
         return list_guests(head.guests)
     nodes = {node for failure in lead.view.group for node in failure.nodes}
-    return list_nodes(nodes) if nodes else "the nodes"
+    place = list_nodes(nodes) if nodes else "the nodes"
+    units = _find_failed_units(lead)
+    return f"{join_names(units, _MOST_NAMED)} on {place}" if units else place
+
+
+def _find_failed_units(lead: AssessedIncident) -> list[str]:
+    """Return the services that were out, if nothing else was. An alert for their node would not have fired."""
+    if any(row.kind != "service" for row in lead.rows):
+        return []
+    return sort_names({row.subject.partition(":")[2].partition("@")[0] for row in lead.rows})

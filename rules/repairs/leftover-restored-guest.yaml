@@ -1,6 +1,6 @@
 id: leftover-restored-guest
 stage: leftovers
-goal: Check {label} for missing data, because its restore discarded any changes since the backup.
+goal: Check {label} for missing data, because it was restored from a backup at {at}, which discarded any newer changes.
 goal_many: Check {subjects} for missing data, because the restores discarded any changes since their backups.
 steps:
   - role: check

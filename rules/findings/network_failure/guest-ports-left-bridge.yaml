@@ -28,6 +28,9 @@ avoid: []
 fix: []
 prevent:
   - text: "Apply network changes with `ifreload -a`, and move the running guests to another bridge before you rename or remove theirs"
+    where: {restarted: ""}
+  - text: "Apply network changes with `ifreload -a`, because a restart of {port.fields.restarted} detaches running guests"
+    where: {restarted: {not: ""}}
 why: |
   Proxmox VE attaches the port of a guest when the guest starts. A bridge that is created again has only the ports in
   /etc/network/interfaces, so its running guests stay without a network.

@@ -34,7 +34,9 @@ avoid: []
 fix: []
 prevent:
   - text: "Apply network changes with `ifreload -a`, because a restart of the networking service detaches running guests"
-    where: {how: unplugged}
+    where: {how: unplugged, restarted: {not: ""}}
+  - text: "Apply network changes with `ifreload -a`, because taking bridge {cut.fields.bridge} down and up detaches running guests"
+    where: {how: unplugged, restarted: ""}
   - text: "Add a second NIC to bridge {cut.fields.bridge} as a bond"
     where: {how: no_link}
 why: |
