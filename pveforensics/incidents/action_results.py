@@ -49,6 +49,8 @@ class JudgedAction(Struct, frozen=True):
     """Whether it is `prepared` only as the last edit that can bear on the failure."""
     is_harmful: bool = False
     """Whether it caused a worse failure than the one during which it was taken."""
+    has_new_error: bool = False
+    """Whether it failed although the cause of the first error had been removed."""
 
     @property
     def is_by_person(self) -> bool:

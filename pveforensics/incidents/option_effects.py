@@ -68,7 +68,7 @@ def is_against_error(
     """Return whether an edit concerns another volume than the missing one, or moves an amount the wrong way."""
     own = [failure for failure in failures if guest in failure.guests and not failure.is_node_end]
     answered = _last_refusal(own) or own
-    missing = next(filter(None, map(_MISSING_VOLUME.search, _errors_of(answered))), None)
+    missing = next(filter(None, map(_MISSING_VOLUME.search, errors_of(answered))), None)
     if missing and options:
         return not _can_detach(missing["volume"], options, changes)
     groups = _groups_of(answered, Aspect.OTHER)
@@ -111,7 +111,8 @@ def is_held_by_others(failures: Sequence[Finding]) -> bool:
     return any(group.is_shared for group in _groups_of(failures, Aspect.OTHER))
 
 
-def _errors_of(failures: Sequence[Finding]) -> list[str]:
+def errors_of(failures: Sequence[Finding]) -> list[str]:
+    """Return the texts of the failures that can be error messages."""
     steps = (step for failure in failures for match in failure.facts for step in match.steps.values())
     texts = {text for step in steps for text in step.fields.values() if " " in text}
     return sorted(texts.union(failure.headline.detail for failure in failures))
@@ -119,7 +120,7 @@ def _errors_of(failures: Sequence[Finding]) -> list[str]:
 
 def _groups_of(failures: Sequence[Finding], aspect: Aspect) -> list[OptionGroup]:
     """Return the groups of options that these failures, or the loss of a function, point to."""
-    errors = {known.meaning.id for known in map(look_up_error, _errors_of(failures)) if known}
+    errors = {known.meaning.id for known in map(look_up_error, errors_of(failures)) if known}
     rules = {failure.rule for failure in failures}
     return [
         group

@@ -15,6 +15,7 @@ from pveforensics.incidents.disruptions import ROUNDING_US, Disruption, find_dis
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.fix.conclusion import IncidentFix, conclude_fix
 from pveforensics.incidents.fix.credit import mark_fixes
+from pveforensics.incidents.fix.evident_repairs import name_repair_of_path, with_evident_repairs
 from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.listed_actions import ActionSelection, has_begun_downtime, is_first_failure
@@ -92,8 +93,10 @@ def find_response(
         graded += with_implied_actions(index, failures, disruption, list(steps))
     graded += find_restored_hostname(index, failures, disruptions)
     graded += find_ended_processes(index, rows, disruptions)
+    graded = with_evident_repairs(index, failures, graded)
     comebacks = find_comebacks(index, failures, disruptions, graded, rows)
     actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, comebacks, test)))
+    actions = [name_repair_of_path(index, failures, step) for step in actions]
     notification = find_notification(index, failures, first_sign)
     return IncidentResponse(
         milestones=_find_milestones(index.actions, first_sign, notification, actions),

@@ -214,6 +214,8 @@ def _name_subject(disruption: Disruption) -> str:
 
 def _what_followed(group: _Group) -> str:
     first = group[0]
+    if first.has_new_error and len(group) == 1:
+        return "It failed with a different error."
     if first.action.has_succeeded is False:
         return {1: "It failed.", 2: "Both attempts failed."}.get(len(group), "All attempts failed.")
     if first.action.is_unconfirmed_reboot and first.result is ActionResult.UNKNOWN:

@@ -4,7 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.states.context import StateContext
-from pveforensics.incidents.causes.repaired_causes import is_link_of_disk
+from pveforensics.incidents.causes.repaired_causes import IN_MEMORY, is_link_of_disk
+from pveforensics.incidents.fix.evident_repairs import is_mount_source
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.actions import CRON_JOB, Verb
 from pveforensics.model.incidents import GuestOutage
@@ -24,6 +25,7 @@ def find_remaining_causes(context: StateContext, needs: Sequence[Need]) -> Itera
         if incident.is_outage and not incident.long_standing:
             yield from _cron_job(incident)
             yield from _device_links(incident)
+            yield from _volatile_sources(context, incident)
             yield from _guests_with_local_disks(context, incident)
             yield from (need for need in _guests_left_out(context, incident) if need.subject not in in_repair)
 
@@ -34,6 +36,17 @@ def _device_links(incident: AssessedIncident) -> Iterator[Need]:
     for link in (change.action for change in changes if is_link_of_disk(change.action)):
         facts = {"node": link.node, "path": link.resource.name if link.resource else ""}
         yield Need("leftover-device-link", f"{facts['path']} on {link.node}", facts, (incident.view.head,))
+
+
+def _volatile_sources(context: StateContext, incident: AssessedIncident) -> Iterator[Need]:
+    """Yield the sources of bind mounts that were supplied manually, in a file system that a reboot empties."""
+    head = incident.view.head
+    changes = incident.response.fix.changes if incident.response else ()
+    for change in (step.action for step in changes):
+        path = change.resource.name if change.resource else ""
+        if path.startswith(IN_MEMORY) and is_mount_source(context.index, head.guests, path):
+            facts = {"node": change.node, "path": path}
+            yield Need("leftover-volatile-source", f"{path} on {change.node}", facts, (head,))
 
 
 def _cron_job(incident: AssessedIncident) -> Iterator[Need]:

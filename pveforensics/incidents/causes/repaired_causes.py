@@ -2,18 +2,17 @@
 
 from msgspec.structs import replace
 
-from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.root_cause import Explanation, RootCause
 from pveforensics.incidents.causes.triggers import Origin
 from pveforensics.incidents.failures import is_failed_start, lacks_path_in_hook, quoted_reason
+from pveforensics.incidents.fix.evident_repairs import MOUNT_POINT, has_lacked_source
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.model import LIKELY, CauseBasis, Finding
 from pveforensics.model.actions import Action, Verb
 
-_IN_MEMORY = "/run/"
+IN_MEMORY = "/run/"
 _DEVICE_LINKS = "/dev/zvol/"
-_MOUNT_POINT = LazyPattern(r"mp\d+")
 
 
 def explain_by_repair(
@@ -37,20 +36,12 @@ def is_link_of_disk(change: Action) -> bool:
 def _name_lack(index: CaseIndex, failure: Finding, fix: Action) -> str:
     """Return a clause on what a change supplied, or an empty string if it can have had several purposes."""
     name = fix.resource.name if fix.resource else ""
-    if lacks_path_in_hook(failure) and name in _find_mount_sources(index, failure):
-        remark = ", which does not survive a reboot," if name.startswith(_IN_MEMORY) else ""
+    if has_lacked_source(index, failure, name):
+        remark = ", which does not survive a reboot," if name.startswith(IN_MEMORY) else ""
         return f"its bind mount source {name}{remark} was missing"
     if is_link_of_disk(fix):
         return "the device link of its disk was missing"
     return "its disk was full" if _has_enlarged_root(failure, fix) and not lacks_path_in_hook(failure) else ""
-
-
-def _find_mount_sources(index: CaseIndex, failure: Finding) -> set[str]:
-    """Return what the containers of a failure mount. Their hook scripts are paths too, but no sources."""
-    dependencies = index.case.history.dependencies
-    states = (dependencies.state_of(dependencies.guest(guest)) for guest in failure.guests)
-    mounts = (need for state in states for need in state.requirements if _MOUNT_POINT.fullmatch(need.key))
-    return {source.name for mount in mounts for source in mount.any_of}
 
 
 def _has_enlarged_root(failure: Finding, fix: Action) -> bool:
@@ -59,5 +50,5 @@ def _has_enlarged_root(failure: Finding, fix: Action) -> bool:
     The start of a container writes to its root file system, whereas that of a VM does not look inside its disks.
     """
     is_own_resize = fix.verb is Verb.RESIZE and fix.guest.startswith("ct:") and fix.guest in failure.guests
-    is_of_mount_point = any(map(_MOUNT_POINT.fullmatch, fix.command.split()))
+    is_of_mount_point = any(map(MOUNT_POINT.fullmatch, fix.command.split()))
     return is_own_resize and not is_of_mount_point and is_failed_start(failure)

@@ -85,11 +85,12 @@ def _is_same_work(step: JudgedAction, main: JudgedAction) -> bool:
 
 
 def _belongs_with(step: JudgedAction, main: JudgedAction) -> bool:
-    """Return whether a change repaired the same subject as the main one, or did the same elsewhere."""
+    """Return whether a change repaired the same subject as the main one, did the same elsewhere or ended a wait."""
     if step.is_likely_fix and not main.is_likely_fix:
         return False
     is_alike = (step.action.verb, step.action.part) == (main.action.verb, main.action.part)
-    return is_alike or step.disruption.resource == main.disruption.resource
+    has_ended_wait = step.is_indispensable and step.action.verb is Verb.ABORT
+    return is_alike or has_ended_wait or step.disruption.resource == main.disruption.resource
 
 
 def _kind_without_change(

@@ -1,0 +1,67 @@
+"""An error that stopped shows what was done about it, even where no line does."""
+
+import pytest
+from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog
+from support.checks.case_facts import leading_incident
+from support.shared_cases import recording_case
+
+NO_MEDIA = "ide0: explicit media parameter is required for iso images"
+BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC"
+
+
+def fixes(case):
+    steps = leading_incident(case).response
+    return {round(step.at.seconds_since(START)): step.text for step in steps if step.result == "prepared"}
+
+
+def refused_drive():
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.task(180, "qmshutdown", 100)
+    log.task(200, "qmstart", 100, status=NO_MEDIA)
+    log.task(600, "qmstart", 100)
+    return log
+
+
+@pytest.mark.parametrize(
+    ("error", "corrected_by"),
+    [("start failed: QEMU exited with code 1", 400), (NO_MEDIA, 600), (TOO_MANY_CORES, 600)],
+)
+def test_a_drive_was_corrected_by_the_first_start_that_got_past_it(error, corrected_by):
+    log = refused_drive()
+    log.task(400, "qmstart", 100, status=error)
+    case = log.analyze()
+    assert [second for second, text in fixes(case).items() if "ide0" in text] == [corrected_by]
+    is_told_apart = any("different error" in step.text for step in leading_incident(case).response)
+    assert is_told_apart == (corrected_by == 400)
+
+
+def test_a_logged_edit_of_the_drive_is_the_only_fix():
+    log = refused_drive()
+    log.update(500, 100, "-ide0 local:iso/a.iso,media=cdrom")
+    assert list(fixes(log.analyze())) == [500]
+
+
+@pytest.mark.parametrize(("program", "is_interrupted"), [("pve-guests", True), ("pvedaemon", False)])
+def test_a_delay_was_interrupted_only_if_the_boot_went_on_early(program, is_interrupted):
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.say(95, "systemd-logind[512]: System is rebooting.")
+    log.task(98, "qmshutdown", 100, "root@pam", program="pve-guests")
+    log.say(109, "systemd-journald[301]: Journal stopped")
+    log.say(160, BOOT)
+    log.task(190, "qmstart", 101, "root@pam", program="pve-guests")
+    log.say(192, "pvesh[900]: Waiting for 1800 seconds (startup delay)")
+    log.task(700, "qmstart", 100, "root@pam", program=program)
+    assert any("interrupted" in text for text in fixes(log.analyze()).values()) == is_interrupted
+
+
+@pytest.mark.parametrize(
+    ("recording", "deed"),
+    [
+        ("hook-blocks-restart-after-backup-collected", "marked as executable"),
+        ("bind-mount-source-recreated", "/run/ctshare was created"),
+    ],
+)
+def test_the_error_shows_what_was_done_to_a_path(recording, deed):
+    assert deed in leading_incident(recording_case(recording)).fix
