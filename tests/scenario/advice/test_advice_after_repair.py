@@ -57,7 +57,7 @@ def test_prevention_that_is_in_place_is_shown_as_done_and_other_incidents_wait()
     items = postmortem_markdown(document).partition("## Action items")[2].partition("\n## ")[0]
     assert "CT 301 has the disks or a replica (already done)" in items
     assert "Add a redundant corosync link" in items
-    assert [text for text in ("Restrict CT 301", "VM 112", "earlier incident", "retry") if text in items] == []
+    assert [text for text in ("restrict CT 301", "VM 112", "earlier incident", "retry") if text in items] == []
     assert any("Check VM 112 for missing data" in step.remedy.text for step in document.steps)
 
 

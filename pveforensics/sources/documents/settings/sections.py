@@ -70,12 +70,13 @@ def score_sections(page: DocumentPage) -> float:
 
 
 def _score_content(lines: Sequence[str], *, is_named: bool) -> float:
-    """Score the lines that are not comments. At least half of them must be section headings or indented keys."""
+    """Score the lines that are not comments. Without a known name, half of them must be headings or indented keys."""
     types = [found["type"] for line in lines if (found := _HEAD.match(line))]
     keys = sum(1 for line in lines if _INDENTED_KEY.match(line))
+    has_known_types = bool(types) and bool(_kind_by_types(set(types)))
     if not types or 2 * (len(types) + keys) < len(lines):
-        return 0.0
-    has_known_types = bool(_kind_by_types(set(types)))
+        # A file that still has its name can have been saved with the text of a mail around it.
+        return 0.6 if is_named and has_known_types and keys else 0.0
     if is_named:
         return 0.9 if has_known_types else 0.6
     if not keys or not has_known_types:
@@ -139,10 +140,11 @@ def score_datacenter(page: DocumentPage) -> float:
     """Recognize the file by its name, or by at least two keys that all belong to datacenter.cfg."""
     content = [line for line in page.lines[:500] if line.strip() and not line.startswith("#")]
     keys = [found["key"] for line in content if (found := _FLAT.match(line))]
-    if not content or len(keys) < 0.8 * len(content):
-        return 0.0
     known = len(set(keys) & set(DATACENTER_KEYS))
-    if page.name == "datacenter.cfg":
+    is_named = page.name == "datacenter.cfg"
+    if not content or len(keys) < 0.8 * len(content):
+        return 0.6 if is_named and known else 0.0
+    if is_named:
         return 0.9
     return 0.7 if known >= 2 and known == len(set(keys)) else 0.0
 
