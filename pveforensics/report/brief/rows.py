@@ -40,13 +40,19 @@ def select_rows(
 ) -> tuple[list[UnavailableCells], int]:
     """Return the rows, and how many did not fit. The subjects of tickets are left out last, and then what still lasts."""
     noticeable = _with_subjects_of_tickets(_select_noticeable(outages, main_kind), outages, tickets)
-    table = write_rows(sum_by_subject(_join_reported(noticeable)), may_be_mistake=not is_planned_work)
+    table = write_rows(_sum_by_intent(noticeable), may_be_mistake=not is_planned_work)
 
     def dispensability(row: UnavailableCells) -> tuple[bool, bool]:
         return not any(ticket.is_about(subject) for ticket in tickets for subject in row.subjects), not row.is_ongoing
 
     shown = sorted(table, key=dispensability)[:_MOST_ROWS]
     return [row for row in table if row in shown], len(table) - len(shown)
+
+
+def _sum_by_intent(rows: Sequence[OutageRow]) -> list[SubjectTotal]:
+    """Return the total of each subject. A requested stop is never added to the downtime that a failure caused."""
+    by_intent = group_by_key(((row.subject, row.planned), row) for row in rows)
+    return [total for own in by_intent.values() for total in sum_by_subject(_join_reported(own))]
 
 
 def _with_subjects_of_tickets(
@@ -99,6 +105,8 @@ def _split_at_reports(total: SubjectTotal) -> list[list[OutageRow]]:
 def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence[OutageRow]:
     """Leave out what is over and adds nothing to the downtime of the guests and nodes, unless the headline is about it."""
     failed = {row.subject for row in outages if not row.planned}
+    victims = {row.subject for row in outages if not (row.planned or row.during_repair)}
+    first_failure_us = min((row.start_us for row in outages if not row.planned), default=0)
     were_guests_out = any(row.kind == "guest" and not row.planned for row in outages)
     lost_backups = _find_lost_backups(outages)
     of_nodes = _group_by_node(outages)
@@ -109,7 +117,8 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
 
     def is_needless(row: OutageRow) -> bool:
         if row.planned and row.subject in failed:
-            return True
+            # Beside a reboot that was tried as a repair, the one that began the failure was as much of a loss.
+            return row.subject in victims or row.start_us >= first_failure_us
         if row.condition == "left_cluster":
             return row.subject.replace("node:", "quorum:") in failed or _ends_with(row, of_nodes[row.subject])
         if row.kind == "quorum" and were_guests_out and not does_quorum_add:
