@@ -232,10 +232,18 @@ def _row_of_node_ends(logs: LogContext, group: Sequence[Finding]) -> OutageRow:
         return _unpublished(group[0], fenced if first.meaning is Meaning.FENCE_ORDER else first, fenced)
     unnoticed = (failure for failure in group if failure.start and failure.start.meaning is Meaning.LAST_LINE)
     boots = list(filter(None, (failure.end or failure.logged_end for failure in unnoticed)))
+    if boots and _were_down_together(logs, starts, min(boots)):
+        boots = [min(boots)]
     last = max([*starts, *boots])
     if last.us - first.us >= MINUTE:
         return _unpublished(group[0], first, last)
     return _unpublished(group[0], first.meant_as(Meaning.LAST_LINE_BEFORE_LOSS) if boots else first, first)
+
+
+def _were_down_together(logs: LogContext, last_lines: Sequence[Instant], first_boot: Instant) -> bool:
+    """Return whether all nodes were down by the first boot. One that outlives a peer logs its loss within seconds."""
+    is_simultaneous = last_lines[-1].us - last_lines[0].us <= MINUTE
+    return logs.count_nodes(first_boot) > 1 and is_simultaneous and last_lines[-1] < first_boot
 
 
 def _join(rows: Sequence[OutageRow]) -> OutageRow:
