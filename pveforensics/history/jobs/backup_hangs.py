@@ -34,20 +34,20 @@ class HungBackup(NamedTuple):
 
 
 def find_hung_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield the position of each outage of a storage on which a backup hung."""
+    """Yield the position of each offline storage on which a backup hung."""
     for position, outage in enumerate(intervals):
-        if hung := backup_hung_by(view, outage):
+        if outage.state == "offline" and (hung := backup_hung_by(view, outage)):
             yield position, {"hung_backup": "ongoing" if hung.is_ongoing else "interrupted"}
 
 
 def backup_hung_by(view: TimelineIndex, outage: Interval) -> HungBackup | None:
-    """Return the backup that was writing to a storage when it went offline, if that got no further."""
-    if outage.state != "offline" or outage.start is None or not outage.fields.get("backing_up"):
+    """Return the backup that was using a storage when it went offline or stalled, if that got no further."""
+    if outage.start is None or not outage.fields.get("backing_up"):
         return None
     node, since = outage.node, outage.start
     run = next((run for run in reversed(runs_of_node(view, node)) if run.start <= since), None)
     storage = _target_at(view, node, since, run)
-    if storage not in outage.fields["ids"].split() or outage.fields["kind"] not in ("nfs", "cifs", "pbs"):
+    if not (_has_lost_target(outage, storage) or _has_stalled_source(outage)):
         return None
     failed, has_succeeded = _result_after(view, node, since, run)
     # A backup that succeeded was late at most, and the storage may only have been too busy to answer a poll.
@@ -57,6 +57,17 @@ def backup_hung_by(view: TimelineIndex, outage: Interval) -> HungBackup | None:
     start, begun = view.events_between(node, since.us - LONGEST_TASK_US, since.us, "backup.guest_start")[-1]
     is_ongoing = failed is None and outage.end is None
     return HungBackup(outage.fields["backing_up"], storage, start, failed or until, is_ongoing, begun.evidence[:1])
+
+
+def _has_lost_target(outage: Interval, target: str) -> bool:
+    is_remote = outage.fields.get("kind") in ("nfs", "cifs", "pbs")
+    return outage.state == "offline" and is_remote and target in outage.fields["ids"].split()
+
+
+def _has_stalled_source(outage: Interval) -> bool:
+    """Return whether the disks of the guest that was being backed up no longer responded."""
+    is_blocked = outage.state == "slow" and outage.fields.get("guest_io") == "blocked"
+    return is_blocked and outage.fields["backing_up"] in outage.fields["guests"].split()
 
 
 def _target_at(view: TimelineIndex, node: str, at: Instant, run: BackupRun | None) -> str:

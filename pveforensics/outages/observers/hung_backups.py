@@ -11,7 +11,7 @@ from pveforensics.model.outages import Aspect, Capability, Effect, Observation
 
 
 def observe_hung_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
-    """Yield each backup that made no progress while its storage was offline, and the lock that it held."""
+    """Yield each backup that made no progress while a storage was offline or stalled, and the lock that it held."""
     for outage in intervals:
         hung = backup_hung_by(view, outage)
         if hung is None or not hung.is_overdue:
