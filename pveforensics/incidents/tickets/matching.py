@@ -137,7 +137,7 @@ def bears_on(row: OutageRow, match: TicketMatch, now_us: int) -> bool:
     last_us = known_span_us(row, now_us)[1]
     has_begun = earliest_start_us(row, now_us) <= (match.end_us if match.ticket.end else _last_onset_us(match))
     # What is still out at the end of the logs says nothing about a much later time.
-    may_be_reported_late = _is_failure(row) or row.ongoing
+    may_be_reported_late = row.ongoing or (_is_failure(row) and not _is_mere_restart(row))
     return has_begun and last_us >= (match.earliest_end_us if may_be_reported_late else match.first_minute_us)
 
 
@@ -149,6 +149,11 @@ def _last_onset_us(match: TicketMatch) -> int:
 def _is_failure(row: OutageRow) -> bool:
     # Without a start or an incident, a row shows only that its subject came up, as after a boot before the logs.
     return not row.planned and bool(row.start or row.incident)
+
+
+def _is_mere_restart(row: OutageRow) -> bool:
+    """Return whether a subject was back within a minute, and no failure was found that had stopped it."""
+    return row.incident is None and row.effect == Effect.DOWN.value and row.end_us - row.start_us < MINUTE
 
 
 def known_span_us(row: OutageRow, now_us: int) -> tuple[int, int]:

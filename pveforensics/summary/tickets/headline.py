@@ -39,7 +39,8 @@ def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePh
     if is_outside_logs(logs, first):
         return opening + remark("The logs do not cover that time." if logs.end else "The bundle has no dated log.")
     if len(matches) == 1 and first.stops and (length := describe_length(sum_by_subject(first.stops)[:1])):
-        return opening + remark(f"The only logged downtime is a requested stop of {length}.", strong=False)
+        then = " at that time" if first.earlier else ""
+        return opening + remark(f"The only logged downtime{then} is a requested stop of {length}.", strong=False)
     return opening + remark("The logs neither confirm nor rule out this outage.", strong=False)
 
 

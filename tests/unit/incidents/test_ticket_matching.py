@@ -111,3 +111,9 @@ def test_a_fall_of_traffic_dates_a_ticket_without_confirming_it():
 )
 def test_a_ticket_is_about_the_rows_that_its_author_cannot_tell_apart(subject, measured, is_about):
     assert Ticket(subject).is_about(measured) is is_about
+
+
+@pytest.mark.parametrize(("incident", "verdict"), [(None, TicketVerdict.UNCONFIRMED), ("i-1", TicketVerdict.CONFIRMED)])
+def test_a_restart_of_seconds_confirms_a_later_ticket_only_if_a_failure_caused_it(incident, verdict):
+    restart = OutageRow("vm:100", "down", "logged", at(98), at(98).plus(9), incident=incident)
+    assert match(100, 100, restart).verdict is verdict
