@@ -1,8 +1,8 @@
 """Orders the incidents by their tier, and then the newest first. People collect a bundle soon after a failure."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from itertools import starmap
-from operator import attrgetter, itemgetter
+from operator import attrgetter
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -17,7 +17,9 @@ from pveforensics.incidents.standing import (
     counted_at_us,
     find_standing,
     has_vital_outage,
+    has_web_outage,
     is_ended_lesser_failure,
+    is_ended_stop_of_one_guest,
     is_mere_message,
 )
 from pveforensics.model import Course, Criticality, FailureHarm
@@ -92,22 +94,29 @@ class _Order:
         self._is_uneventful = all(_yields_to_risk(incident, standing) for incident, standing in standings.items())
         self._has_new_dropout = any(starmap(_is_new_dropout, standings.items()))
         self._is_guest_held_up = any(standing.holds_up_guest for standing in standings.values())
-        self._vital_outages = self._index_places(filter(has_vital_outage, dated))
+        self._web_outages = SpanIndex(filter(has_web_outage, dated), _span_of)
+        vital = (outage for outage in dated if has_vital_outage(outage) and not self._longer_web_outages(outage))
+        self._vital_outages = SpanIndex(vital, _span_of)
 
-    def _index_places(self, outages: Iterable[AssessedIncident]) -> SpanIndex[tuple[Span, _PlaceInOrder]]:
-        return SpanIndex([(_span_of(outage), self._own_place(outage)) for outage in outages], itemgetter(0))
+    def _longer_web_outages(self, incident: AssessedIncident) -> list[AssessedIncident]:
+        """Return the outages of a web interface, which every user shares, that outweigh the stop of one guest."""
+        if not is_ended_stop_of_one_guest(incident):
+            return []
+        length_us = self._standings[incident].length_us
+        nearby = _within_an_hour(self._web_outages, incident)
+        return [outage for outage in nearby if self._standings[outage].length_us > length_us]
 
     def place_of(self, incident: AssessedIncident) -> _PlaceInOrder:
-        """Return the sort key of an incident. An ended failure of a job or daemon follows the outages around it."""
+        """Return the sort key of an incident. An ended failure follows the graver outages around it."""
         own = self._own_place(incident)
         is_chronic = own.tier is Tier.OLDER_FAILURE and incident.long_standing and not self._standings[incident].is_news
         if is_chronic and self._has_new_dropout:
             return own._replace(tier=Tier.TRIFLE, gives_way=True)
-        if own.tier is not Tier.RECENT_OUTAGE or not is_ended_lesser_failure(incident):
+        if own.tier is not Tier.RECENT_OUTAGE:
             return own
-        first_us, last_us = _span_of(incident)
-        nearby = self._vital_outages.touching(first_us - HOUR, last_us + HOUR)
-        outage = min((key for _, key in nearby), default=None)
+        is_lesser = is_ended_lesser_failure(incident)
+        graver = _within_an_hour(self._vital_outages, incident) if is_lesser else self._longer_web_outages(incident)
+        outage = min(map(self._own_place, graver), default=None)
         if outage is None or outage < own:
             return own
         return outage._replace(mildness=(*outage.mildness, own.age_us))
@@ -166,6 +175,11 @@ def _is_past_loss_of_spare_storage(incident: AssessedIncident) -> bool:
 
 def _span_of(incident: AssessedIncident) -> Span:
     return incident.start_us, max(incident.start_us, counted_at_us(incident, 0))
+
+
+def _within_an_hour(outages: SpanIndex[AssessedIncident], incident: AssessedIncident) -> Sequence[AssessedIncident]:
+    first_us, last_us = _span_of(incident)
+    return outages.touching(first_us - HOUR, last_us + HOUR)
 
 
 def _is_undated_message(incident: AssessedIncident) -> bool:

@@ -5,7 +5,13 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_current_failed_start, is_failed_start, is_orderly_shutdown, runs_twice
+from pveforensics.incidents.failures import (
+    interrupts_web_interface,
+    is_current_failed_start,
+    is_failed_start,
+    is_orderly_shutdown,
+    runs_twice,
+)
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S, interrupts_backups, outage_rows
 from pveforensics.incidents.outages import is_loss
 from pveforensics.incidents.record import AssessedIncident, Tier
@@ -21,6 +27,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.incidents import FailureAge
+from pveforensics.model.outages import Depth
 from pveforensics.model.response import ActionResult
 from pveforensics.outages.ages import is_spare_service
 from pveforensics.outages.known_problems import is_spare_storage
@@ -157,6 +164,19 @@ def is_ended_lesser_failure(incident: AssessedIncident) -> bool:
     """Return whether a failure is over, and had cost nobody a guest, a node, quorum or the web interface."""
     was_noticeable = incident.is_outage or any(row.kind in (*_VITAL, "web") for row in _rows_of_losses(incident))
     return incident.status is Status.RECOVERED and not was_noticeable
+
+
+def is_ended_stop_of_one_guest(incident: AssessedIncident) -> bool:
+    """Return whether nothing was out but a single guest, which is back with all its data."""
+    rows = _rows_of_losses(incident)
+    is_of_one_guest = len({row.subject for row in rows}) == 1 and rows[0].kind == "guest"
+    has_lost_data = incident.view.depth is Depth.DATA
+    return incident.status is Status.RECOVERED and is_of_one_guest and not has_lost_data
+
+
+def has_web_outage(incident: AssessedIncident) -> bool:
+    """Return whether a web interface was out."""
+    return incident.is_outage and any(map(interrupts_web_interface, incident.view.problems))
 
 
 def has_vital_outage(incident: AssessedIncident) -> bool:
