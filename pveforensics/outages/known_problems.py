@@ -167,12 +167,12 @@ class _AgeJudge:
         habit = self._find_habit(failures)
         habitual = {failure.id for failure in habit.failures} if habit else set()
         unbroken = self._find_unbroken(subject, [failure for failure in failures if failure.id not in habitual])
-        return [problem for problem in (habit, unbroken) if problem and not self._is_attended(subject)]
+        return [problem for problem in (habit, unbroken) if problem and not self._is_attended(subject, failures)]
 
     def find_familiar(self, subject: _FailedSubject, failures: Sequence[Finding]) -> list[KnownFailures]:
         """Return the failures of a subject that recur at any hours, or else those that have long been unbroken."""
         problem = self._find_recurring(failures) or self._find_unbroken(subject, failures)
-        return [problem] if problem and not self._is_attended(subject) else []
+        return [problem] if problem and not self._is_attended(subject, failures) else []
 
     def _find_habit(self, failures: Sequence[Finding]) -> KnownFailures | None:
         recurring = self._find_recurring(failures)
@@ -277,14 +277,14 @@ class _AgeJudge:
         outages = (span_of_times(failure.start, failure.end) for failure in filter(self._stops_guests, self._failures))
         return SpanIndex((*boots, *outages), lambda span: span)
 
-    def _is_attended(self, subject: _FailedSubject) -> bool:
+    def _is_attended(self, subject: _FailedSubject, failures: Sequence[Finding]) -> bool:
         """Return whether somebody has worked on a subject on the last day. A node is rebooted for many reasons."""
         if subject.thing.startswith("node:"):
             return False
         actions = self._recent_actions.get(subject.thing, ())
         if subject.thing.startswith("guest:") and subject.function != Aspect.RUNNING:
             return any(action.verb in (Verb.BACK_UP, Verb.UNLOCK) for action in actions)
-        return bool(actions)
+        return bool(actions) and not _was_put_away(failures, actions[-1])
 
     @cached_property
     def _recent_actions(self) -> dict[str, list[Action]]:
@@ -292,6 +292,14 @@ class _AgeJudge:
         recent = (action for action in self._history.actions if 0 <= self._end_us - action.at.us <= DAY)
         deliberate = _without_bulk_starts(filter(_is_deliberate, recent))
         return group_by_key((str(action.resource).rsplit("@", 1)[0], action) for action in deliberate)
+
+
+def _was_put_away(failures: Sequence[Finding], last_action: Action) -> bool:
+    """Return whether a storage without guests was unmounted once it had worked, as after the use of a spare NAS."""
+    if last_action.verb is not Verb.UNMOUNT or not all(map(is_spare_storage, failures)):
+        return False
+    recoveries_us = filter(None, map(_recovery_us, failures))
+    return any(0 <= last_action.at.us - recovery_us <= DAY for recovery_us in recoveries_us)
 
 
 def _is_deliberate(action: Action) -> bool:
