@@ -44,9 +44,10 @@ class _GuestStart(NamedTuple):
 def with_network_restart(view: TimelineIndex, cut: Interval, ports: Sequence[str]) -> Interval:
     """Return the state of a bridge whose guests are still detached, dated by the restart that did this to all of them."""
     restart = last_restart(view, cut.node)
-    if restart is None:
+    sign = (restart.stopped, restart.event) if restart else _last_loss_of_routes(view, cut.node, cut.fields["bridge"])
+    if sign is None:
         return cut
-    at, _, event = restart
+    at, event = sign
     network = network_of(view, cut.node)
     messages = filter(None, (last_port_message(view, cut.node, port) for port in ports))
     if any(message.at and abs(message.at.us - at.us) > _RESTART_US for message in messages):
@@ -55,7 +56,8 @@ def with_network_restart(view: TimelineIndex, cut: Interval, ports: Sequence[str
     if not are_older or any(_was_started_after(view, guest, at) for guest in cut.fields["guests"].split()):
         return cut
     lines = distinct_lines(*cut.evidence[:1], *event.evidence[:1], *cut.evidence)
-    return replace(cut, start=at, fields={**cut.fields, "restarted": _UNIT}, evidence=lines)
+    fields = {**cut.fields, "restarted": _UNIT} if restart else cut.fields
+    return replace(cut, start=at, fields=fields, evidence=lines)
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
@@ -125,6 +127,19 @@ def last_restart(view: TimelineIndex, node: str) -> NetworkRestartPeriod | None:
     recent = (at for at in stops if 0 <= started.us - at.us <= _RESTART_US and is_in_this_boot(view, node, at))
     stopped = max(recent, default=None)
     return NetworkRestartPeriod(stopped, started, event) if stopped else None
+
+
+def _last_loss_of_routes(view: TimelineIndex, node: str, bridge: str) -> tuple[Instant, Event] | None:
+    """Return the last sign in the current boot that a bridge with an address of the node was taken down by hand.
+
+    `ifdown` logs nothing, but its hook makes chrony mark the time servers that have lost their route as offline.
+    """
+    live = network_of(view, node).live.get(bridge)
+    losses = view.events_with(node, "state", "offline", "time.source")
+    if live is None or not live.addresses or not losses:
+        return None
+    at, event = losses[-1]
+    return (at.meant_as(Meaning.DETECTED), event) if is_in_this_boot(view, node, at) else None
 
 
 def _is_older_than_bridge(network: NodeNetwork, port: str, bridge: str) -> bool:

@@ -805,3 +805,13 @@ def test_missing_time_replies_blame_no_gateway_and_point_to_a_vpn(tmp_path, link
     (finding,) = (each for each in report_on(tmp_path, changes).findings if each.rule == "no-route-out")
     assert not finding.headline.because
     assert (link in finding.headline.lead) is is_suspect
+
+
+@pytest.mark.parametrize(("state", "is_dated"), [("offline", True), ("online", False)])
+def test_a_time_server_that_lost_its_route_dates_a_bridge_that_was_created_again(tmp_path, state, is_dated):
+    lines = logged(f"10:10:00 chronyd[701]: Source 10.0.0.1 {state}")
+    headline = report_on(
+        tmp_path, lines | network(links=("nic0 master vmbr0", "veth200i0 ", "vmbr0 "))
+    ).summary.headline
+    assert "not attached" in headline
+    assert ("since at least 10:10" in headline) == is_dated
