@@ -3,6 +3,9 @@ rules: [no-route-out]
 starts: node_waits
 stage: quorum
 goal: Restore the network connection[[ of {node}]]. Use the console, because the connection may drop.
+goal_when:
+  - when: route.fields.problem=suspect
+    text: Check from the console[[ of {node}]] whether the gateway responds[[, and which routes use {route.fields.tunnel}]].
 tested:
   extent: repair
   version: Proxmox VE 9.1.7

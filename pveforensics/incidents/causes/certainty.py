@@ -52,12 +52,17 @@ def certainty_as_cause(finding: Finding) -> float:
     return min(finding.confidence, ONLY_POSSIBLE) if is_doubtful else finding.confidence
 
 
+def is_unconfirmed(finding: Finding | schema.Finding) -> bool:
+    """Return whether what a finding says in a headline is neither logged nor likely."""
+    return not finding.headline.logged and finding.confidence < LIKELY
+
+
 def doubt_about(finding: Finding | schema.Finding) -> str:
     """Return the words that mark a claim as uncertain. A fence leaves no line of its own, so it is marked sooner."""
+    if is_unconfirmed(finding):
+        return "Not confirmed: "
     if finding.headline.logged:
         return ""
-    if finding.confidence < LIKELY:
-        return "Not confirmed: "
     return "Likely: " if finding.class_ == "fencing" and finding.confidence < CONFIRMED else ""
 
 

@@ -6,6 +6,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.incidents.causes.certainty import is_unconfirmed
 from pveforensics.incidents.impact.impact_level import FAILED_OPERATION
 from pveforensics.model import CauseBasis, ImpactLevel, IncidentCategory, Status, join_names
 from pveforensics.model.case import CAUSE, FIX
@@ -223,7 +224,15 @@ class Brief:
         name = label_of(_STATUS_NAMES, self.status) if self._is_failure else self._report.status_name
         if self._is_only_data_in_doubt:
             name = "Running again, but with data at risk"
+        elif self.status == Status.ONGOING and self._is_only_suspected:
+            name = "Possibly ongoing"
         return f"{name}{self._report.date_status(self.status, self._incident, self.clock)}."
+
+    @property
+    def _is_only_suspected(self) -> bool:
+        """Whether the headline calls the failure unconfirmed, and no row shows that anything is still out."""
+        head = self._report.findings.get(self._incident.head)
+        return head is not None and is_unconfirmed(head) and not any(row.is_ongoing for row in self.rows)
 
     @property
     def _is_only_data_in_doubt(self) -> bool:
