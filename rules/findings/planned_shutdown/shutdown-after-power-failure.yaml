@@ -3,11 +3,13 @@ class: planned_shutdown
 title: "{node} began to shut down after a power failure was reported"
 summary: "A power problem was logged on {node}[[ at {battery.start}]]: “{battery.quote}”. A shutdown of the node was under way[[ at {asked.start}]]."
 headline:
-  says: "began to shut down"
-  consequence: "{battery.fields.low} had been reported before."
+  says: "shut down"
+  consequence: "{battery.fields.low}"
   reason: "the node[[ {elsewhere}]] was shut down"
 phrases:
-  battery.fields.low: {"": "A power failure or UPS battery operation", "*": "A low UPS battery"}
+  battery.fields.low:
+    "": "It had logged a power failure or that its UPS was on battery."
+    "*": "Its UPS had reported a low battery, which likely prompted the shutdown."
 check:
   name: "Shutdown after a power failure"
   fallback: true
