@@ -12,7 +12,7 @@ from pveforensics.model import Finding, Phrase
 from pveforensics.summary.clauses import describe, write_clause
 from pveforensics.summary.headline_parts import HeadlinePart, stated_by_failures
 from pveforensics.summary.times import TimePhrases
-from pveforensics.summary.total_words import date_lasting_failure, date_past_failure
+from pveforensics.summary.total_words import date_lasting_failure, date_past_failure, has_stated_duration
 
 _EXITS = ("crash", "unknown")
 
@@ -53,7 +53,8 @@ def _state(
     is_one_moment = total.first.start is not None and total.first.start_us == total.last.end_us
     if is_one_moment and all(map(logs.has_rejoined_at_once, group)):
         when += (Phrase(" and rejoined within a second", strong=True),)
-    return HeadlinePart((Phrase(describe(group, logs), strong=True), *when))
+    has_duration = with_duration and has_stated_duration(total)
+    return HeadlinePart((Phrase(describe(group, logs), strong=True), *when), has_duration=has_duration)
 
 
 def _is_exit_of_daemon(group: Sequence[Finding], total: SubjectTotal) -> bool:

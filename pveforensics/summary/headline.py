@@ -148,7 +148,7 @@ def _with_graver_effect(logs: LogContext, incident: AssessedIncident, forms: Seq
     second = remark_on_graver_effect(logs, incident)
     if second is None:
         return (), ()
-    in_one_zone = HeadlinePart(_with_local_zone(logs, incident, forms[-1].sentence), forms[-1].stated)
+    in_one_zone = replace(forms[-1], sentence=_with_local_zone(logs, incident, forms[-1].sentence))
     undated = HeadlinePart((Phrase(describe(incident.view.group, logs), strong=True), Phrase(".")))
     return (*forms, in_one_zone, undated), (second,)
 
@@ -206,7 +206,7 @@ def write_opening(logs: LogContext, incident: AssessedIncident, headline: Headli
     restored = [guest for guest in guests if guest.last.end]
     news = (alike for alike in (lasting, restored) if not stated.issuperset(guest.first.subject for guest in alike))
     for alike in news:
-        if _repeats_failure(incident, alike, opening):
+        if _repeats_failure(incident, alike, headline):
             continue
         qualifier = qualify_downtime(incident.impact, alike, is_by_reboot=incident.has_only_rebooted_guests)
         ending = _earlier_start(incident, alike) + _doubt_about_end(incident, alike)
@@ -214,14 +214,14 @@ def write_opening(logs: LogContext, incident: AssessedIncident, headline: Headli
     return plain_text(_insert_names(logs, incident, tuple(opening)))
 
 
-def _repeats_failure(incident: AssessedIncident, guests: Sequence[SubjectTotal], opening: Sequence[Phrase]) -> bool:
+def _repeats_failure(incident: AssessedIncident, guests: Sequence[SubjectTotal], headline: HeadlinePart) -> bool:
     """Return whether the first sentence already says that just these guests were out, and for how long."""
     head = incident.view.head
     named = {guest for failure in incident.view.group for guest in failure.guests}
     if head.headline.about != "guests" or named != {guest.first.subject for guest in guests}:
         return False
     if describe_length(guests):
-        return _do_guests_give_duration(incident) and any(phrase.text.startswith(" for ") for phrase in opening)
+        return _do_guests_give_duration(incident) and headline.has_duration
     return head.impact.effect == "unreachable" and guests[0].last.ongoing
 
 

@@ -38,15 +38,20 @@ class HeadlinePart(Struct, frozen=True):
     stated: StatedFacts = StatedFacts()
     on_guests: Sentence = ()
     """Those of its phrases that say no more than the table of the guests and the box on lost data."""
+    has_duration: bool = False
+    """Whether it says for how long the failure lasted."""
 
     def __add__(self, other: "HeadlinePart") -> "HeadlinePart":
         return HeadlinePart(
-            (*self.sentence, *other.sentence), self.stated | other.stated, self.on_guests + other.on_guests
+            (*self.sentence, *other.sentence),
+            self.stated | other.stated,
+            self.on_guests + other.on_guests,
+            self.has_duration or other.has_duration,
         )
 
     def followed_by(self, text: str) -> "HeadlinePart":
         """Return the statement with more words that state no further fact."""
-        return HeadlinePart((*self.sentence, Phrase(text)), self.stated, self.on_guests)
+        return HeadlinePart((*self.sentence, Phrase(text)), self.stated, self.on_guests, self.has_duration)
 
 
 Pairing = tuple[Sequence[HeadlinePart], Sequence[HeadlinePart]]

@@ -35,6 +35,13 @@ def date_past_failure(total: SubjectTotal, times: TimePhrases, *, with_duration:
     return times.when(start) if end is None or start.meaning is Meaning.LOG_START else times.between(start, end)
 
 
+def has_stated_duration(total: SubjectTotal) -> bool:
+    """Return whether `date_past_failure` can give the duration of a failure, and not only its edges."""
+    if not (total.first.start and total.last.end and describe_length([total])):
+        return False
+    return len(total.periods) > 1 or (bool(total.seconds) and _is_measured(total))
+
+
 def _count_periods(count: int, span: Sentence, length: str) -> Sentence:
     when = (Phrase(f" {times_words(count)}", strong=True), *span)
     return (*when, Phrase(f" for {length}", strong=True)) if length else when
