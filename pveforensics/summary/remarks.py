@@ -102,6 +102,7 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     yield from _failed_start(logs, view)
     yield from _ha_failure(logs, incident)
     yield from _sibling_daemons(view)
+    yield from _sibling_jobs(view)
     if not repeats:
         yield from downtime_in_brief(incident)
     yield from _explanations(view, incident.cause.reason, spare)
@@ -244,6 +245,17 @@ def _sibling_daemons(view: IncidentView) -> Iterator[HeadlinePart]:
     names = {other.subject: other.headline.subject for other in others if daemon_family(other) == family}
     if names:
         yield remark(f"The same happened to {join_names(list(names.values()), 3)}.")
+
+
+def _sibling_jobs(view: IncidentView) -> Iterator[HeadlinePart]:
+    """Yield the other replication jobs that failed, if the first sentence is about one."""
+    head = view.head
+    if head.class_ != "replication_failure" or not head.jobs:
+        return
+    named = {job for failure in view.group for job in failure.jobs}
+    others = sorted({job for failure in view.problems if failure.rule == head.rule for job in failure.jobs} - named)
+    if others:
+        yield remark(f"{'Job' if len(others) == 1 else 'Jobs'} {join_names(others, 3)} failed too.")
 
 
 def _next_obstacle(view: IncidentView) -> Iterator[HeadlinePart]:
