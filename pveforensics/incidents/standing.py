@@ -175,8 +175,9 @@ def is_ended_stop_of_one_guest(incident: AssessedIncident) -> bool:
 
 
 def has_web_outage(incident: AssessedIncident) -> bool:
-    """Return whether a web interface was out."""
-    return incident.is_outage and any(map(interrupts_web_interface, incident.view.problems))
+    """Return whether a web interface was out while the guests, the nodes and quorum were not."""
+    is_of_web = any(map(interrupts_web_interface, incident.view.problems))
+    return incident.is_outage and is_of_web and not has_vital_outage(incident)
 
 
 def has_vital_outage(incident: AssessedIncident) -> bool:
