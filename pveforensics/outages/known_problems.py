@@ -281,7 +281,7 @@ class _AgeJudge:
         """Return whether somebody has worked on a subject on the last day. A node is rebooted for many reasons."""
         if subject.thing.startswith("node:"):
             return False
-        actions = self._recent_actions.get(subject.thing, ())
+        actions = self._recent_actions.get(subject.thing, [])
         if subject.thing.startswith("guest:") and subject.function != Aspect.RUNNING:
             return any(action.verb in (Verb.BACK_UP, Verb.UNLOCK) for action in actions)
         return bool(actions) and not _was_put_away(failures, actions[-1])

@@ -15,6 +15,8 @@ from pveforensics.case.restore import restore_case
 from pveforensics.common.span_index import span_of_times
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.model import FailureHarm, RuleTraits
+from pveforensics.outages.ages import FailureAges
+from pveforensics.outages.known_problems import find_known_problems
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_answer
@@ -230,3 +232,19 @@ def test_a_dropout_of_a_storage_leads_over_a_known_problem_on_the_last_day(hours
     dropout = ((hours_ago, f"{server} not responding, still trying"), (hours_ago - 0.01, f"{server} OK"))
     case = analyze(*failed_backups(range(10)), *dropout)
     assert (main_failure(case).class_ == "storage_failure") == leads
+
+
+@pytest.mark.parametrize("has_worked", [True, False])
+def test_a_spare_storage_stays_a_known_problem_only_if_it_was_unmounted_after_its_use(has_worked):
+    offline = ((minutes / 60, "pvestatd[90]: storage 'nas' is not online") for minutes in range(0, 30 * 60, 2))
+    unmount = (1, "sudo[71]:     dana : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/bin/umount /mnt/pve/nas")
+    storage = {"alpha/etc/pve/storage.cfg": "nfs: nas\n\tpath /mnt/pve/nas\n\tcontent backup\n"}
+    case = case_of_example(
+        Example(name="nas", fires=True, files=files_with(*offline, unmount) | storage), shipped_pack()
+    )
+    (lasting,) = (finding for finding in case.findings if finding.rule == "storage-offline")
+    used = case.history.actions[-1].at.plus(-60) if has_worked else None
+    failures = [replace(lasting, recovered_by=used), replace(lasting, start=lasting.start.plus(3600))]
+    logs = (lasting.start.us, lasting.start.plus(30 * 3600).us)
+    problems = find_known_problems(failures, lambda _: None, case.history, FailureAges(case.history), logs)
+    assert bool(problems.known) == has_worked
