@@ -95,8 +95,10 @@ class _Order:
         self._has_new_dropout = any(starmap(_is_new_dropout, standings.items()))
         self._is_guest_held_up = any(standing.holds_up_guest for standing in standings.values())
         self._web_outages = SpanIndex(filter(has_web_outage, dated), _span_of)
-        vital = (outage for outage in dated if has_vital_outage(outage) and not self._longer_web_outages(outage))
-        self._vital_outages = SpanIndex(vital, _span_of)
+        self._vital_outages = SpanIndex(filter(self._leads_over_lesser_failures, dated), _span_of)
+
+    def _leads_over_lesser_failures(self, outage: AssessedIncident) -> bool:
+        return has_vital_outage(outage) and not self._longer_web_outages(outage)
 
     def _longer_web_outages(self, incident: AssessedIncident) -> list[AssessedIncident]:
         """Return the outages of a web interface, which every user shares, that outweigh the stop of one guest."""

@@ -105,8 +105,7 @@ def _split_at_reports(total: SubjectTotal) -> list[list[OutageRow]]:
 def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence[OutageRow]:
     """Leave out what is over and adds nothing to the downtime of the guests and nodes, unless the headline is about it."""
     failed = {row.subject for row in outages if not row.planned}
-    victims = {row.subject for row in outages if not (row.planned or row.during_repair)}
-    first_failure_us = min((row.start_us for row in outages if not row.planned), default=0)
+    opening_stops = _find_opening_stops(outages)
     were_guests_out = any(row.kind == "guest" and not row.planned for row in outages)
     lost_backups = _find_lost_backups(outages)
     of_nodes = _group_by_node(outages)
@@ -117,8 +116,7 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
 
     def is_needless(row: OutageRow) -> bool:
         if row.planned and row.subject in failed:
-            # Beside a reboot that was tried as a repair, the one that began the failure was as much of a loss.
-            return row.subject in victims or row.start_us >= first_failure_us
+            return row not in opening_stops
         if row.condition == "left_cluster":
             return row.subject.replace("node:", "quorum:") in failed or _ends_with(row, of_nodes[row.subject])
         if row.kind == "quorum" and were_guests_out and not does_quorum_add:
@@ -128,6 +126,14 @@ def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence
         return not row.ongoing and _is_detail(row, were_guests_out=were_guests_out)
 
     return [row for row in outages if row in lost_backups or not is_needless(row)] or outages
+
+
+def _find_opening_stops(outages: Sequence[OutageRow]) -> list[OutageRow]:
+    """Return the requested stops before a failure of those subjects that were otherwise out only for its repair."""
+    failures = [row for row in outages if not row.planned]
+    victims = {row.subject for row in failures if not row.during_repair}
+    first_failure_us = min((row.start_us for row in failures), default=0)
+    return [row for row in outages if row.planned and row.start_us < first_failure_us and row.subject not in victims]
 
 
 def _group_by_node(outages: Sequence[OutageRow]) -> Mapping[str, Sequence[OutageRow]]:
