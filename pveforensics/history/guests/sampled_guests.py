@@ -196,12 +196,21 @@ class SampledGuest:
 
     def _returns(self, down: Interval) -> list[tuple[Instant, MetricSample]]:
         """Return the times at which the guest is first shown running again, in order."""
-        returns = [(run.first.at, run.first) for run in self._runs if run.first.is_running]
+        firsts = (self._first_of_guest(run) for run in self._runs if run.first.is_running)
+        returns = [(first.at, first) for first in firsts]
         if down.fields["end_basis"] != "start_logged":
             returns += _starts_by_uptime(self._statuses)
         if down.fields["end_basis"] in ("", "seen_running") and (average := self._first_running_average(down)):
             returns.append((average.at, average))
         return sorted(returns, key=lambda found: found[0].us)
+
+    def _first_of_guest(self, run: SampleRun) -> MetricSample:
+        """Return the first sample of a run that shows the guest itself. Its process can outlive a start that failed."""
+        if not self._is_only_process(run.first):
+            return run.first
+        until = min(run.last.at, run.first.at.plus(_SAMPLE_HOLDS_US / SECOND))
+        samples = self._view.timeline.metric_store.samples(self._subject, run.first.at, until)
+        return next(filter(self._shows_guest_running, samples), run.last)
 
     def _first_running_average(self, down: Interval) -> MetricSample | None:
         """Return the first minute of a downtime in which the guest ran, for the times that no journal covers."""

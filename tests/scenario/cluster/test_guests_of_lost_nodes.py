@@ -91,7 +91,7 @@ def test_a_removal_has_the_time_at_which_ha_first_noticed_it(cluster, tmp_path, 
     assert [second_of(cluster, action.at) for action in actions if action.verb is Verb.REMOVE] == [expected]
 
 
-@pytest.mark.parametrize(("last_sample", "expected"), [(290, CUT + 310), (40, None)])
+@pytest.mark.parametrize(("last_sample", "expected"), [(290, CUT + 351), (40, None)])
 def test_a_process_is_a_return_only_if_it_outlives_its_failed_start(cluster, tmp_path, last_sample, expected):
     crash(cluster, "ash", CUT)
     started = int(cluster.begin.timestamp() + CUT + 300)

@@ -188,7 +188,7 @@ def samples(*running):
     [
         (start(2000, 100), [(1105, 1140), (2002, END)], [(1003, 2002)]),
         ([*failed_start(1300, 100, 45, "got timeout")], [(1105, 1140), (1305, 1340)], [(1003, None)]),
-        ([], [(1105, END)], [(1003, 1110)]),
+        ([], [(1105, END)], [(1003, 1160)]),
     ],
     ids=["started later", "failed twice", "the process outlives the timeout"],
 )
