@@ -1,6 +1,6 @@
 id: leftover-lockout
 stage: leftovers
-goal: Correct {lockout_file}, which still blocks access. The firewall has been off since {at}.
+goal: Correct {lockout_file}, which would block access with the firewall on. The firewall has been off since {at}.
 cautions:
   - Do not turn the firewall on before that, because it would lock you out or cut off a node. A reboot also starts a stopped firewall.
 forbids:

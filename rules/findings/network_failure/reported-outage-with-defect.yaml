@@ -5,9 +5,9 @@ summary: "{ticket.fields.label} was reported unavailable[[ from {ticket.start}]]
 phrases:
   ticket.fields.how:
     address: "{ticket.fields.other} was running with the same {ticket.fields.family} address"
-    firewall: "its firewall dropped incoming connections"
-    firewall_out: "its firewall dropped outgoing connections"
-    firewall_rules: "its firewall dropped the connections that no rule allowed"
+    firewall: "its firewall was set to drop incoming connections"
+    firewall_out: "its firewall was set to drop outgoing connections"
+    firewall_rules: "its firewall was set to drop the connections that no rule allowed"
     mtu: "the MTU of {ticket.fields.interface} was lowered to {ticket.fields.mtu}"
 check: {name: "Network defects at the time of an outage given with --outage", fallback: true}
 course: outage
