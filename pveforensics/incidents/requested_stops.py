@@ -1,6 +1,6 @@
 """Finds the requested stops that were no planned work: the guest could not start again, or it was failing."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from msgspec.structs import replace
@@ -138,15 +138,41 @@ def with_forgotten_guests(index: CaseIndex, downtimes: Sequence[GuestOutage]) ->
     failed = (down for down in downtimes if down.unplanned_from)
     missed = (down for down in failed if "left_out" in down.interval.fields or _waits_for_node(index, down))
     by_reboot = {reboot: down for down in missed for reboot in down.ended_by}
+    by_bad_boot = _index_failed_with_node(index, downtimes)
     for stop in downtimes:
         is_left_out = stop.planned and stop.stays_down == "no_onboot"
         repaired = next(filter(None, map(by_reboot.get, stop.ended_by)), None) if is_left_out else None
+        repaired = repaired or _find_repair_before_start(stop, by_bad_boot)
         if repaired is None:
             yield stop
             continue
         forgotten = replace(stop, planned=False, unplanned_from=repaired.unplanned_from)
         forgotten = replace(forgotten, is_failed_restart=repaired.is_failed_restart and has_dated_stop(stop.interval))
         yield replace(forgotten, incident=repaired.incident, caused_by=repaired.caused_by)
+
+
+def _index_failed_with_node(index: CaseIndex, downtimes: Sequence[GuestOutage]) -> dict[str, GuestOutage]:
+    """Return, for each reboot that left its node without a network, one guest that stayed down after it."""
+    failed = (down for down in downtimes if down.unplanned_from and _has_failed_with_node(index, down))
+    return {reboot: down for down in failed for reboot in down.ended_by}
+
+
+def _has_failed_with_node(index: CaseIndex, down: GuestOutage) -> bool:
+    """Return whether a guest stayed down in an incident in which the network of its whole node had failed."""
+    incident = index.incident_of(down.caused_by)
+    failures = filter(is_failure, index.findings_of(incident)) if incident else ()
+    of_node = (failure for failure in failures if failure.is_about("node") and down.node_before in failure.nodes)
+    return any(failure.class_ == "network_failure" for failure in of_node)
+
+
+def _find_repair_before_start(stop: GuestOutage, by_reboot: Mapping[str, GuestOutage]) -> GuestOutage | None:
+    """Return a failed guest of the same reboot, if one that does not start at boot was started soon after its return."""
+    if not stop.planned or stop.down_to is None or "left_out" not in stop.interval.fields:
+        return None
+    failed = next(filter(None, map(by_reboot.get, stop.ended_by)), None)
+    if failed is None or failed.down_to is None:
+        return None
+    return failed if 0 <= stop.down_to.us - failed.down_to.us <= RELAPSE_WINDOW_US else None
 
 
 def _waits_for_node(index: CaseIndex, down: GuestOutage) -> bool:
