@@ -151,12 +151,18 @@ def _of_nics(
     cut_off = [disruption for disruption in disruptions if disruption.is_cut_off]
     for failure in failures:
         end = failure.end
-        if end is None or failure.ending is not Ending.RECOVERY or not failure.is_about("card"):
+        if end is None or failure.ending is not Ending.RECOVERY or not _is_of_uplink(failure):
             continue
         ended = next((one for one in cut_off if abs(one.end_us - end.us) <= ROUNDING_US), None)
         lines = index.lines_at(end, reversed(failure.evidence))
         if ended and lines:
             yield Comeback(ComebackKind.UPLINK, failure.nodes[0], end, lines[:1], ended)
+
+
+def _is_of_uplink(failure: Finding) -> bool:
+    """Return whether a node's own interface failed. The node stays connected if only the port of a guest is detached."""
+    ports = matches_of([failure], "port")
+    return failure.is_about("card") and not any(port.fields.get("guest") for port in ports)
 
 
 def _was_behind(links: Sequence[Disruption], back: Comeback) -> bool:

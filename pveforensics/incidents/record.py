@@ -15,12 +15,14 @@ from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, 
 from pveforensics.incidents.causes.triggers import Trigger
 from pveforensics.incidents.failure_rows import SAME_SPAN_US
 from pveforensics.incidents.failures import (
+    is_failed_start,
     is_failure,
     is_lasting_stop,
     is_only_ticket,
     is_orderly_shutdown,
     is_risk,
     is_undone_stop,
+    quoted_reason,
 )
 from pveforensics.incidents.impact.impact_level import ImpactRating
 from pveforensics.incidents.impact.lost_uplinks import LostUplink
@@ -288,8 +290,10 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def repeat_key(self) -> tuple[object, ...]:
         """A key that is equal for incidents of the same kind on the same nodes and about the same thing."""
         head = self.view.head
+        # Any defect of a guest shows as a failed start, so only the reason makes two of them alike.
+        reason = (head.headline.because or quoted_reason(head)) if is_failed_start(head) else ""
         ended = frozenset(end.nodes[:1] for end in self.view.group if end.is_node_end)
-        return self.view.kind, ended, head.headline.subject, aspects_of(head)
+        return self.view.kind, ended, head.headline.subject, aspects_of(head), reason
 
 
 def findings_of_known_problems(incidents: Iterable[AssessedIncident]) -> set[str]:
