@@ -22,6 +22,7 @@ from pveforensics.incidents.impact.guest_surroundings import (
     may_block_any_guest,
 )
 from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS
+from pveforensics.incidents.impact.hung_guests import word_as_hang
 from pveforensics.incidents.impact.last_backups import backups_by_guest, last_backups, lasting_losses
 from pveforensics.incidents.requested_stops import RequestedStops, with_forgotten_guests, with_moves_back
 from pveforensics.model import (
@@ -77,7 +78,7 @@ def add_guest_outages(case: Case) -> Case:
             during_repair=(*incident.during_repair, *stops),
         )
         incidents.append(replace(with_guests, backups=last_backups(with_guests, index.findings, backups, losses)))
-    findings = tuple(map(finder.stops.without_plan, case.findings))
+    findings = tuple(word_as_hang(index, finder.stops.without_plan(finding)) for finding in case.findings)
     return replace(case, findings=findings, guest_outages=outages, incidents=tuple(incidents))
 
 
