@@ -46,6 +46,11 @@ def is_undone_stop(finding: Finding | schema.Finding) -> bool:
     return finding.class_ == "guest_stopped" and finding.end is not None
 
 
+def is_skipped_at_boot(finding: Finding) -> bool:
+    """Return whether a guest had to be started after a planned reboot, because it is not set to start at boot."""
+    return is_undone_stop(finding) and any(match.first.fields.get("why") == "no_onboot" for match in finding.facts)
+
+
 def is_orderly_shutdown(finding: Finding | schema.Finding) -> bool:
     """Return whether a node was shut down or rebooted on request, and nothing went wrong in that."""
     return finding.class_ == "planned_shutdown" and finding.criticality == Criticality.INFO

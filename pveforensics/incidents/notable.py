@@ -66,7 +66,8 @@ def view_requested_stops(index: CaseIndex) -> list[IncidentView]:
 
 def view_undone_stops(index: CaseIndex) -> list[IncidentView]:
     """Return a view of each stop that somebody undid, together with those that had its time and reason."""
-    stops = sorted(filter(is_undone_stop, index.case.findings), key=end_us, reverse=True)
+    undone = filter(is_undone_stop, index.case.findings)
+    stops = sorted((stop for stop in undone if not _is_stopped_again(index, stop)), key=end_us, reverse=True)
     groups: list[list[Finding]] = []
     for last, *earlier in group_by_key((stop.headline.because, stop) for stop in stops).values():
         groups.append([last])
@@ -75,6 +76,12 @@ def view_undone_stops(index: CaseIndex) -> list[IncidentView]:
                 groups.append([])
             groups[-1].append(stop)
     return list(map(view_equals, groups))
+
+
+def _is_stopped_again(index: CaseIndex, stop: Finding) -> bool:
+    """Return whether the guest of an undone stop was stopped on request again and left off, so it was not missed."""
+    last_downtimes = (last for guest in stop.guests for last in index.outages_of(guest)[-1:])
+    return any(last.planned and last.stays_down == "stopped_on_request" for last in last_downtimes)
 
 
 def view_planned_round(index: CaseIndex) -> list[IncidentView]:
@@ -137,9 +144,16 @@ def is_part_of_other_work(index: CaseIndex, work: AssessedIncident) -> bool:
         return any(index.incident_of(stop.id) for stop in stops)
     if any(row.incident for row in work.planned_downtimes):
         return True
+    if any(_is_reported(index, stop) for stop in stops):
+        return False  # The reboot was planned, but not that it left this guest off.
     return all(
         index.returns_of(node).any_between(start_us(stop), end_us(stop)) for stop in stops for node in stop.nodes
     )
+
+
+def _is_reported(index: CaseIndex, stop: Finding) -> bool:
+    tickets = index.case.history.tickets
+    return any(ticket.guest in stop.guests and ticket.may_mean(stop.start, stop.end) for ticket in tickets)
 
 
 def find_guest_stops_of_round(index: CaseIndex, shutdowns: Sequence[Finding]) -> Iterator[GuestOutage]:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from pveforensics.advice.needs import Need
 from pveforensics.advice.states.context import StateContext
 from pveforensics.incidents.causes.repaired_causes import IN_MEMORY, is_link_of_disk
+from pveforensics.incidents.failures import is_skipped_at_boot
 from pveforensics.incidents.fix.evident_repairs import is_mount_source
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.actions import CRON_JOB, Verb
@@ -78,7 +79,9 @@ def _guests_with_local_disks(context: StateContext, incident: AssessedIncident) 
 def _guests_left_out(context: StateContext, incident: AssessedIncident) -> Iterator[Need]:
     """Yield the guests that ran before an outage, and that the next boot of their node would leave down again."""
     risky = {guest for finding in context.index.findings_of_rules(_REPEATED_BY_START) for guest in finding.guests}
-    for guest in dict.fromkeys(down.guest for down in incident.guests if _was_left_out(down)):
+    left_out = [down.guest for down in incident.guests if _was_left_out(down)]
+    left_out += (guest for stop in filter(is_skipped_at_boot, incident.view.group) for guest in stop.guests)
+    for guest in dict.fromkeys(left_out):
         configured = context.configuration.guests.get(guest)
         if configured is None or guest in risky or guest in context.ha_resources:
             continue

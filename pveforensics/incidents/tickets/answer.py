@@ -4,7 +4,7 @@ This follows the assessment of the measured incidents, so that a ticket cannot c
 An incident that answers a ticket is then assessed again with it, by the same function as any other.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from operator import attrgetter
 
 from msgspec.structs import replace
@@ -13,6 +13,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.assess import Assessment, assess_incident
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_skipped_at_boot
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.linking.order import make_incident
 from pveforensics.incidents.notable import last_round, view_equals
@@ -145,7 +146,8 @@ class _Answers:
         ranks = {key: rank for rank, key in enumerate((*answers, *(other.id for other in others)), 1)}
         incidents = [replace(each, rank=ranks[each.id]) for each in (self._incidents | answers).values()]
         reported = (row for matches in tickets.values() for match in matches for row in match.reported)
-        rows = sorted((*self._table.rows, *reported), key=lambda row: row.start_us or FOREVER_US)
+        measured = _with_skipped_guests(self._table.rows, answers.values())
+        rows = sorted((*measured, *reported), key=lambda row: row.start_us or FOREVER_US)
         return Assessment(index, incidents, OutageTable(self._table.downtimes, tuple(rows)))
 
     def _complete(self, match: TicketMatch, key: str) -> TicketMatch:
@@ -169,6 +171,12 @@ class _Answers:
             incident = assess_incident(index, self.own_views[key], self._table, impact=(), tickets=tickets)
             incident = replace(incident, tier=Tier.RECENT_FAILURE)
         return replace(incident, long_standing=False, is_news=True)
+
+
+def _with_skipped_guests(rows: Sequence[OutageRow], answers: Iterable[AssessedIncident]) -> list[OutageRow]:
+    """Return the rows, in which a guest that a boot skipped and a ticket misses is no longer down on request."""
+    skipped = {answer.id for answer in answers if is_skipped_at_boot(answer.view.head)}
+    return [replace(row, planned=False) if row.incident in skipped else row for row in rows]
 
 
 def _answer_with(match: TicketMatch, related: RelatedIncident) -> tuple[TicketMatch, str]:

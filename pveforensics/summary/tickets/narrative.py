@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.action_results import REACTION_US
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failed_start
+from pveforensics.incidents.failures import is_failed_start, is_skipped_at_boot
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets import signs
 from pveforensics.incidents.tickets.actions import find_earlier_changes
@@ -232,7 +232,7 @@ def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[Narra
     for match in incident.tickets[:_MOST_TICKETS]:
         label = label_ticket(index, match.ticket)
         yield from _tell_further_stops(label, match)
-        yield from _tell_start_at_boot(index, match)
+        yield from _tell_start_at_boot(index, incident, match)
         if match.verdict is not TicketVerdict.CONFIRMED:
             yield from _tell_fall(match.ticket)
         if match.verdict is TicketVerdict.RELATED_FAILURE and not any(map(_is_loss_of_node, match.measured)):
@@ -285,13 +285,20 @@ def _tell_further_stops(label: str, match: TicketMatch) -> Iterator[NarrativeSen
         yield _fact(f"{start_with_label(label)} had also been stopped on request {times}.", further[-1].evidence)
 
 
-def _tell_start_at_boot(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+def _tell_start_at_boot(
+    index: CaseIndex, incident: AssessedIncident, match: TicketMatch
+) -> Iterator[NarrativeSentence]:
     """Yield why a planned reboot of its node became an outage for the guest of a ticket."""
     starts = {row.start for row in match.measured if row.planned and row.subject == match.ticket.guest}
     for down in index.outages_of(match.ticket.guest):
-        if down.down_from in starts and "left_out" in down.interval.fields:
-            text = f"{guest_label(down.guest)} had to be started manually, because “Start at boot” was not enabled."
-            yield _fact(text, down.interval.evidence[-1:])
+        if down.down_from not in starts or "left_out" not in down.interval.fields:
+            continue
+        label = guest_label(down.guest)
+        if is_skipped_at_boot(incident.view.head):  # The headline has the reason.
+            text = f"{label} was shut down with {down.node_before} as planned, but the next boot did not start it."
+        else:
+            text = f"{label} had to be started manually, because “Start at boot” was not enabled."
+        yield _fact(text, down.interval.evidence[-1:])
 
 
 def _tell_failed_start(index: CaseIndex, incident: AssessedIncident, match: TicketMatch) -> NarrativeSentence | None:
