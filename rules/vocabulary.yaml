@@ -194,7 +194,7 @@ states:
     blocked: {fields: unit how sign count closed_by}
 
   modules:
-    broken: {fields: program file why count closed_by}
+    broken: {fields: program file why defect module count closed_by}
 
   ha:
     armed: {fields: closed_by}

@@ -42,6 +42,7 @@ from pveforensics.setup.service_table import (
 from pveforensics.sources.documents.dumps.unit_status import LISTS_FAILED
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
 
+_MISSING_MODULE = LazyPattern(r"locate ([\w/]+)\.pm in @INC")
 _PROGRAM = LazyPattern(r"^/usr/s?bin/([\w-]+)$")
 _HA_UNITS = units_with(ServiceRole.HA)
 
@@ -243,12 +244,23 @@ def _broken_modules(view: TimelineIndex, node: str) -> list[Interval]:
         # A line without its syslog header may still name the program, as the file that failed to compile.
         named = _PROGRAM.match(event.fields.get("file", ""))
         name = event.program.lower() or (named[1] if named else "")
-        fields = {"program": name, "file": event.fields.get("file", ""), "why": ""}
+        fields = {"program": name, "file": event.fields.get("file", ""), "why": "", "defect": ""}
         episode = episodes.add(at, event, f"modules:{name or 'program'}@{node}", "broken", fields)
         episode.fields["why"] = episode.fields["why"] or event.fields.get("missing", "")
+        if not episode.fields["defect"]:
+            episode.fields.update(_describe_defect(event))
         if name in PROXMOX_UNITS:
             episode.quiet_us = FOREVER_US  # A service logs its next start.
     return episodes.leave_open()
+
+
+def _describe_defect(error: Event) -> dict[str, str]:
+    """Return the module that is at fault. Perl's other errors only name the files that were loading it."""
+    if missing := _MISSING_MODULE.search(error.fields.get("missing", "")):
+        return {"defect": "missing", "module": missing[1].replace("/", "::")}
+    if error.fields.get("what") == "syntax error":
+        return {"defect": "syntax", "module": error.fields["file"].removeprefix("/usr/share/perl5/")}
+    return {}
 
 
 def _end_broken_modules(episodes: NodeEpisodes, start: Event) -> None:

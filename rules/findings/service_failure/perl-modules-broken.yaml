@@ -11,11 +11,13 @@ headline:
   since: "has been unable to load its Perl modules"
   now: "cannot load its Perl modules"
   recovered: "started again"
+  because: "[[{broken.fields.defect}]]"
   consequence: "[[{down.fields.unit} as a result.]]"
-  lead: "[[A daemon keeps its old modules after a failed reload, so {later.fields.unit} ran until it was restarted at {later.start}.]]"
+  lead: "[[After its reload failed at {broken.start}, {later.fields.unit} ran with its old modules until it was restarted at {later.start}.]]"
   reason: "Perl modules[[ on {elsewhere}]] failed to compile"
   weight: 6
 phrases:
+  broken.fields.defect: {missing: "{broken.fields.module} was missing", syntax: "{broken.fields.module} had a syntax error"}
   down.fields.unit: {pveproxy: "The web interface went down", pvedaemon: "Logins and tasks in the web interface stopped working"}
   broken.fields.program: {"": "A Proxmox VE program"}
 criticality: high
