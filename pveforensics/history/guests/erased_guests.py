@@ -28,7 +28,7 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
     """Yield `guest:<sid>@<n>` erased, unless the guest has been restored since. A restore is meant to replace its data."""
     still_down = {down.guest for down in intervals if down.state == "down" and down.end is None}
     for guest in dict.fromkeys(task.guest for task in guest_requests(view) if _is_failed_restore(task)):
-        restore = _find_erasing_restore(view, guest)
+        restore = find_erasing_restore(view, guest)
         # A task list also has the guests that were given up long before the logs begin.
         if restore and (restore.program or guest in still_down):
             yield from _as_erased(view, restore)
@@ -38,11 +38,11 @@ def _is_failed_restore(task: GuestRequest) -> bool:
     return task.definition.purpose == "restore" and task.has_failed
 
 
-def _find_erasing_restore(view: TimelineIndex, guest: str) -> GuestRequest | None:
-    """Return the restore since which a guest lacks its disks. Under an unused ID, there is nothing to lose."""
+def find_erasing_restore(view: TimelineIndex, guest: str, until_us: int = FOREVER_US) -> GuestRequest | None:
+    """Return the restore that had left a guest without disks at a time. Under an unused ID, there is nothing to lose."""
     erasing = None
     has_existed = False
-    for task in requests_between(view, guest, 0, FOREVER_US):
+    for task in requests_between(view, guest, 0, until_us):
         if task.has_succeeded:
             has_existed = task.type not in REMOVING_TASKS
             erasing = None if task.type in _SETTLING_TASKS else erasing

@@ -205,6 +205,7 @@ def _read_log(lines: tuple[str, ...], upid: dict[str, str], name: str) -> Docume
         fields["to_other_cluster"] = "yes"
     if not result and not any(map(_LIKE_AN_END.search, lines[-5:])):
         fields["breaks_off"] = "yes"
+    fields |= _details_of_restore(lines, fields)
     fields |= _details_of_failure(lines, fields)
     log = UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows)
     if fields["type"] != "vzdump":
@@ -223,19 +224,24 @@ def _find_result(lines: Sequence[str]) -> tuple[int, str, str]:
     return 1, "", ""
 
 
+def _details_of_restore(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
+    """Return the `archive` of a restore whatever its result, or an empty mapping for any other task."""
+    return {"archive": restored_archive(lines)} if fields["type"] in ("qmrestore", "vzrestore") else {}
+
+
 def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
     """Return the extra fields of a failed task, or an empty mapping for any other task.
 
     A backup has `stopped_for_s`, the time for which it kept its guest stopped. Its `undated_end` is yes if the log
-    shows the end of the job but no UPID gives its start time. A restore has its `archive`, and the `stage` that it
-    reached. Any other task has `guest_stopped` if it was a live migration whose VM was no longer running.
+    shows the end of the job but no UPID gives its start time. A restore has the `stage` that it reached.
+    Any other task has `guest_stopped` if it was a live migration whose VM was no longer running.
     """
     if fields["result"] != "error":
         return {}
     if fields["type"] in ("qmstart", "vzstart", "vzreboot"):
         return details_of_failed_start(lines)
     if fields["type"] in ("qmrestore", "vzrestore"):
-        return {"stage": stage_of_restore(lines), "archive": restored_archive(lines)}
+        return {"stage": stage_of_restore(lines)}
     if fields["type"] != "vzdump":
         return details_of_lost_guest(lines)
     has_end = any(line.startswith("INFO: Backup job finished with errors") for line in lines)

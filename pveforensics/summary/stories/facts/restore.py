@@ -1,0 +1,36 @@
+"""The facts of a failed restore that a later one made good."""
+
+from pveforensics.history.guests.erased_guests import find_erasing_restore
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.jobs.tasks import task_logs_by_upid
+from pveforensics.history.operations.record import GuestRequest
+from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.timebase import FOREVER_US
+
+FACTS = {
+    "erased": "The failed restore had deleted the disks of its guest, and a later one succeeded.",
+    "other_archive": "The archive of that later restore, if it is known to be another one.",
+}
+
+
+def find_facts(context: StoryContext) -> StoryFacts:
+    """Return the facts if the story is about a single guest."""
+    failure = context.finding
+    if context.fields_of("task").get("how") != "restore" or len(failure.guests) != 1 or failure.start is None:
+        return {}
+    guest = failure.guests[0]
+    later = requests_between(context.view, guest, failure.start.us, FOREVER_US)
+    success = next((task for task in later if task.definition.purpose == "restore" and task.has_succeeded), None)
+    erasing = find_erasing_restore(context.view, guest, success.at.us - 1) if success else None
+    if success is None or erasing is None:
+        return {}
+    first, last = _archive_of(context, erasing), _archive_of(context, success)
+    return {
+        "erased": StoryFact(True, erasing.evidence),
+        "other_archive": StoryFact(last, success.evidence) if first and first != last else None,
+    }
+
+
+def _archive_of(context: StoryContext, restore: GuestRequest) -> str:
+    logs = task_logs_by_upid(context.view, restore.node).get(restore.upid, ())
+    return next(filter(None, (log.fields.get("archive") for log in logs)), "")
