@@ -1,6 +1,7 @@
 id: lock-held-by-task
 title: A task kept its guest locked
 rules: lock-held-by-task
+facts: stale_lock
 sentences:
   - role: trigger
     text: "{lock.fields.user} had started a {lock.fields.task} task for {guests} at {lock.fields.began}."
@@ -9,6 +10,7 @@ sentences:
     topic: detail
   - text:
       - {text: "The {lock.fields.task} task waited for {lock.fields.storage} and kept the guest locked.", when: lock.fields.why=storage}
+      - "{holder_failed.at}, the {lock.fields.task} task failed with “{lock.fields.error}”, and left its lock behind."
       - {text: "The {lock.fields.task} task failed with “{lock.fields.error}”, and left its lock behind.", when: lock.fields.why=failed}
       - "The {lock.fields.task} task did not finish, and it held the lock of the guest while it waited."
     unless: lock.fields.why=interrupted
@@ -21,6 +23,7 @@ sentences:
     text:
       - "Between {lock.fields.period}, {guests} could not be {lock.fields.refused} because of the lock."
       - "{failure.at}, {guests} could not be {lock.fields.refused} because of the lock."
+    at: lock
     link: because of the lock
     covers: [lock-file-timeout, guest-locked, guest-start-failed, task-failed]
 examples:
@@ -30,7 +33,7 @@ examples:
         UPID:alpha:00001000:00002000:69B3CF10:vzdelsnapshot:200:root@pam: 69B3CF20 zfs error: cannot destroy 'tank/subvol-200-disk-0@a': dataset is busy
         UPID:alpha:00001100:00008000:69B3D010:vzstart:200:root@pam: 69B3D011 CT is locked (snapshot-delete)
         UPID:alpha:00001200:00070000:69B3E010:vzstart:200:root@pam: 69B3E012 OK
-    expect: {says: ["dataset is busy”, and left its lock behind"], never: interrupted}
+    expect: {says: [", the snapshot-delete task failed", "dataset is busy”, and left its lock behind"], never: interrupted}
   - name: a VM ignores its shutdown
     files:
       alpha/var/log/pve/tasks/active: |

@@ -5,13 +5,25 @@ from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryF
 
 FACTS = {
     "start_refused": "The time of the first start that failed because of the lock.",
+    "holder_failed": "The time at which the task failed that left the lock behind.",
 }
 
 
 def find_facts(context: StoryContext) -> StoryFacts:
     """Return what the lock prevented, if the story is about a single one."""
     locks = context.matches("lock")
-    return {"start_refused": _find_refused_start(context, locks[0])} if len(locks) == 1 else {}
+    if len(locks) != 1:
+        return {}
+    if locks[0].fields.get("why") == "failed":
+        return {"holder_failed": _find_failed_holder(context, locks[0])}
+    return {"start_refused": _find_refused_start(context, locks[0])} if "tool" in locks[0].fields else {}
+
+
+def _find_failed_holder(context: StoryContext, lock: StepMatch) -> StoryFact | None:
+    vmid = lock.fields["guest"].partition(":")[2]
+    tasks = context.index.intervals(f"task:{lock.fields['type']}:{vmid}@{lock.node}", "failed")
+    cited = (task for task in tasks if task.end and not set(task.evidence).isdisjoint(lock.evidence))
+    return next((StoryFact(True, task.evidence, task.end) for task in cited), None)
 
 
 def _find_refused_start(context: StoryContext, lock: StepMatch) -> StoryFact | None:
