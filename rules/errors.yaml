@@ -785,7 +785,7 @@
 - id: backup-tmpdir-unsuitable
   means: unsupported
   match: 'rsync.*\b(?:set_acl|chown|lsetxattr|mknod|symlink)\b.*Operation not (?:supported|permitted)'
-  because: "the target directory did not accept the container's file attributes"
+  because: "the container's file attributes could not be copied"
   sample: "rsync: [generator] set_acl: sys_acl_set_file(var/log/journal, ACL_TYPE_ACCESS): Operation not supported (95)"
   fix:
     - text: "Set `tmpdir` in /etc/vzdump.conf to a local file system that supports ACLs and has space for the container"

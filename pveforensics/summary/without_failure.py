@@ -323,12 +323,13 @@ def _unconfirmed_web_interface(index: CaseIndex, times: TimePhrases) -> Opening 
     clause = f"The file {edit.path.rpartition('/')[2]} was modified"
     doubt = Phrase(f"It is unknown whether the web interface of {node} works.", strong=True)
     restarts = Phrase(f", and pveproxy was then restarted {times_words(len(edit.restarts))}.")
-    expect = f"the login dialog. If the page stays blank, undo the edit of {edit.path}."
-    check = Remedy(f"Open the web interface of {node} in a private browser window", "look", expect=expect)
+    test = f"Open the web interface of {node} in a private browser window"
+    check = Remedy(f"{test}. If the page stays blank, undo the edit of {edit.path}", "look", expect="the login dialog.")
     step = AdvisedStep(check, "doubtful", (), immediate=True, purpose=Purpose.NOW)
     events = [(edit.action, f"{clause}."), *((restart, "pveproxy was restarted.") for restart in edit.restarts)]
     rows = (StoryRow(action.at, "", "", text, (node,), evidence=action.evidence[:1]) for action, text in events)
-    headline = (doubt, Phrase(f" {clause}"), *times.at("at", at), restarts)
+    risk = Phrase(" An error in this script would leave the page blank.")
+    headline = (doubt, Phrase(f" {clause}"), *times.at("at", at), restarts, risk)
     return Opening(headline, Status.UNKNOWN, timeline=tuple(rows), steps=(step,))
 
 

@@ -3,6 +3,9 @@ rules: [web-clients-blocked]
 subject: "{block.fields.needs}"
 stage: services
 goal: Restore access to the web interface[[ of {node}]]. Use the console.
+goal_when:
+  - when: [block.fields.problem=filter, block.fields.expected]
+    text: "Allow TCP port 8006 from {block.fields.expected} in the {block.fields.owner} rules[[ of {node}]], unless the block is intended. Use the console."
 tested: {extent: repair, version: Proxmox VE 9.1.7, limits: "Only LISTEN_IP and rules of pve-firewall, iptables and nftables were tested."}
 steps:
   - role: check

@@ -14,6 +14,8 @@ sentences:
   - text: "The log states: {error}."
     unless: task.fields.full_storage
     link: The log states
+  - text: "A backup in suspend mode first copies the container to a temporary directory (`tmpdir` in /etc/vzdump.conf), which did not accept these attributes."
+    when: has_unsuitable_tmpdir
   - text: "When the bundle was collected, {free} of {size} was free there."
     when: task.fields.full_storage
     covers: [backup-storage-still-full, storage-nearly-full]

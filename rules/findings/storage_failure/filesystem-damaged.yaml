@@ -10,6 +10,7 @@ headline:
   now: "is {fs.fields.condition}"
   recovered: "was mounted again"
   because: "[[{fs.fields.metadata} found damaged metadata in the file system]]"
+  lead: "[[At {unchecked.at}, the file system was mounted again with its errors unrepaired.]]"
   reason: "the file system on {fs.fields.dev}[[ of {elsewhere}]] reported errors"
 phrases:
   fs.fields.place:
@@ -34,6 +35,8 @@ per: node
 merge: 1h
 find:
   - {as: fs, state: filesystem.damaged, on: same}
+  - {as: failed, state: filesystem.damaged, where: {dev: "{fs.fields.dev}", how: [stopped, readonly]}, on: same, between: [fs.start, fs.start], optional: true}
+  - {as: unchecked, event: storage.fs_unrepaired, where: {dev: "{failed.fields.dev}", what: {contains: mounting}}, on: same, between: [failed.start, failed.end + 10m], pick: first, optional: true}
 causes:
   - name: disk
     cause: hardware

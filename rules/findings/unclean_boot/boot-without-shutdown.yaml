@@ -5,8 +5,8 @@ summary: "{node} went down {end.fields.cut}.[[ Its last record before that is fr
 headline:
   says: "went down {end.fields.cut}"
   reason: "the node[[ {elsewhere}]] went down {end.fields.cut}"
-  lead: "[[The error record of the firmware names PCIe device {part.fields.device}.]][[The error record of the firmware names memory module {part.fields.part2}.]][[The error record of the firmware names component {part.fields.part}.]][[ The kernel had logged a warning at {warning.at}.]]"
-  consequence: "[[{end.fields.booted_with} booted again within seconds of it.]][[ The task list shows that {listed.node} booted again.]][[ After the boot, the clock of {clock.node} was wrong by more than a day.]]"
+  lead: "[[The error record of the firmware names PCIe device {part.fields.device}.]][[The error record of the firmware names memory module {part.fields.part2}.]][[The error record of the firmware names component {part.fields.part}.]][[ The kernel had logged a warning at {warning.at}.]][[ {clock.node} booted with a clock that had lost its time, which suggests that it had been without power.]]"
+  consequence: "[[{end.fields.booted_with} booted again within seconds of it.]][[ The task list shows that {listed.node} booted again.]]"
 phrases:
   end.fields.cut: {"": "unexpectedly (unclean shutdown)", "yes": "in the middle of a shutdown"}
 course: event
@@ -35,8 +35,7 @@ find:
   - as: clock
     any:
       - {event: [clock_stepped, clock_wrong], where: {seconds: {above: 86400}}, on: same, between: [end.end, end.end + 10m]}
-      - {event: [clock_stepped, clock_wrong], where: {seconds: {below: -86400}}, on: same, between: [end.end, end.end + 10m]}
-      - {event: time.lost_at_boot, on: same, between: [end.end, end.end + 10m]}
+      - {event: time.lost_at_boot, on: same, between: [end.end - 1m, end.end + 10m]}
     optional: true
 start: member.end
 proof: [end, bmc]
@@ -73,6 +72,8 @@ fix:
     aim: prevent
     goal: "shared power supply"
     urgency: cause
+prevent:
+  - text: "[[Check the power supply and the CMOS battery of {clock.node}]]"
 why: |
   An unclean shutdown stops all guests of a node at once and can leave file systems and replicas inconsistent. If the
   node logged nothing, the BMC, the UPS or a serial console may show the cause.

@@ -3,11 +3,13 @@
 from msgspec.structs import replace
 
 from pveforensics.incidents.impact.last_backups import backups_by_guest
+from pveforensics.rulepack.errors import look_up_error
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "unsaved": "The guests whose backup failed.",
     "user": "The user who started the backup, unless it is root@pam, who also runs scheduled jobs.",
+    "has_unsuitable_tmpdir": "The temporary directory did not accept the file attributes of a container.",
     "last_good": "The time of the guest's last successful backup, if none has succeeded since the failure.",
     "next_good": "The time of its first successful backup after the failure.",
 }
@@ -18,7 +20,9 @@ def find_facts(context: StoryContext) -> StoryFacts:
     task = context.fields_of("task")
     guests = sorted({guest for finding in context.group for guest in finding.guests})
     only_unsaved = [row.guest for row in context.incident.impact if row.effect == context.finding.impact.effect]
+    error = look_up_error(task.get("reason", ""))
     return {
+        "has_unsuitable_tmpdir": error is not None and error.meaning.id == "backup-tmpdir-unsuitable",
         "unsaved": replace(context.name_guests(guests), guests=sorted(set(guests).intersection(only_unsaved))),
         "user": task.get("user") if task.get("user") != "root@pam" else None,
         **(_find_other_backups(context, guests[0]) if len(guests) == 1 else {}),
