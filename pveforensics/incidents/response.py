@@ -1,6 +1,7 @@
 """The response to an incident: its notification, its actions with their results, and its milestones."""
 
 from collections.abc import Iterable, Sequence
+from itertools import pairwise
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -12,7 +13,7 @@ from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.comebacks import Comeback, find_comebacks, find_ended_instances
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption, find_disruptions
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.fix.conclusion import IncidentFix, conclude_fix
 from pveforensics.incidents.fix.credit import mark_fixes
 from pveforensics.incidents.fix.evident_repairs import name_repair_of_path, with_evident_repairs
@@ -96,7 +97,7 @@ def find_response(
     graded = with_evident_repairs(index, failures, graded)
     comebacks = find_comebacks(index, failures, disruptions, graded, rows)
     actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, comebacks, test)))
-    actions = [name_repair_of_path(index, failures, step) for step in actions]
+    actions = [name_repair_of_path(index, failures, step) for step in _without_other_edits(actions, test)]
     notification = find_notification(index, failures, first_sign)
     return IncidentResponse(
         milestones=_find_milestones(index.actions, first_sign, notification, actions),
@@ -163,6 +164,35 @@ def _is_worth_listing(judged: JudgedAction) -> bool:
     action = judged.action
     is_doubtful = action.is_harmless or (action.guest and action.trace is ActionTrace.FILE_TIME and not action.actor)
     return judged.is_final_change or judged.result.is_credited or not is_doubtful
+
+
+def _without_other_edits(steps: Sequence[JudgedAction], test: BearingTest) -> list[JudgedAction]:
+    """Return the steps without the edits that were no attempts, if the fix of a failed start is a known option."""
+    if not any(map(_is_fix_of_option, steps)) or not any(map(is_failed_start, test.failures)):
+        return list(steps)
+    untried = {step.action for pair in pairwise(steps) if _is_taken_back(*pair) for step in pair}
+    saved = {step.action for step in steps if _is_only_saved_file(step)}
+    unrelated = {edit for edit in untried | saved if not test.addresses_error(edit)}
+    return [step for step in steps if step.action not in unrelated]
+
+
+def _is_fix_of_option(step: JudgedAction) -> bool:
+    return step.result is ActionResult.PREPARED and not step.is_likely_fix and bool(step.action.options)
+
+
+def _is_taken_back(first: JudgedAction, second: JudgedAction) -> bool:
+    """Return whether options were set, and removed again in the next step."""
+    added, removed = first.action, second.action
+    is_same = bool(added.options) and (added.resource, added.options) == (removed.resource, removed.options)
+    has_no_result = first.result is second.result is ActionResult.UNKNOWN
+    return is_same and has_no_result and (added.verb, removed.verb) == (Verb.SET, Verb.REMOVE)
+
+
+def _is_only_saved_file(step: JudgedAction) -> bool:
+    """Return whether nothing is known of a step but the time of a file."""
+    action = step.action
+    is_file_time = action.verb is Verb.CHANGE and action.trace is ActionTrace.FILE_TIME
+    return is_file_time and step.result is ActionResult.UNKNOWN and not (action.detail or action.guest)
 
 
 def _one_result_each(every: Iterable[JudgedAction]) -> list[JudgedAction]:

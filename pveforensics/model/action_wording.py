@@ -122,7 +122,8 @@ def name_command(actions: Sequence[Action]) -> str:
     if first.verb is Verb.RUN or not program or not has_one_program:
         return ""
     is_whole = WITHHELD not in first.command and all(action.command == first.command for action in actions)
-    if not is_whole:
+    # sudo doubles each backslash in its log, so such a command is neither readable nor as it was typed.
+    if not is_whole or "\\" in first.command:
         return f" (with `{program}`)"
     head, _, last = first.command.rpartition(" ")
     repeats_path = "/" in last and first.resource is not None and last == first.resource.name and "/" not in head

@@ -248,6 +248,17 @@ def _tell_open_interrupted_fault(logs: LogContext, fault: Finding | None) -> Ite
         yield Statement(NarrativeRole.UNKNOWN, text, topic=NarrativeTopic.NEXT_TEST)
 
 
+def tell_open_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield that the failure which people were repairing is unexplained. The cause is only that of the later one."""
+    view = incident.view
+    group = view.failures_under_repair
+    if find_earlier_fault(incident):
+        return  # `tell_open_cause` asks about that fault.
+    has_reason = any(each.headline.because or quoted_reason(each) or claimed_causes(each) for each in group)
+    if group and not has_reason and not any(view.causes_of.get(each.id) for each in group):
+        yield Statement(NarrativeRole.UNKNOWN, f"Why {in_mid_sentence(describe(group, logs), logs.nodes)}.")
+
+
 def tell_suspect_link(loss: UnloggedLinkLoss | None) -> Iterator[Statement]:
     """Yield that a NIC has lost its link at an unknown time, which can be the cause."""
     if loss is not None:

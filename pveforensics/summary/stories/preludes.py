@@ -8,11 +8,12 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.openings import find_opening_action
+from pveforensics.incidents.causes.openings import find_opening_action, find_repetitions
 from pveforensics.incidents.failures import failure_time, has_held_up_guest, is_failed_start, is_reboot
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, GuestOutage, NarrativeRole, NarrativeTopic, join_names
 from pveforensics.model.action_wording import describe_deed
+from pveforensics.model.actions import Action
 from pveforensics.model.wording import list_guests, list_nodes, sort_names
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time, sentence_time
@@ -63,10 +64,20 @@ def tell_first_stop(incident: AssessedIncident) -> Iterator[Statement]:
 def tell_opening_action(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield the restart, upgrade or edit that came just before the first sign."""
     if action := find_opening_action(index, incident):
-        # The failure that follows gives its result, and an open login would only hint at an author.
-        deed = replace(action, has_succeeded=None, actor=action.author, login=None)
-        text = f"{opening_time(action.at)}, {describe_deed(deed)}."
+        text = f"{opening_time(action.at)}, {_describe_bare_deed(action)}."
         yield Statement(NarrativeRole.MECHANISM, text, action.evidence, action.author, action.at)
+
+
+def tell_repetition(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield what was done again before the first relapse. Without it, the failure would seem to return by itself."""
+    if action := next(find_repetitions(index, incident), None):
+        text = f"{opening_time(action.at)}, {_describe_bare_deed(action)} again, and the failure then returned."
+        yield Statement(NarrativeRole.MECHANISM, text, action.evidence, action.author, action.at)
+
+
+def _describe_bare_deed(action: Action) -> str:
+    """Return a clause without the result, which the failure gives, and without a login that only hints at an author."""
+    return describe_deed(replace(action, has_succeeded=None, actor=action.author, login=None))
 
 
 def tell_unrequested_stops(incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:

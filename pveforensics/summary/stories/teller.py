@@ -33,6 +33,7 @@ from pveforensics.summary.stories.preludes import (
     tell_first_stop,
     tell_opening_action,
     tell_opening_shutdowns,
+    tell_repetition,
     tell_unrequested_stops,
 )
 from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses, tell_shutdowns
@@ -162,6 +163,7 @@ class _Narration:
             labeled += background.tell_contributing(self._index, self._incident, self._covered)
         if SharedPart.UNKNOWN not in self._replaced:
             labeled += background.tell_open_cause(self._index, self._incident)
+        labeled += background.tell_open_failure_under_repair(self._index, self._incident)
         labeled += background.tell_suspect_link(find_suspect_link(self._index, self._incident))
         labeled += background.tell_open_end(self._index, self._incident)
         yield from (claim for claim in labeled if claim.role is NarrativeRole.CONTRIBUTING and claim.evidence)
@@ -201,6 +203,7 @@ class _Narration:
             events, stops = [*stops, *events], []
         circumstances = [
             [*tell_opening_action(index, incident)],
+            [*tell_repetition(index, incident)],
             [*tell_unrequested_stops(incident, self._covered)],
             self._teller.tell_full_storage(index, incident),
         ]

@@ -112,3 +112,76 @@ def test_cron_has_killed_a_vm_only_if_it_named_its_process(pid, triggers):
     log.say(2000, "qmeventd[998]: Starting cleanup for 100")
     log.task(2300, "qmstart", 100)
     assert causes(log.analyze()) == triggers
+
+
+@pytest.mark.parametrize(
+    ("options", "second", "is_told"),
+    [
+        ("-ide2 local:iso/tools.iso,media=cdrom", 1980, True),
+        ("-ide2 local:iso/tools.iso,media=cdrom", 900, False),
+        ("-ide0 local:iso/other.iso,media=cdrom", 1980, False),
+    ],
+)
+def test_the_attachment_of_what_a_start_misses_opens_the_story(options, second, is_told):
+    log = RepairLog()
+    log.update(second, 100, options)
+    log.task(2000, "qmstart", 100, status=MISSING_ISO)
+    assert (second in told_seconds(log.analyze())) is is_told
+
+
+@pytest.mark.parametrize(("unit", "is_told"), [("pvestatd", True), ("chrony", False)])
+def test_the_trigger_of_a_relapse_is_told(unit, is_told):
+    log = RepairLog()
+    for second, target in ((1000, "pvestatd"), (1400, unit)):
+        log.sudo(second - 1, f"pkill -9 {target}")
+        log.say(second, "systemd[1]: pvestatd.service: Main process exited, code=killed, status=9/KILL")
+        log.say(second, "systemd[1]: pvestatd.service: Failed with result 'signal'.")
+        log.say(second + 200, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")
+    assert (1399 in told_seconds(log.analyze())) is is_told
+
+
+@pytest.mark.parametrize(
+    ("error", "reason"),
+    [
+        ("Can't locate HTTP/Accept.pm in @INC (@INC contains: /etc/perl)", "HTTP::Accept was missing"),
+        ("syntax error", "PVE/API2/Nodes.pm had a syntax error"),
+        ("Compilation failed in require", ""),
+    ],
+)
+def test_only_the_module_that_perl_blames_is_the_reason(error, reason):
+    log = RepairLog()
+    log.say(2000, f"pveproxy[820]: {error} at /usr/share/perl5/PVE/API2/Nodes.pm line 41.")
+    failure = next(finding for finding in log.analyze().findings if finding.rule == "perl-modules-broken")
+    assert failure.headline.because == reason
+
+
+@pytest.mark.parametrize(("seconds", "is_told"), [(20589593, True), (-20589593, False), (3, False)])
+def test_only_a_clock_that_fell_far_behind_points_to_a_loss_of_power(seconds, is_told):
+    log = RepairLog()
+    log.say(3100, "kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP")
+    log.say(3101, "kernel: [    1.100000] EXT4-fs (dm-1): recovery complete")
+    log.say(3120, f"chronyd[900]: System clock wrong by {seconds}.000000 seconds")
+    ends = [finding for finding in log.analyze().findings if finding.rule == "boot-without-shutdown"]
+    assert [bool(end.headline.lead) for end in ends] == [is_told]
+
+
+@pytest.mark.parametrize(("device", "is_told"), [("sdb", True), ("sdc", False)])
+def test_a_mount_with_unrepaired_errors_is_told_for_the_failed_file_system(device, is_told):
+    log = RepairLog()
+    log.say(2000, "kernel: EXT4-fs (sdb): Remounting filesystem read-only")
+    log.say(2200, f"kernel: EXT4-fs ({device}): warning: mounting fs with errors, running e2fsck is recommended")
+    faults = [finding for finding in log.analyze().findings if finding.rule == "filesystem-damaged"]
+    assert any(fault.headline.lead for fault in faults) is is_told
+
+
+@pytest.mark.parametrize(("removal", "is_listed"), [("-delete net1", False), ("-delete net2", True)])
+def test_an_edit_that_was_taken_back_untried_is_no_step(removal, is_listed):
+    log = RepairLog()
+    error = "hookscript error for 100 on pre-start: command '/var/lib/vz/snippets/a.sh 100 pre-start' failed"
+    log.task(2000, "qmstart", 100, status=error)
+    log.update(2030, 100, "-net1 virtio,bridge=vmbr0")
+    log.update(2040, 100, removal)
+    log.update(2100, 100, "-delete hookscript")
+    log.task(2110, "qmstart", 100)
+    steps = leading_incident(log.analyze()).response
+    assert (2030 in [step.at.seconds_since(START) for step in steps]) is is_listed
