@@ -233,6 +233,16 @@
       command: "timeout -k 5 20 df -h"
       where: {during: {not: [backup, migration]}}
 
+- id: disk-read-only
+  means: read_only
+  match: 'Could not open ''(?P<directory>/[^'' ]+)/images/\d+/[^'' ]+'': Read-only file system'
+  because: "the storage at {error.fields.directory}[[ on {elsewhere}]] was read-only"
+  sample: "Could not open '/mnt/data/images/101/vm-101-disk-0.qcow2': Read-only file system"
+  fix:
+    - text: "Check why {error.fields.directory} is read-only. The kernel remounts a file system read-only after errors"
+      on: "{node}"
+      command: "findmnt -O ro"
+
 - id: read-only
   means: read_only
   match: 'Read-only file system|^Script exited with status 30$'
