@@ -6,6 +6,7 @@ from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import agreed_fields, matches_of
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import end_us
 from pveforensics.incidents.case_index import CaseIndex
@@ -352,6 +353,8 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
         return ["The failure was still occurring at the end of the logs."]
     if recurrence := find_recurrence(index, leading):
         return [describe_repetition(index, recurrence)]
+    if (job := agreed_fields(matches_of(leading, "job"))).get("admitted_at"):
+        return [f"{job['refused_by']} accepted logins from the source again at {job['admitted_at']}."]
     if has_known_effect:  # After "VM 101 is down", doubt about "the problem" would read as doubt about that.
         return ["It is unknown whether the cause has been fixed."]
     if silence_s := seconds_of_silence(index, leading):

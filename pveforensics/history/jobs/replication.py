@@ -8,6 +8,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.actions.logins import nodes_by_address
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.moves import MoveKind, moves_of
@@ -21,7 +22,7 @@ from pveforensics.model.outages import LONGEST_RETRY_US
 from pveforensics.rulepack.reasons import FailureReason, find_reason, is_relayed, is_specific, is_vague, ssh_target
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.replication_jobs import JOB_PREFIX
-from pveforensics.timebase import HOUR, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, SECOND, Instant
 
 FAILED = "replication.job_failed"
 REFUSED = (
@@ -172,7 +173,20 @@ def _with_refusal_of_peer(view: TimelineIndex, failed: Interval) -> Interval:
     if not own:
         return failed
     fields = {**failed.fields, "refused_by": peer, "asked_for_ip": ""}
+    if admitted := _find_admission(view, failed, peer):
+        fields["admitted_at"] = admitted.utc_words()
     return replace(failed, fields=fields, evidence=(*failed.evidence, *own[0].evidence[:1]))
+
+
+def _find_admission(view: TimelineIndex, failed: Interval, peer: str) -> Instant | None:
+    """Return when the target first accepted root from the source after the last failure and its own last refusal."""
+    refusals = (refusal.last or at for at, refusal in view.dated_events(peer, "ssh_root_refused"))
+    since_us = max(at.us for at in (last_failure_of_job(failed), *refusals) if at)
+    for at, login in view.events_between(peer, since_us, FOREVER_US, "session.opened"):
+        is_of_source = nodes_by_address(view).get(login.fields.get("address", "")) == failed.node
+        if is_of_source and login.fields.get("user") == "root":
+            return at
+    return None
 
 
 def _can_be_of_node(view: TimelineIndex, refusal: Event, at: Instant, node: str) -> bool:

@@ -83,7 +83,7 @@ causes:
 fix:
   - text: "Check that sshd on {job.fields.refused_by} admits the other nodes (`PermitRootLogin`, `AllowUsers`)"
     aim: restore
-    where: {refused_by: {not: ""}}
+    where: {refused_by: {not: ""}, admitted_at: ""}
 why: |
   A failed run does not update the replica. Data written since the last successful sync is lost if the guest has to
   start from the replica.

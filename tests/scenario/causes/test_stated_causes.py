@@ -49,6 +49,21 @@ def test_the_target_explains_a_failed_run_only_by_refusing_that_run(second, mess
     assert ("beta" in main_failure(report).headline.because) is is_cause
 
 
+@pytest.mark.parametrize(
+    ("client", "second", "is_admitted"),
+    [("192.0.2.1", 500, True), ("192.0.2.1", 300, False), ("192.0.2.5", 500, False)],
+)
+def test_only_a_later_login_of_the_source_ends_the_refusal(client, second, is_admitted):
+    beta = RepairLog()
+    beta.say(400, "sshd[70]: ROOT LOGIN REFUSED FROM 192.0.2.1 port 35680")
+    beta.login(second, second + 1, address=client)
+    members = '{"nodename": "alpha", "version": 3, "nodelist": {"alpha": {"id": 1, "online": 1, "ip": "192.0.2.1"}}}'
+    peer_log = beta.files()["alpha/var/log/syslog"].replace("alpha", "beta")
+    files = {"beta/var/log/syslog": peer_log, "alpha/etc/pve/.members": members}
+    failure = main_failure(case(failed_replication("exit code 255").files() | files, rules=True))
+    assert any("PermitRootLogin" in remedy.text for remedy in failure.remedies) is not is_admitted
+
+
 def test_a_long_command_does_not_hide_its_error():
     error = (
         'malformed JSON string, neither tag, array, object, number, string or atom, at character offset 0 (before "Hi")'
