@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.causes.certainty import claimed_causes
+from pveforensics.incidents.causes.common_parts import CommonPart
 from pveforensics.incidents.causes.fences import describe_earlier_fault
 from pveforensics.incidents.causes.root_cause import cause_name, find_lead_up
 from pveforensics.incidents.failures import (
@@ -36,6 +37,7 @@ from pveforensics.summary.triggers import describe_aggravation, describe_trigger
 from pveforensics.timebase import duration_words
 
 _MOST_AGGRAVATIONS = 3
+_TEST_OF_SHARED_SWITCH = "To determine the cause, check the uptime, log and power of any switch that the nodes share."
 
 
 def tell_contributing(logs: LogContext, incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
@@ -230,6 +232,8 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
         return
     texts = list(_describe_open_reason(logs, incident))
     deciding = describe_deciding_evidence(incident.view.head, root)
+    if not deciding and incident.common_part is CommonPart.NETWORK:
+        deciding = [_TEST_OF_SHARED_SWITCH]
     # The sentences follow the label "Still unknown", so the first one has to name what is unknown.
     if deciding and not texts:
         texts.append(_name_open_question(logs, incident))
