@@ -45,6 +45,30 @@ examples:
         - "failed at 02:13:16 with “no such logical volume pve/vm-107-disk-0”"
         - "At 02:13:45, HA put CT 107 into the error state"
       never: [could not be started by HA]
+  - name: the guest is replicated to a third node
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'ct:107' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:15 beta pve-ha-lrm[2301]: <root@pam> starting task UPID:beta:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam:
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam: no such logical volume pve/vm-107-disk-0
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service ct:107
+        Mar 14 02:13:45 beta pve-ha-crm[2061]: service 'ct:107': state changed from 'started' to 'error'
+    files:
+      beta/etc/pve/nodes/beta/lxc/107.conf: "hostname: wiki\nrootfs: tank:subvol-107-disk-0,size=8G\n"
+      beta/etc/pve/replication.cfg: "local: 107-0\n\ttarget gamma\n\tsource alpha\n"
+    expect: {says: [replicated only to gamma]}
+  - name: the job has since been reversed
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'ct:107' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:15 beta pve-ha-lrm[2301]: <root@pam> starting task UPID:beta:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam:
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam: no such logical volume pve/vm-107-disk-0
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service ct:107
+        Mar 14 02:13:45 beta pve-ha-crm[2061]: service 'ct:107': state changed from 'started' to 'error'
+    files:
+      beta/etc/pve/nodes/beta/lxc/107.conf: "hostname: wiki\nrootfs: tank:subvol-107-disk-0,size=8G\n"
+      beta/etc/pve/replication.cfg: "local: 107-0\n\ttarget alpha\n\tsource gamma\n"
+    expect: {says: [lacked a disk], never: [replicated only]}
   - name: a missing bridge is not a missing disk
     lines:
       beta: |

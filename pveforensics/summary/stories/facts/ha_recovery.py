@@ -37,7 +37,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
         **_find_first_start(context, guest, start),
         **_find_obstacles(context, guest),
         "replica_nodes": _find_replicas(context, guest),
-        "replicated_to": _find_other_targets(context, guest, move.get("target")),
+        "replicated_to": _find_other_targets(context, guest, move),
         "gave_up": _find_error_state(context, guest, start),
     }
 
@@ -97,11 +97,14 @@ def _find_obstacles(context: StoryContext, guest: str) -> StoryFacts:
     return facts
 
 
-def _find_other_targets(context: StoryContext, sid: str, chosen: object) -> str | None:
+def _find_other_targets(context: StoryContext, sid: str, move: StoryFacts) -> str | None:
     """Return the nodes to which a guest is replicated, unless one of its jobs involves the node that HA chose."""
     guest = context.configuration.guests.get(sid)
     jobs = context.configuration.jobs_of(guest.vmid) if guest else ()
-    if chosen is None or not jobs or any(chosen in (job.source, job.target) for job in jobs):
+    has_chosen_end = any(move.get("target") in (job.source, job.target) for job in jobs)
+    # A job that runs to the guest's old node has been reversed since, and does not show what existed at the time.
+    is_reversed = any(job.target == move.get("source") for job in jobs)
+    if not (move and jobs) or has_chosen_end or is_reversed:
         return None
     return join_names(sorted({job.target for job in jobs}))
 
