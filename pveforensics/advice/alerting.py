@@ -42,9 +42,9 @@ def _name_subject(lead: AssessedIncident) -> str:
     if 0 < len(head.guests) <= _MOST_NAMED and not head.is_node_end:
         return list_guests(head.guests)
     nodes = {node for failure in lead.view.group for node in failure.nodes}
-    place = list_nodes(nodes) if nodes else "the nodes"
+    node_names = list_nodes(nodes) if nodes else "the nodes"
     units = _find_failed_units(lead)
-    return f"{join_names(units, _MOST_NAMED)} on {place}" if units else place
+    return f"{join_names(units, _MOST_NAMED)} on {node_names}" if units else node_names
 
 
 def _find_failed_units(lead: AssessedIncident) -> list[str]:

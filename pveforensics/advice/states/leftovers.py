@@ -138,15 +138,15 @@ def _guests_outside_ha(context: StateContext) -> Iterator[_Override]:
             continue  # The next recovery would move the guest away from its disks.
         facts = {**context.guest_facts(guest), "state": state, "is_running": guest in running}
         facts["is_replicated"] = is_replicated
-        disk_nodes = _nodes_with_disks(context, configured.vmid, configured.node)
-        facts["disk_nodes"] = ",".join(disk_nodes)
-        facts["allowed_nodes"] = join_names(disk_nodes) if is_replicated else ""
+        facts.update(_nodes_with_disks(context, configured.vmid, configured.node))
         yield _Override("leftover-ha-guest", guest, action.at, facts, [guest])
 
 
-def _nodes_with_disks(context: StateContext, vmid: str, node: str) -> list[str]:
+def _nodes_with_disks(context: StateContext, vmid: str, node: str) -> dict[str, str]:
+    """Return the nodes that have the disks of a guest, as an argument and, if there is a choice, in words."""
     ends = (end for job in context.configuration.jobs_of(vmid) for end in (job.source, job.target))
-    return sorted({node, *ends} - {""})
+    nodes = sorted({node, *ends} - {""})
+    return {"disk_nodes": ",".join(nodes), "allowed_nodes": join_names(nodes) if len(nodes) > 1 else ""}
 
 
 def _ha_modes(context: StateContext) -> Iterator[_Override]:

@@ -17,7 +17,7 @@ from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.model.response import ActionResult
 from pveforensics.rulepack.errors import look_up_error
-from pveforensics.timebase import Meaning
+from pveforensics.timebase import FOREVER_US, Meaning
 
 MOUNT_POINT = LazyPattern(r"mp\d+")
 
@@ -47,17 +47,22 @@ def _find_corrected_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAct
         return None
     if not any(step.result is ActionResult.ENDED for step in steps):
         return None
-    starts = sorted((step for step in steps if step.action.verb is Verb.START), key=lambda step: step.action.at.us)
-    refused = [refusal for refusal in refusals if _find_in_errors([refusal], "iso-without-media", "drive")]
-    times = (time.us for refusal in refused for time in (refusal.start, refusal.end) if time)
-    last_refusal_us = max(times, default=0)
-    later = (start for start in starts if last_refusal_us and start.action.at.us > last_refusal_us)
-    passed = next((start for start in later if _has_reached_qemu(start.action, refusals)), None)
+    passed = _find_start_past_drive(refusals, steps)
     if passed is None:
         return None
     drive = f"drive {drives[0]} of {name_resource(passed.disruption.resource)}"
     correction = _imply(passed, Verb.CHANGE, EditPhrase("correct", drive, ""))
     return replace(correction, action=replace(correction.action, at=passed.action.at.meant_as(Meaning.DETECTED)))
+
+
+def _find_start_past_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAction]) -> JudgedAction | None:
+    """Return the first start that reached QEMU after the last refusal of a drive."""
+    refused = [refusal for refusal in refusals if _find_in_errors([refusal], "iso-without-media", "drive")]
+    times_us = [time.us for refusal in refused for time in (refusal.start, refusal.end) if time]
+    last_refusal_us = max(times_us, default=FOREVER_US)
+    starts = (step for step in steps if step.action.verb is Verb.START and step.action.at.us > last_refusal_us)
+    passed = (start for start in starts if _has_reached_qemu(start.action, refusals))
+    return min(passed, key=lambda start: start.action.at.us, default=None)
 
 
 def _can_have_edited(action: Action, option: str) -> bool:

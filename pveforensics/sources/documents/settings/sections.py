@@ -73,15 +73,22 @@ def _score_content(lines: Sequence[str], *, is_named: bool) -> float:
     """Score the lines that are not comments. Without a known name, half of them must be headings or indented keys."""
     types = [found["type"] for line in lines if (found := _HEAD.match(line))]
     keys = sum(1 for line in lines if _INDENTED_KEY.match(line))
-    has_known_types = bool(types) and bool(_kind_by_types(set(types)))
-    if not types or 2 * (len(types) + keys) < len(lines):
-        # A file that still has its name can have been saved with the text of a mail around it.
-        return 0.6 if is_named and has_known_types and keys else 0.0
-    if is_named:
+    has_known_types = bool(_kind_by_types(set(types)))
+    is_mostly_sections = bool(types) and 2 * (len(types) + keys) >= len(lines)
+    if is_named and is_mostly_sections:
         return 0.9 if has_known_types else 0.6
     if not keys or not has_known_types:
         return 0.0
-    return 0.9 if keys >= len(types) else 0.6
+    return _score_known_sections(
+        is_named=is_named, is_mostly_sections=is_mostly_sections, has_enough_keys=keys >= len(types)
+    )
+
+
+def _score_known_sections(*, is_named: bool, is_mostly_sections: bool, has_enough_keys: bool) -> float:
+    if is_mostly_sections:
+        return 0.9 if has_enough_keys else 0.6
+    # A file that still has its name can have been saved with the text of a mail around it.
+    return 0.6 if is_named else 0.0
 
 
 def read_sections(page: DocumentPage) -> DocumentReading:
