@@ -22,8 +22,6 @@ UNMET_CHECKS = {
     "hook-blocks-restart-after-backup": {"background"},
     # The shutdown was orderly, so its guests have rows of requested stops, and their starts are no steps.
     "ups-self-test-shuts-down": {"guests", "response"},
-    # A newer outage leads.
-    "proxy-listens-on-foreign-address": {"lead"},
     # A plain bundle shows no successful replication and no web request.
     "ha-local-directory": {"over", "trigger"},
     "shell-banner-breaks-replication": {"over"},
