@@ -80,13 +80,10 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
         of_opening = []
     origins = report.look_up([incident.cause.finding] if incident.cause.finding != incident.head else [])
     of_origin = [line for origin in origins for line in _proof_of(report, origin.id)]
-    if not shown:
-        reasons = _find_other_errors(report, incident, _lines_of(report, events))
+    if shown:
+        reasons = _find_reasons(report, incident, shown[0])
     else:
-        reasons = _find_reasons(report, incident)
-        # The table of errors is slow to load, so it is asked only if the answer matters.
-        if reasons and is_specific(shown[0].text):
-            reasons = []
+        reasons = _find_other_errors(report, incident, _lines_of(report, events))
     if not of_opening or events[0].topic == NarrativeTopic.FAILURE:
         return [[*reasons, *of_opening, *of_origin] if shown else [*of_opening, *of_origin, *reasons]]
     is_origin = of_opening[0] in _lines_of(report, origins)
@@ -109,13 +106,18 @@ def _is_stop_of_guest(report: ReportContent, incident: schema.IncidentSummary, l
     return not is_of_fault and line in _lines_of(report, downtimes)
 
 
-def _find_reasons(report: ReportContent, incident: schema.IncidentSummary) -> _Lines:
-    """Return the known errors of a failed task, or the lines that speak for the likely cause of a failed service."""
+def _find_reasons(report: ReportContent, incident: schema.IncidentSummary, shown: schema.Evidence) -> _Lines:
+    """Return the known errors of a failed task, or the lines that speak for the likely cause of a failed service.
+
+    They add nothing if the line that is already shown has a known cause.
+    """
     heads = report.look_up([incident.head])
     of_tasks = _lines_of(report, (head for head in heads if head.class_ in _OF_TASKS))
     causes = (cause for head in heads if head.class_ == "service_failure" for cause in head.causes)
     reasons = (reason for cause in causes if cause.confidence >= LIKELY for reason in cause.reasons)
-    return [*(line for line in of_tasks if is_specific(line.text)), *_lines_of(report, reasons)]
+    lines = [*(line for line in of_tasks if is_specific(line.text)), *_lines_of(report, reasons)]
+    # The table of errors is slow to load, so it is asked only if the answer matters.
+    return [] if lines and is_specific(shown.text) else lines
 
 
 def _lines_of(
