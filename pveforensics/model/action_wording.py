@@ -87,6 +87,8 @@ def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str
         return f"The migration of {thing}{ending}"
     if any(action.is_unconfirmed_reboot for action in actions):
         return f"A reboot of {thing}"
+    if all(action.is_overdue_shutdown for action in actions):
+        return f"A shutdown of {thing}"
     if first.is_unconfirmed_start:
         return f"A start of {thing} through HA"
     return ""

@@ -8,7 +8,10 @@ from pveforensics.model.changes import Change
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.model.evidence import Evidence
-from pveforensics.timebase import Instant
+from pveforensics.timebase import MINUTE, Instant
+
+_SHUTDOWN_TIMEOUT_US = 3 * MINUTE
+"""By default, a node that shuts down waits this long for each guest."""
 
 HA = "HA"
 SCHEDULER = "a scheduled job"
@@ -187,6 +190,12 @@ class Action(Struct, frozen=True):
         """Whether HA was asked to start a guest. It may refuse, or start it on another node than that of the request."""
         is_request = self.command.startswith("ha-manager ") and self.trace < ActionTrace.TASK
         return self.verb is Verb.START and is_request and self.has_succeeded is None
+
+    @property
+    def is_overdue_shutdown(self) -> bool:
+        """Whether a guest went down only long after it was asked to, so that the time is just that of the request."""
+        is_shutdown = self.verb is Verb.SHUT_DOWN and bool(self.guest) and self.has_succeeded is True
+        return is_shutdown and self.last_us - self.at.us > _SHUTDOWN_TIMEOUT_US
 
     @property
     def is_unconfirmed_migration(self) -> bool:

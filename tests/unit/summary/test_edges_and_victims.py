@@ -4,6 +4,9 @@ import pytest
 from small_cases import DAY_S, account, at, chain, downtime, finding, meant, weeks
 
 from pveforensics.model import Course, Ending, GuestEffect, Headline, OutageRow
+from pveforensics.model.action_wording import describe_deed
+from pveforensics.model.actions import Action, ActionTrace, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.report.brief.rows import select_rows
 from pveforensics.timebase import Meaning
 
@@ -58,3 +61,10 @@ def test_a_longer_outage_of_the_web_interface_leads_over_the_stop_of_one_guest(d
     stop = finding("beta", start + 1100, start + 1100 + down_s, rule="exit", impact=GuestEffect("down"), **keys)
     down = downtime("vm:100", start + 1100, start + 1100 + down_s, node_before="beta")
     assert weeks(web, stop, intervals=down).summary.findings[0] == (web if does_web_lead else stop).id
+
+
+@pytest.mark.parametrize(("took_s", "is_request"), [(340, True), (20, False)])
+def test_a_shutdown_that_took_minutes_is_told_as_its_request(took_s, is_request):
+    guest = Resource(ResourceKind.GUEST, "vm:100")
+    task = Action(at(0), "alpha", Verb.SHUT_DOWN, guest, ActionTrace.TASK, has_succeeded=True, end=at(took_s))
+    assert ("was requested" in describe_deed(task)) == is_request
