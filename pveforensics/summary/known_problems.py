@@ -8,15 +8,17 @@ from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown
 from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import AdvisedStep, Course, Finding, IncidentCategory, Phrase, Status
+from pveforensics.model import AdvisedStep, Course, Finding, IncidentCategory, Phrase, Status, join_names
 from pveforensics.model.wording import date_words, list_nodes, local_time, name_guests
+from pveforensics.outages.known_problems import is_spare_storage
 from pveforensics.summary.clauses import as_sentence, describe, write_clause
 from pveforensics.summary.headline import write_headline
-from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, first_that_fits
+from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, first_that_fits, remark
 from pveforensics.summary.tickets.headline import remark_on_downtime, state_late_report, state_report
 from pveforensics.summary.times import TimePhrases
 from pveforensics.timebase import Instant
 
+_MOST_STORAGES = 3
 _WORDS_BEFORE_DOWNTIME = 20
 NOTHING_NEW = HeadlinePart((Phrase("Nothing new was found.", strong=True), Phrase(" ")))
 NO_OUTAGE = HeadlinePart((Phrase("No outage was found.", strong=True), Phrase(" ")))
@@ -53,6 +55,22 @@ def state_known_problem(logs: LogContext, incident: AssessedIncident) -> Iterato
         clause += f" (also on {list_nodes(elsewhere)})"
     for ending in (_describe_harm(logs, incident), ""):
         yield HeadlinePart((Phrase(as_sentence(clause + ending)),))
+
+
+def remark_on_other_storages(problem: AssessedIncident, incidents: Sequence[AssessedIncident]) -> HeadlinePart | None:
+    """Return a sentence on the other storages without guests that have long been offline, if a problem is about one."""
+    known = (incident for incident in incidents if incident.long_standing)
+    spare = {name for incident in known for name in _offline_spare_storages(incident)}
+    own = _offline_spare_storages(problem)
+    others = sorted(spare - own)
+    if not own or not others:
+        return None
+    subject = f"Storage {others[0]} is" if len(others) == 1 else f"Storages {join_names(others, _MOST_STORAGES)} are"
+    return remark(f"{subject} offline too.", strong=False)
+
+
+def _offline_spare_storages(incident: AssessedIncident) -> set[str]:
+    return {name for failure in filter(is_spare_storage, incident.ongoing) for name in failure.storages}
 
 
 def _date_problem(logs: LogContext, incident: AssessedIncident, start: Instant) -> str:

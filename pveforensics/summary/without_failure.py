@@ -57,7 +57,7 @@ from pveforensics.summary.headline_parts import (
     count_headline_words,
     first_that_fits,
 )
-from pveforensics.summary.known_problems import NO_OUTAGE, NOTHING_NEW, state_known_problem
+from pveforensics.summary.known_problems import NO_OUTAGE, NOTHING_NEW, remark_on_other_storages, state_known_problem
 from pveforensics.summary.planned_stops import (
     describe_planned_stops,
     find_planned_stops,
@@ -147,6 +147,8 @@ def open_with_known_problem(
     statements = list(state_known_problem(index, problem))
     preface = _choose_preface(index, incidents)
     options = [preface + statement for statement in statements]
+    if others := remark_on_other_storages(problem, incidents):
+        options.insert(0, options[0] + others)
     headline = first_that_fits(options, MOST_WORDS)
     # The stops of the last day are what users can have noticed.
     stops = list_planned_stops(find_planned_stops(index))

@@ -7,6 +7,7 @@ import pytest
 from msgspec.structs import replace
 from support.bundles.pve import case_on_disk
 from support.checks.case_facts import leading_incident, main_failure
+from support.shared_cases import recording_case
 from support.simulations.fenced_cluster import fenced_cluster_case
 
 from pveforensics.authoring.run_examples import case_of_example
@@ -248,3 +249,8 @@ def test_a_spare_storage_stays_a_known_problem_only_if_it_was_unmounted_after_it
     logs = (lasting.start.us, lasting.start.plus(30 * 3600).us)
     problems = find_known_problems(failures, lambda _: None, case.history, FailureAges(case.history), logs)
     assert bool(problems.known) == has_worked
+
+
+def test_each_spare_storage_that_is_offline_is_named_once():
+    headline = recording_case("ordinary-night-with-clients").summary.headline
+    assert [headline.count(storage) for storage in ("rdx", "ds218")] == [1, 1]
