@@ -27,7 +27,7 @@ def describe_unproven_overwrites(findings: Sequence[Finding]) -> Iterator[str]:
         yield f"To check, run `pvesr status` on {sources}."
     if likely_lost:
         targets = list_nodes(recovery["node_before"] for recovery in likely_lost)
-        yield f"A sync to {targets} after the failover confirms the overwrite."
+        yield f"If it shows a sync to {targets} after the failover, the data was overwritten."
 
 
 def _name_data(recoveries: Sequence[Mapping[str, str]]) -> str:
