@@ -9,10 +9,11 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import Episode, NodeEpisodes
 from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.by_node import for_every_node
+from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
-from pveforensics.timebase import FOREVER_US, MINUTE, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 WINDOW_US = 15 * MINUTE
 """Timeouts of one guest that are at most this far apart belong to one episode."""
@@ -32,22 +33,27 @@ _MOST_LINES = 10_000
 _ROUND_US = MINUTE
 _TIMEOUT = LazyPattern(r"got timeout|socket - timeout")
 
+_Timeout = tuple[Instant, Event]
+
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield a `guest:<sid>@<n>` unresponsive interval for each period in which QMP commands to a VM timed out.
 
-    A period counts only if the node logged enough timeouts during it, for any of its VMs, or a blocked QEMU
-    process. `sporadic` is `yes` if the timeouts paused in between. `backing_up` names the guest if it was being backed
-    up at its first timeout.
+    A period counts only if the node logged enough timeouts during it, for any of its VMs, or if a failed task or a
+    blocked QEMU process confirms fewer. `sporadic` is `yes` if the timeouts paused in between. `backing_up` names the
+    guest if it was being backed up at its first timeout.
     """
     events = view.dated_events(node, "guest.qmp_timeout", "guest.qmp_error")
     timeouts = [(at, event) for at, event in events if _is_qmp_timeout(event)]
-    node_times = sorted(us for _, event in timeouts for us in _line_times(event))
+    commands = _without_copies(timeouts)
+    node_times = sorted(us for _, event in commands for us in _line_times(event))
     least = _least_timeouts(view, node)
 
     def is_grave(episode: Episode) -> bool:
-        return _is_repeated(episode, node_times, least) or _is_repeated_during_stall(view, node, episode)
+        if _is_repeated(episode, node_times, least):
+            return True
+        return _is_confirmed_by_task(episode, commands) or _is_repeated_during_stall(view, node, episode)
 
     for vmid, own in group_by_key((event.fields["vmid"], (at, event)) for at, event in timeouts).items():
         guest = f"vm:{vmid}"
@@ -71,6 +77,38 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
             # A silence that is no longer than the pause before it does not show that the timeouts have stopped.
             episode.quiet_us = max(QUIET_US, last_pause_us + _ROUND_US)
         yield from episodes.close()
+
+
+def _without_copies(timeouts: Sequence[_Timeout]) -> list[_Timeout]:
+    """Return one timeout for each command. A worker logs its error twice, and its task log repeats it."""
+    logged = {_error_of(event) for _, event in timeouts if event.program}
+    last_lines_us: dict[tuple[str, ...], int] = {}
+    commands = []
+    for at, event in timeouts:
+        error = _error_of(event)
+        key = (pid_of_line(event.text), *error)
+        is_repetition = key in last_lines_us and at.us - last_lines_us[key] <= SECOND
+        is_of_task_log = not event.program and error in logged
+        last_lines_us[key] = at.us
+        if not is_repetition and not is_of_task_log:
+            commands.append((at, event))
+    return commands
+
+
+def _error_of(timeout: Event) -> tuple[str, ...]:
+    return tuple(timeout.fields.get(name, "") for name in ("vmid", "cmd", "retries"))
+
+
+def _is_confirmed_by_task(episode: Episode, commands: Sequence[_Timeout]) -> bool:
+    """Return whether a VM ignored several commands, one of which failed a task. One timeout fewer is then enough."""
+    if episode.start is None or episode.last is None:
+        return False
+    first = bisect_left(commands, episode.start.us, key=lambda command: command[0].us)
+    last = bisect_right(commands, episode.last.us, key=lambda command: command[0].us)
+    own = [event for _, event in commands[first:last] if f"vm:{event.fields['vmid']}" == episode.fields["guest"]]
+    # Only the error of a task has copies.
+    has_task_failed = episode.count > sum(event.count for event in own)
+    return has_task_failed and len(own) >= LEAST_TIMEOUTS - 1
 
 
 def _starts_of_vm(view: TimelineIndex, node: str, vmid: str) -> SortedTimes:
