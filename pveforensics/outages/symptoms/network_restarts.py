@@ -130,13 +130,13 @@ def last_restart(view: TimelineIndex, node: str) -> NetworkRestartPeriod | None:
 
 
 def _last_loss_of_routes(view: TimelineIndex, node: str, bridge: str) -> tuple[Instant, Event] | None:
-    """Return the last sign in the current boot that a bridge with an address of the node was taken down by hand.
+    """Return the last sign in the current boot that the bridge that leads to the gateway was taken down by hand.
 
     `ifdown` logs nothing, but its hook makes chrony mark the time servers that have lost their route as offline.
     """
-    live = network_of(view, node).live.get(bridge)
+    stanza = network_of(view, node).stanzas.get(bridge)
     losses = view.events_with(node, "state", "offline", "time.source")
-    if live is None or not live.addresses or not losses:
+    if stanza is None or "gateway" not in stanza.options or not losses:
         return None
     at, event = losses[-1]
     return (at.meant_as(Meaning.DETECTED), event) if is_in_this_boot(view, node, at) else None

@@ -807,11 +807,17 @@ def test_missing_time_replies_blame_no_gateway_and_point_to_a_vpn(tmp_path, link
     assert (link in finding.headline.lead) is is_suspect
 
 
-@pytest.mark.parametrize(("state", "is_dated"), [("offline", True), ("online", False)])
-def test_a_time_server_that_lost_its_route_dates_a_bridge_that_was_created_again(tmp_path, state, is_dated):
+@pytest.mark.parametrize(
+    ("state", "stanza", "is_dated"),
+    [
+        ("offline", STATIC, True),
+        ("online", STATIC, False),
+        ("offline", STATIC.replace("\tgateway 10.0.0.1\n", ""), False),
+    ],
+)
+def test_a_time_server_that_lost_its_route_dates_a_bridge_that_was_created_again(tmp_path, state, stanza, is_dated):
     lines = logged(f"10:10:00 chronyd[701]: Source 10.0.0.1 {state}")
-    headline = report_on(
-        tmp_path, lines | network(links=("nic0 master vmbr0", "veth200i0 ", "vmbr0 "))
-    ).summary.headline
+    links = ("nic0 master vmbr0", "veth200i0 ", "vmbr0 ")
+    headline = report_on(tmp_path, lines | network(stanza, links=links)).summary.headline
     assert "not attached" in headline
     assert ("since at least 10:10" in headline) == is_dated
