@@ -33,12 +33,18 @@ def with_evident_repairs(
 
 def _find_corrected_drives(failures: Sequence[Finding], steps: Sequence[JudgedAction]) -> Iterator[JudgedAction]:
     """Yield the correction of each drive that was refused. Proxmox VE checks it on every start, before QEMU runs."""
+    if any(_is_of_package(step.action) for step in steps):
+        return  # Another version of Proxmox VE can accept the same drive.
     refusals = [failure for failure in failures if is_failed_start(failure)]
     for guest in dict.fromkeys(guest for refusal in refusals for guest in refusal.guests):
         own = [refusal for refusal in refusals if guest in refusal.guests]
         own_steps = [step for step in steps if step.action.guest == guest]
         if correction := _find_corrected_drive(own, own_steps):
             yield correction
+
+
+def _is_of_package(action: Action) -> bool:
+    return action.resource is not None and action.resource.kind is ResourceKind.PACKAGE
 
 
 def _find_corrected_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAction]) -> JudgedAction | None:
@@ -61,7 +67,9 @@ def _find_start_past_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAc
     times_us = [time.us for refusal in refused for time in (refusal.start, refusal.end) if time]
     last_refusal_us = max(times_us, default=FOREVER_US)
     starts = (step for step in steps if step.action.verb is Verb.START and step.action.at.us > last_refusal_us)
-    passed = (start for start in starts if _has_reached_qemu(start.action, refusals))
+    # Another node can have a version that does not check the drive.
+    nodes = {node for refusal in refused for node in refusal.nodes}
+    passed = (start for start in starts if start.action.node in nodes and _has_reached_qemu(start.action, refusals))
     return min(passed, key=lambda start: start.action.at.us, default=None)
 
 

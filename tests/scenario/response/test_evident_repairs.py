@@ -1,6 +1,7 @@
 """An error that stopped shows what was done about it, even where no line does."""
 
 import pytest
+from support.bundles.pve import case as analyze
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog
 from support.checks.case_facts import leading_incident
 from support.shared_cases import recording_case
@@ -42,8 +43,18 @@ def test_a_logged_edit_of_the_drive_is_the_only_fix():
     assert list(fixes(log.analyze())) == [500]
 
 
-@pytest.mark.parametrize(("program", "is_interrupted"), [("pve-guests", True), ("pvedaemon", False)])
-def test_a_delay_was_interrupted_only_if_the_boot_went_on_early(program, is_interrupted):
+def test_a_drive_that_another_version_accepts_was_not_corrected():
+    downgrade = "2026-03-14 02:06:45 upgrade qemu-server:amd64 8.3.10 8.3.8\n"
+    downgrade += "2026-03-14 02:06:48 status installed qemu-server:amd64 8.3.8\n"
+    case = analyze({**refused_drive().files(), "alpha/var/log/dpkg.log": downgrade})
+    assert not any("ide0" in text for text in fixes(case).values())
+
+
+@pytest.mark.parametrize(
+    ("program", "is_rebooted", "is_interrupted"),
+    [("pve-guests", False, True), ("pve-guests", True, False), ("pvedaemon", False, False)],
+)
+def test_a_delay_was_interrupted_only_if_the_boot_went_on_early(program, is_rebooted, is_interrupted):
     log = RepairLog()
     log.task(20, "qmstart", 100)
     log.say(95, "systemd-logind[512]: System is rebooting.")
@@ -52,6 +63,10 @@ def test_a_delay_was_interrupted_only_if_the_boot_went_on_early(program, is_inte
     log.say(160, BOOT)
     log.task(190, "qmstart", 101, "root@pam", program="pve-guests")
     log.say(192, "pvesh[900]: Waiting for 1800 seconds (startup delay)")
+    if is_rebooted:
+        log.say(600, "systemd-logind[512]: System is rebooting.")
+        log.say(610, "systemd-journald[301]: Journal stopped")
+        log.say(670, BOOT)
     log.task(700, "qmstart", 100, "root@pam", program=program)
     assert any("interrupted" in text for text in fixes(log.analyze()).values()) == is_interrupted
 
