@@ -166,13 +166,16 @@ def _has_failed_with_node(index: CaseIndex, down: GuestOutage) -> bool:
 
 
 def _find_repair_before_start(stop: GuestOutage, by_reboot: Mapping[str, GuestOutage]) -> GuestOutage | None:
-    """Return a failed guest of the same reboot, if one that does not start at boot was started soon after its return."""
+    """Return a failed guest of the same reboot, if one that does not start at boot was started in the same work.
+
+    A later start is no sign of the outage, because any reboot would have left that guest off.
+    """
     if not stop.planned or stop.down_to is None or "left_out" not in stop.interval.fields:
         return None
     failed = next(filter(None, map(by_reboot.get, stop.ended_by)), None)
     if failed is None or failed.down_to is None:
         return None
-    return failed if 0 <= stop.down_to.us - failed.down_to.us <= RELAPSE_WINDOW_US else None
+    return failed if 0 <= stop.down_to.us - failed.down_to.us <= RESTART_US else None
 
 
 def _waits_for_node(index: CaseIndex, down: GuestOutage) -> bool:
