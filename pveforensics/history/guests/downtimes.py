@@ -38,7 +38,7 @@ from pveforensics.history.guests.guest_listings import (
     guest_sightings,
     listed_processes,
 )
-from pveforensics.history.guests.guest_requests import is_in_failed_start
+from pveforensics.history.guests.guest_requests import is_in_failed_start, is_in_teardown
 from pveforensics.history.guests.guest_witnesses import (
     GuestReport,
     find_idle_guests,
@@ -248,6 +248,9 @@ def _read_in_order(
 
 def _is_of_failed_start(view: TimelineIndex, guest: TrackedGuest, change: GuestChange) -> bool:
     """Return whether a line is only about the process of a start that failed, which neither ends nor begins a run."""
+    if change.what is GuestChangeKind.STARTED and change.to == "ha":
+        # The LRM reports a service as started if its process exists, whatever the result of the task was.
+        return not guest.is_up and is_in_teardown(view, guest.name, change.at)
     is_about_process = change.what in (GuestChangeKind.ENDED, GuestChangeKind.SEEN)
     return is_about_process and not guest.is_up and is_in_failed_start(view, guest.name, change.at)
 

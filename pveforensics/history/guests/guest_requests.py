@@ -3,7 +3,13 @@
 from collections.abc import Mapping
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US
+from pveforensics.history.guests.guest_changes import (
+    ORDER_HOLDS_US,
+    PROCESS_ENDED,
+    GuestChange,
+    GuestChangeKind,
+    changes_by_guest,
+)
 from pveforensics.history.operations.decide import all_operations
 from pveforensics.history.operations.record import GuestRequest, TaskOutcome
 from pveforensics.index.by_node import remembered
@@ -15,6 +21,8 @@ from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _CLEANUP_US = 15 * SECOND
 """The process of a start that has timed out can remain for this long."""
+_TEARDOWN_US = 60 * SECOND
+"""If that process ends unasked within this time, it was still part of the failed start."""
 
 
 def requests_between(view: TimelineIndex, guest: str, first_us: int, last_us: int) -> list[GuestRequest]:
@@ -25,10 +33,46 @@ def requests_between(view: TimelineIndex, guest: str, first_us: int, last_us: in
 
 def is_in_failed_start(view: TimelineIndex, guest: str, at: Instant) -> bool:
     """Return whether a start of a guest was under way that then failed. Its process does not show a running guest."""
-    task = _starts_of(view, guest).last_until(at.us - 1)
-    if task is None or task.end is None or not task.status or task.outcome is TaskOutcome.REFUSED:
+    failed_at = _end_of_failed_start(view, guest, at)
+    if failed_at is None:
         return False
-    return not task.has_succeeded and at.us <= task.end.us + _CLEANUP_US
+    return at.us <= (_end_of_teardown(view, guest, failed_at) or failed_at).us + _CLEANUP_US
+
+
+def is_in_teardown(view: TimelineIndex, guest: str, at: Instant) -> bool:
+    """Return whether a start of a guest had failed, and its process was about to end."""
+    failed_at = _end_of_failed_start(view, guest, at)
+    if failed_at is None or at.us < failed_at.us:
+        return False
+    ended = _end_of_teardown(view, guest, failed_at)
+    return ended is not None and at.us <= ended.us
+
+
+def _end_of_failed_start(view: TimelineIndex, guest: str, at: Instant) -> Instant | None:
+    """Return the end of the last start of a guest before a time, if that start failed."""
+    task = _starts_of(view, guest).last_until(at.us - 1)
+    if task is None or not task.status or task.outcome is TaskOutcome.REFUSED or task.has_succeeded:
+        return None
+    return task.end
+
+
+def _end_of_teardown(view: TimelineIndex, guest: str, failed_at: Instant) -> Instant | None:
+    """Return when the process of a failed start ended, unless it stayed or somebody stopped it."""
+    until_us = failed_at.us + _TEARDOWN_US
+    following = _ends_of(view, guest).between(failed_at.us, until_us)
+    first = next(iter(following), None)
+    if first is None or first.what not in PROCESS_ENDED:
+        return None
+    is_same_process = _end_of_failed_start(view, guest, first.at) == failed_at
+    return first.at if is_same_process else None
+
+
+@remembered
+def _ends_of(view: TimelineIndex, guest: str) -> TimeSequence[GuestChange]:
+    """Return the ends of the processes of a guest, and the requests that can lead to one."""
+    kinds = (GuestChangeKind.ORDER, *PROCESS_ENDED)
+    changes = changes_by_guest(view).get(guest, ())
+    return TimeSequence((change for change in changes if change.what in kinds), lambda change: change.at)
 
 
 @remembered

@@ -515,3 +515,11 @@ def test_an_unmount_alone_does_not_date_the_mount(lines):
     end = end_of_unmounted_share(*lines)
     assert end.seconds_since(START) == 1500
     assert end.meaning.is_earliest
+
+
+@pytest.mark.parametrize(("ended", "downtimes"), [(1176, 1), (1500, 2)], ids=["it is torn down", "it runs for minutes"])
+def test_ha_reports_no_return_with_a_process_that_ends_after_its_failed_start(ended, downtimes):
+    attempt = [*failed_start(1100, 100, 45, "got timeout"), (1146, "pve-ha-lrm[70]: service status vm:100 started")]
+    cleanup = (ended, "qmeventd[52]: Starting cleanup for 100")
+    report = checked(*start(100, 100), *task(1000, "qmshutdown", 100), *attempt, cleanup, *start(2000, 100))
+    assert len(periods(report, "vm:100")) == downtimes
