@@ -202,6 +202,15 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return bool(guests) and all(guest.is_bystander and guest.first.subject in rebooted for guest in guests)
 
     @property
+    def is_second_reboot_a_repair(self) -> bool:
+        """Whether its node went down twice: first on request, and then as a repair."""
+        of_nodes = [row for row in self.rows if row.kind == "node"]
+        if len(of_nodes) != 2:
+            return False
+        first, second = of_nodes
+        return first.subject == second.subject and bool(first.planned) and second.during_repair
+
+    @property
     def are_nodes_back(self) -> bool:
         """Whether its main failure took nodes down, and all of them have returned."""
         of_nodes = [row for row in self.rows if row.kind == "node"]

@@ -40,7 +40,7 @@ from pveforensics.summary.headline_parts import (
     plain_text,
     remark,
 )
-from pveforensics.summary.impact import is_grave, qualify_downtime
+from pveforensics.summary.impact import is_grave, name_reboot, qualify_downtime
 from pveforensics.summary.recent_changes import headline_sentences
 from pveforensics.summary.remarks import (
     downtime_in_brief,
@@ -208,7 +208,7 @@ def write_opening(logs: LogContext, incident: AssessedIncident, headline: Headli
     for alike in news:
         if _repeats_failure(incident, alike, headline):
             continue
-        qualifier = qualify_downtime(incident.impact, alike, is_by_reboot=incident.has_only_rebooted_guests)
+        qualifier = qualify_downtime(incident.impact, alike, reboot=name_reboot(incident))
         ending = _earlier_start(incident, alike) + _doubt_about_end(incident, alike)
         opening.append(Phrase(f" {describe_guests(alike, 3)}{qualifier}{ending}."))
     return plain_text(_insert_names(logs, incident, tuple(opening)))

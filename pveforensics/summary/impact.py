@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import joint_data_age
 from pveforensics.incidents.length_words import describe_length, joint_duration
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import SubjectTotal
 from pveforensics.model import ImpactRow
 from pveforensics.model.wording import count_words, list_guests, list_nodes
@@ -61,16 +62,14 @@ def describe_impact(rows: Sequence[ImpactRow], most_names: int = _MOST_NAMES) ->
     return sentences
 
 
-def describe_worst_harm(
-    rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal], *, is_by_reboot: bool
-) -> Iterator[str]:
+def describe_worst_harm(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal], *, reboot: str) -> Iterator[str]:
     """Yield the sentence of a headline on the guests that fared worst, from its fullest form to its shortest."""
     known = [row for row in rows if row.has_known_effect]
     are_back = bool(known and guests) and all(map(_is_back_with_its_data, known))
     if are_back and (describe_length(guests) or len(group_by_outcome(known)) > 1):
-        qualifier = qualify_downtime(known, guests, is_by_reboot=is_by_reboot)
+        qualifier = qualify_downtime(known, guests, reboot=reboot)
         yield from (f"{describe_guests(guests, most_names)}{qualifier}." for most_names in (_MOST_NAMES, 1))
-        if not is_by_reboot:
+        if not reboot:
             yield f"{describe_guests(guests, 1)}."
     else:
         # The story says why a guest stays down.
@@ -93,10 +92,17 @@ def _describe_lost_storage(rows: Sequence[ImpactRow]) -> Iterator[str]:
             yield f"This {verb} {list_guests((row.guest for row in rows), most_names)}."
 
 
-def qualify_downtime(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal], *, is_by_reboot: bool) -> str:
+def name_reboot(incident: AssessedIncident) -> str:
+    """Return the words for the reboot that alone took the guests of an incident down, or an empty string."""
+    if not incident.has_only_rebooted_guests:
+        return ""
+    return "the second of two node reboots" if incident.is_second_reboot_a_repair else "a node reboot"
+
+
+def qualify_downtime(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal], *, reboot: str) -> str:
     """Return the words without which a finished downtime would be blamed on the failure, or taken for all of it."""
-    if is_by_reboot:
-        return " during a node reboot"
+    if reboot:
+        return f" during {reboot}"
     restored = {guest.first.subject for guest in guests if guest.last.end}
     own = [row for row in rows if row.guest in restored]
     return _beyond_plan(own) if own and describe_length(guests) else ""

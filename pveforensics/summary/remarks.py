@@ -39,6 +39,7 @@ from pveforensics.summary.impact import (
     group_by_outcome,
     has_old_data,
     is_grave,
+    name_reboot,
 )
 from pveforensics.summary.quotes import quote_log
 
@@ -85,7 +86,7 @@ def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[Head
     stated = stated_by_rows(next(iter(group_by_outcome(rows)), ()))
     is_in_table = all((row.end or row.ongoing) and not row.restart for row in rows if row.has_known_effect)
     write = remark_on_guests if is_in_table else remark
-    forms = describe_worst_harm(rows, incident.totals.guests, is_by_reboot=incident.has_only_rebooted_guests)
+    forms = describe_worst_harm(rows, incident.totals.guests, reboot=name_reboot(incident))
     on_harm = (write(sentence, stated) for sentence in forms)
     return [*_blocked_guests(logs, incident), *_kept_down(incident), *on_harm]
 

@@ -133,7 +133,11 @@ def _find_opening_stops(outages: Sequence[OutageRow]) -> list[OutageRow]:
     failures = [row for row in outages if not row.planned]
     victims = {row.subject for row in failures if not row.during_repair}
     first_failure_us = min((row.start_us for row in failures), default=0)
-    return [row for row in outages if row.planned and row.start_us < first_failure_us and row.subject not in victims]
+    stops = [row for row in outages if row.planned and row.subject not in victims]
+    # The row of a guest that did not return begins with its stop, and a reboot may have stopped others after it.
+    ends_us = (row.end_us for row in stops if row.end and row.start_us < first_failure_us)
+    until_us = max((first_failure_us, *ends_us))
+    return [row for row in stops if row.start_us < until_us]
 
 
 def _group_by_node(outages: Sequence[OutageRow]) -> Mapping[str, Sequence[OutageRow]]:

@@ -68,3 +68,12 @@ def test_a_shutdown_that_took_minutes_is_told_as_its_request(took_s, is_request)
     guest = Resource(ResourceKind.GUEST, "vm:100")
     task = Action(at(0), "alpha", Verb.SHUT_DOWN, guest, ActionTrace.TASK, has_succeeded=True, end=at(took_s))
     assert ("was requested" in describe_deed(task)) == is_request
+
+
+@pytest.mark.parametrize(("stopped", "is_shown"), [(120, True), (400, False)])
+def test_a_reboot_shows_the_guests_that_it_stopped_after_the_one_that_did_not_return(stopped, is_shown):
+    first = OutageRow("vm:101", "down", "logged", at(100), at(290), duration_s=190, planned=True)
+    victim = OutageRow("vm:102", "down", "logged", at(110), at(900), duration_s=790)
+    own = guest_row(stopped, stopped + 60, planned=True), guest_row(500, 700, during_repair=True)
+    rows, _ = select_rows([first, victim, *own])
+    assert any(row.is_planned and "vm:100" in row.subjects for row in rows) is is_shown
