@@ -56,8 +56,8 @@ def with_network_restart(view: TimelineIndex, cut: Interval, ports: Sequence[str
     if not are_older or any(_was_started_after(view, guest, at) for guest in cut.fields["guests"].split()):
         return cut
     lines = distinct_lines(*cut.evidence[:1], *event.evidence[:1], *cut.evidence)
-    fields = {**cut.fields, "restarted": _UNIT} if restart else cut.fields
-    return replace(cut, start=at, fields=fields, evidence=lines)
+    fields = {"restarted": _UNIT} if restart else {"recreated": "yes"}
+    return replace(cut, start=at, fields={**cut.fields, **fields}, evidence=lines)
 
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:

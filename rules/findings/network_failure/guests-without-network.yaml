@@ -36,7 +36,7 @@ prevent:
   - text: "Apply network changes with `ifreload -a`, because a restart of the networking service detaches running guests"
     where: {how: unplugged, restarted: {not: ""}}
   - text: "Apply network changes with `ifreload -a`, because taking bridge {cut.fields.bridge} down and up detaches running guests"
-    where: {how: unplugged, restarted: ""}
+    where: {how: unplugged, recreated: "yes"}
   - text: "Add a second NIC to bridge {cut.fields.bridge} as a bond"
     where: {how: no_link}
 why: |
