@@ -24,8 +24,11 @@ _WITHOUT_CAUSE = (NarrativeTopic.DETAIL, NarrativeTopic.PRELUDE)
 _OF_TASKS = ("task_failure", "ha_failure")
 _TASK_FOLDER = "/pve/tasks/"
 _GUEST_CONFIGURATION = LazyPattern(r"/(?:qemu-server|lxc)/\d+\.conf$")
-_ROUTINE = LazyPattern(r"Accepted publickey |Consumed .* CPU time|Cluster Engine \S+ starting up|: job errors$")
+_ROUTINE = LazyPattern(
+    r"Accepted publickey |Consumed .* CPU time|Cluster Engine \S+ starting up|: job errors$|: Source \S+ offline$"
+)
 """These lines date an event, but show no fault. The result of a job only says that one of its guests failed."""
+_SUCCESS = LazyPattern(r"(?:end task \S+|^TASK) OK$")
 _FAULTY_STATE = LazyPattern(r"\b(?:crash|dead|DEGRADED|DOWN|DROP|FAULTED|frozen|stopped|SUSPENDED|UNAVAIL)\b|\b100%")
 _STATUS_RECORD = "pve-vm-"
 _TIME_OF_DAY = LazyPattern(r"(?<![\d:])\d\d:\d\d(?=:\d\d)")
@@ -68,6 +71,10 @@ def _find_signs(report: ReportContent, incident: schema.IncidentSummary, private
 def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _Lines:
     """Return the lines of the main failure. After a routine one that dates its start, others can be of its end."""
     lines = _proof_of(report, incident.head)
+    failed_tasks = [head for head in report.look_up([incident.head]) if head.class_ == "task_failure"]
+    if failed_tasks and lines and _SUCCESS.search(lines[0].text):
+        # A task can end with OK although one of its steps failed.
+        return [line for line in _lines_of(report, failed_tasks) if is_trouble(line.text)]
     return [line for line in lines if is_trouble(line.text)] if lines and _ROUTINE.search(lines[0].text) else lines
 
 
