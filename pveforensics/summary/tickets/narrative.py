@@ -34,6 +34,7 @@ from pveforensics.model.wording import guest_label, name_guests
 from pveforensics.summary.clauses import describe
 from pveforensics.summary.tickets.headline import label_ticket
 from pveforensics.summary.times import sentence_time
+from pveforensics.timebase import MINUTE
 
 _MOST_TICKETS = 3
 _MOST_CHANGES = 4
@@ -89,8 +90,11 @@ def _tell_last_outage(index: CaseIndex, match: TicketMatch) -> Iterator[Narrativ
     failures = [row for row in match.earlier if not row.planned]
     if failures and (start := failures[0].start) and (end := failures[-1].end):
         label = start_with_label(label_ticket(index, match.ticket))
-        text = f"{label} had an earlier outage from {start.utc_words()} to {end.utc_words()}."
-        yield _fact(text, failures[0].evidence)
+        # Both ends of a short outage can be in the same minute, and a brief shows no seconds.
+        is_short = end.us - start.us < MINUTE
+        period = f"at {start.utc_words()}" if is_short else f"from {start.utc_words()} to {end.utc_words()}"
+        outage = "a short earlier outage" if is_short else "an earlier outage"
+        yield _fact(f"{label} had {outage} {period}.", failures[0].evidence)
 
 
 def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
