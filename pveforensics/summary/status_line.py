@@ -399,19 +399,25 @@ def _group_failures(failures: Sequence[Finding], leading: Sequence[Finding]) -> 
 
 
 def _ongoing_failures(index: CaseIndex, groups: Sequence[Sequence[Finding]]) -> Iterator[str]:
-    """Yield a sentence for each of the first two groups, and then the number of the remaining findings.
+    """Yield a sentence for each of the first two groups, and then name the one remaining finding or count them all.
 
     A group is skipped if it is the other end of a lost connection that was already described. Lost data is not counted,
     because every report states it apart from the status.
     """
-    for position, group in enumerate(groups[:_MOST_FAILURES]):
-        if any(is_mirror(group[0], earlier[0]) for earlier in groups[:position]):
+    remaining = (failure for group in groups[_MOST_FAILURES:] for failure in group)
+    others = [failure for failure in remaining if failure.impact.effect != "data_lost"]
+    named = list(groups[:_MOST_FAILURES])
+    if len(others) == 1:
+        told = [failure for group in named for failure in group]
+        if untold := _without_jobs_of(told, others):
+            named.append(untold)
+    for position, group in enumerate(named):
+        if any(is_mirror(group[0], earlier[0]) for earlier in named[:position]):
             continue
         clause = write_clause(group, "present", index)
         yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
-    remaining = (failure for group in groups[_MOST_FAILURES:] for failure in group)
-    if others := sum(failure.impact.effect != "data_lost" for failure in remaining):
-        yield f"{count_words(others, 'other problem')} {'is' if others == 1 else 'are'} still unresolved."
+    if len(others) > 1:
+        yield f"{count_words(len(others), 'other problem')} are still unresolved."
 
 
 def _is_member(index: CaseIndex, node: NodeAtEnd) -> bool:
