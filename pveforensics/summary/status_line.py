@@ -408,9 +408,9 @@ def _ongoing_failures(index: CaseIndex, groups: Sequence[Sequence[Finding]]) -> 
     others = [failure for failure in remaining if failure.impact.effect != "data_lost"]
     named = list(groups[:_MOST_FAILURES])
     if len(others) == 1:
-        told = [failure for group in named for failure in group]
-        if untold := _without_jobs_of(told, others):
-            named.append(untold)
+        described = [failure for group in named for failure in group]
+        if distinct := _without_jobs_of(described, others):
+            named.append(distinct)
     for position, group in enumerate(named):
         if any(is_mirror(group[0], earlier[0]) for earlier in named[:position]):
             continue

@@ -81,17 +81,20 @@ def _find_candidates(
     # Only the leading incident has steps on the first screen.
     is_lead = incident.incident == report.lead_id
     prominent = [action for action in own if action.is_immediate or not (is_lead or action.is_check)]
-    planned = (repair for repair in report.doc.repairs or () if not repair.alternative_to)
-    to_repair = findings | _find_other_spare_storages(report, incident) if is_lead else findings
-    repairs = [repair for repair in planned if not to_repair.isdisjoint(repair.findings)]
+    repairs = _find_repairs(report, findings | _find_other_spare_storages(report, incident))
     measures = report.doc.prevention_done if incident.status != Status.ONGOING else ()
     done = [measure.text for measure in measures if measure.incident == incident.incident]
     return _left_to_do(report, repairs, prominent), _prevention(prominent, done), _tests(incident, own, is_open=is_open)
 
 
+def _find_repairs(report: ReportContent, findings: set[str]) -> list[schema.Repair]:
+    planned = (repair for repair in report.doc.repairs or () if not repair.alternative_to)
+    return [repair for repair in planned if not findings.isdisjoint(repair.findings)]
+
+
 def _find_other_spare_storages(report: ReportContent, incident: schema.IncidentSummary) -> set[str]:
     """Return the storages without guests that have long been offline, if an all-clear is about one. It names them all."""
-    if report.summary.status != Status.NO_FAILURE:
+    if report.summary.status != Status.NO_FAILURE or incident.incident != report.lead_id:
         return set()
     heads = report.look_up([known.head for known in report.summaries.values() if known.long_standing])
     spare = {head.id for head in heads if head.rule == _OFFLINE_STORAGE and not head.guests}
