@@ -40,11 +40,12 @@ from pveforensics.summary.headline_parts import (
     plain_text,
     remark,
 )
-from pveforensics.summary.impact import is_grave, name_reboot, qualify_downtime
+from pveforensics.summary.impact import is_grave, qualify_downtime
 from pveforensics.summary.recent_changes import headline_sentences
 from pveforensics.summary.remarks import (
     downtime_in_brief,
     further_remarks,
+    name_reboot,
     remark_on_graver_effect,
     remarks_on_guests,
     remarks_on_present,

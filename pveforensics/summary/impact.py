@@ -7,7 +7,6 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import joint_data_age
 from pveforensics.incidents.length_words import describe_length, joint_duration
-from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import SubjectTotal
 from pveforensics.model import ImpactRow
 from pveforensics.model.wording import count_words, list_guests, list_nodes
@@ -90,13 +89,6 @@ def _describe_lost_storage(rows: Sequence[ImpactRow]) -> Iterator[str]:
         verb = "affects" if all(row.ongoing for row in rows) else "affected"
         for most_names in (_MOST_NAMES, 1):
             yield f"This {verb} {list_guests((row.guest for row in rows), most_names)}."
-
-
-def name_reboot(incident: AssessedIncident) -> str:
-    """Return the words for the reboot that alone took the guests of an incident down, or an empty string."""
-    if not incident.has_only_rebooted_guests:
-        return ""
-    return "the second of two node reboots" if incident.is_second_reboot_a_repair else "a node reboot"
 
 
 def qualify_downtime(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal], *, reboot: str) -> str:

@@ -39,7 +39,6 @@ from pveforensics.summary.impact import (
     group_by_outcome,
     has_old_data,
     is_grave,
-    name_reboot,
 )
 from pveforensics.summary.quotes import quote_log
 
@@ -89,6 +88,13 @@ def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[Head
     forms = describe_worst_harm(rows, incident.totals.guests, reboot=name_reboot(incident))
     on_harm = (write(sentence, stated) for sentence in forms)
     return [*_blocked_guests(logs, incident), *_kept_down(incident), *on_harm]
+
+
+def name_reboot(incident: AssessedIncident) -> str:
+    """Return the words for the reboot that alone took the guests of an incident down, or an empty string."""
+    if not incident.has_only_rebooted_guests:
+        return ""
+    return "the second of two node reboots" if incident.is_second_reboot_a_repair else "a node reboot"
 
 
 def remarks_on_present(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:

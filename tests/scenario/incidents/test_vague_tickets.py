@@ -95,6 +95,11 @@ def test_a_ticket_with_an_end_only_mentions_the_earlier_outage(tmp_path):
     assert missing_from(brief_of(case), "02:30", "02:50") == []
 
 
+def test_an_earlier_outage_of_seconds_has_only_one_time(tmp_path):
+    case = answer(with_kill(quiet_node(), 30, 30.2), tmp_path, "erp", at=5 * HOUR, ended=5 * HOUR + 20)
+    assert "short earlier outage at 02:30" in brief_of(case)
+
+
 @pytest.mark.parametrize(("at", "is_confirmed"), [(70, True), (55, False), ("Mar 14", True), ("Mar 13", False)])
 def test_a_failure_long_after_a_ticket_confirms_only_a_date(tmp_path, at, is_confirmed):
     case = answer(with_kill(quiet_node(), 120, 140), tmp_path, "erp", at=at)
