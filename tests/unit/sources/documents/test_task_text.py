@@ -6,6 +6,7 @@ import pytest
 
 from pveforensics.rulepack.reasons import unwrap_reason
 from pveforensics.sources.documents import read_document
+from pveforensics.sources.documents.dumps.tasks.task_text import restored_archive
 
 MIGRATION = """2026-03-09 21:14:02 starting migration of VM 310 to node 'beta' (192.0.2.12)
 2026-03-09 21:14:03 found local disk 'tank:vm-310-disk-0' (attached)
@@ -212,3 +213,17 @@ def test_the_last_of_several_attempts_in_a_terminal_counts():
 )
 def test_a_device_or_file_names_the_guest_of_a_task(line: str, guest: str) -> None:
     assert fields_of("task.txt", f"{line}\nTASK ERROR: start failed: QEMU exited with code 1\n")["guests"] == guest
+
+
+@pytest.mark.parametrize(
+    ("directory", "shown"),
+    [
+        ("/var/lib/vz/dump/", "/var/lib/vz/dump/"),
+        ("/mnt/pve/nas/dump/", "/mnt/pve/nas/dump/"),
+        ("/srv/acmecorp/dump/", ""),
+        ("/mnt/pve/nas/acmecorp/dump/", ""),
+    ],
+)
+def test_a_restored_archive_has_no_private_directory(directory, shown):
+    name = "vzdump-lxc-200-2026_03_14-02_00_00.tar.zst"
+    assert restored_archive([f"extracting archive '{directory}{name}'"]) == shown + name

@@ -76,6 +76,7 @@ _STATE_STEP = LazyPattern(
     rf"|Backup started at (?P<began>{_DATE})|status = (?P<status>running|stopped))"
 )
 _ARCHIVE = LazyPattern(r"(?<=[ '])/[\w./-]{1,200}/vzdump-(?:lxc|qemu)-\d+-[\w.-]{1,60}")
+_STANDARD_DUMP_DIRECTORY = LazyPattern(r"(?:/var/lib/vz|/mnt/pve/[\w.-]+)/dump")
 _MOST_START_LINES = 200
 _LONGEST_START_LINE = 2000
 _NUMBERED_OPTION = r"(?:ide|sata|scsi|virtio|efidisk|tpmstate|net|hostpci|usb|serial|rng|virtiofs)\d+"
@@ -380,8 +381,13 @@ def restored_vmid(lines: Sequence[str]) -> str:
 
 
 def restored_archive(lines: Sequence[str]) -> str:
-    """Return the path of the file that a restore read, or an empty string."""
-    return next((found[0] for line in lines[:100] if (found := _ARCHIVE.search(line[:_LONGEST_START_LINE]))), "")
+    """Return the file that a restore read, or an empty string.
+
+    Only a standard directory is included. Another one can have a customer's name, which `--redact` does not know.
+    """
+    path = next((found[0] for line in lines[:100] if (found := _ARCHIVE.search(line[:_LONGEST_START_LINE]))), "")
+    directory, _, name = path.rpartition("/")
+    return path if _STANDARD_DUMP_DIRECTORY.fullmatch(directory) else name
 
 
 def notifications_of_job(lines: Sequence[str]) -> Iterator[dict[str, str]]:
