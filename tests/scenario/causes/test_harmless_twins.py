@@ -189,7 +189,7 @@ def test_start_at_boot_is_blamed_only_for_a_guest_that_lacks_it_and_ran_until_th
 )
 def test_only_an_archive_that_was_truncated_is_named_as_the_cause(error, is_named):
     log = TaskLog()
-    archive = "/mnt/usb/dump/vzdump-lxc-200-2026_03_13-01_00_00.tar.gz"
+    archive = "vzdump-lxc-200-2026_03_13-01_00_00.tar.gz"
     status = "unable to restore CT 200 - command 'tar xpf -' failed: exit code 2"
-    log.run(200, 210, "vzrestore", 200, status, output=[f"extracting archive '{archive}'", error])
+    log.run(200, 210, "vzrestore", 200, status, output=[f"extracting archive '/mnt/usb/{archive}'", error])
     assert (archive in leading_incident(case(log.files())).headline) is is_named
