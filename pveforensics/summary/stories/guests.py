@@ -127,7 +127,7 @@ class GuestPart:
                 yield _about(rows, (singular if len(rows) == 1 else plural).format(_label(rows)))
 
     def _find_refused_starts(self, rows: _Rows) -> list[tuple[Finding, _Rows]]:
-        """Return the first few failed starts that have a reason and are not yet told, with the guests they left down."""
+        """Return the first few failed starts that have a reason and are not yet shown, with the guests they left down."""
         # The loss of a node does not explain a refused start. Any other fault has that reason in its own story.
         if not self._incident.view.head.is_node_end or self._incident.later_fault is not None:
             return []
