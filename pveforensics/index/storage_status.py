@@ -47,7 +47,7 @@ def trusted_status(view: TimelineIndex, status: Snapshot, row: Mapping[str, str]
     reported = reports.get(storage)
     # pvestatd reports all active storages with the same time.
     is_left_out = reported is not None and max(reports.values()).seconds_since(reported) >= _POLL_S
-    if is_left_out or storage in _storages_that_timed_out(view, node):
+    if is_left_out or storage in storages_that_timed_out(view, node):
         return "unknown"
     oldest = status.at.plus(-age_of_status(view, status))
     since = max(oldest, reported or oldest)
@@ -70,7 +70,8 @@ def timed_out_paths(view: TimelineIndex, node: str) -> Iterator[tuple[Snapshot, 
 
 
 @remembered
-def _storages_that_timed_out(view: TimelineIndex, node: str) -> set[str]:
+def storages_that_timed_out(view: TimelineIndex, node: str) -> set[str]:
+    """Return the storages whose mount did not answer the collection script."""
     mounts = {row["mount"] for _, row in timed_out_paths(view, node)}
     sections = (row for dump in view.dumps("storage_cfg") for row in dump.rows)
     return {row["_id"] for row in sections if row.get("path", f"/mnt/pve/{row['_id']}") in mounts}

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from pveforensics.history.episodes import is_stopping
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.row_times import newest_time
+from pveforensics.index.storage_status import storages_that_timed_out
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Interval
@@ -54,14 +55,21 @@ def _judge_silence(view: TimelineIndex, outage: Interval, last_error: Instant) -
     if _is_measured(view, MetricSubject("storage", name, node), last_error, None):
         return outage
     unproven = replace(outage, fields={**outage.fields, "closed_by": ClosedBy.LAST_MESSAGE})
-    if is_disabled(view, name) or _was_poller_stopped(view, node, last_error):
+    if is_disabled(view, name):
         return unproven
-    silent_since = last_possible_error(view, outage, last_error)
     is_same_boot = boot_end_after(view, node, last_error) is None
+    if _was_poller_stopped(view, node, last_error):
+        still_hangs = is_same_boot and name in storages_that_timed_out(view, node)
+        return _without_end(outage) if still_hangs else unproven
+    silent_since = last_possible_error(view, outage, last_error)
     if is_same_boot and is_missing_from_samples(view, node, name, last_error, silent_since):
-        fields = {key: value for key, value in outage.fields.items() if key != LAPSED_AT}
-        return replace(outage, end=None, fields={**fields, "closed_by": ClosedBy.NOTHING})
+        return _without_end(outage)
     return outage if view.covered(node, silent_since, silent_since.plus(SLOW_ROUND_S)) else unproven
+
+
+def _without_end(outage: Interval) -> Interval:
+    fields = {key: value for key, value in outage.fields.items() if key != LAPSED_AT}
+    return replace(outage, end=None, fields={**fields, "closed_by": ClosedBy.NOTHING})
 
 
 def is_disabled(view: TimelineIndex, name: str) -> bool:

@@ -523,3 +523,20 @@ def test_ha_reports_no_return_with_a_process_that_ends_after_its_failed_start(en
     cleanup = (ended, "qmeventd[52]: Starting cleanup for 100")
     report = checked(*start(100, 100), *task(1000, "qmshutdown", 100), *attempt, cleanup, *start(2000, 100))
     assert len(periods(report, "vm:100")) == downtimes
+
+
+POLLS_STOPPED = (1210, "systemd[1]: Stopped pvestatd.service - PVE Status Daemon.")
+
+
+@pytest.mark.parametrize(
+    ("state", "later", "is_ongoing"),
+    [("timeout", [], True), ("present", [], False), ("timeout", [(3000, BOOT)], False)],
+    ids=["the mount hangs", "the mount responds", "the node has booted since"],
+)
+def test_a_stopped_poller_ends_no_outage_of_a_share_that_still_hangs(state, later, is_ongoing):
+    path = {"path": "/mnt/pve/nas", "state": state, "mount": "/mnt/pve/nas", "fstype": "nfs4"}
+    paths = query_output("alpha", "referenced_paths", [path], stamp(END).strftime("%Y-%m-%dT%H:%M:%S%z"))
+    files = {CFG: THIN + NFS, "alpha/commands/referenced-paths.txt": paths}
+    report = checked(*polls("storage 'nas' is not online", 1000, 1200), POLLS_STOPPED, *later, files=files)
+    first = next(row for row in report.outages if row.subject == "storage:nas@alpha")
+    assert first.ongoing is is_ongoing
