@@ -731,6 +731,15 @@ class ReportContent:
             return self._is_about_requested_stop
         return self._requested_stop(self.summaries.get(incident)) is not None
 
+    def is_failure(self, incident: str) -> bool:
+        """Return whether something failed in an incident, unlike in a risk or in planned work."""
+        summary = self.summaries.get(incident)
+        return summary is not None and summary.category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
+
+    def is_planned_work(self, incident: str) -> bool:
+        """Return whether the stops of an incident may be called planned. Any other stop was merely requested."""
+        return not self.is_failure(incident) and not self.may_be_mistake(incident)
+
     def _requested_stop(self, incident: schema.IncidentSummary | None) -> schema.Finding | None:
         head = self.findings.get(incident.head) if incident and incident.status == Status.NO_FAILURE else None
         return head if head and (is_lasting_stop(head) or is_undone_stop(head)) else None
@@ -750,8 +759,9 @@ class ReportContent:
         outages = self.outages_of(incident)
         if len(impact) > MOST_UNGROUPED and self.doc.guest_story is None:
             listed = {row.guest for row in impact}
-            return list_unavailable([row for row in outages if row.subject not in listed])
-        return list_unavailable(outages, impact, may_be_mistake=self.may_be_mistake(incident))
+            outages = [row for row in outages if row.subject not in listed]
+            impact = []
+        return list_unavailable(outages, impact, is_planned_work=self.is_planned_work(incident))
 
     @property
     def is_impact_in_story(self) -> bool:

@@ -88,9 +88,9 @@ class UnavailableCells(NamedTuple):
         return " ".join((f"{self.what}: {as_sentence(effect)}", *parts))
 
 
-def write_rows(totals: Iterable[SubjectTotal], *, may_be_mistake: bool) -> list[UnavailableCells]:
-    """Return a row for the totals that are alike, with the guests first. A stop that `may_be_mistake` is not called planned."""
-    intent = "requested" if may_be_mistake else "planned"
+def write_rows(totals: Iterable[SubjectTotal], *, is_planned_work: bool) -> list[UnavailableCells]:
+    """Return a row for the totals that are alike, with the guests first."""
+    intent = "planned" if is_planned_work else "requested"
     by_kind = group_by_key((total.first.kind, total) for total in totals)
     rows = []
     are_worse_unnamed = False
@@ -103,7 +103,7 @@ def write_rows(totals: Iterable[SubjectTotal], *, may_be_mistake: bool) -> list[
 
 
 def list_unavailable(
-    outages: Sequence[schema.OutageRow], impact: Sequence[schema.ImpactRow] = (), *, may_be_mistake: bool = False
+    outages: Sequence[schema.OutageRow], impact: Sequence[schema.ImpactRow] = (), *, is_planned_work: bool = True
 ) -> list[UnavailableCells]:
     """Return the table of the full report: the periods of each guest in `impact`, the worst first, and then all others."""
     periods = _without_lost_quorum(join_restarts(restore_rows(outages)))
@@ -116,9 +116,9 @@ def list_unavailable(
         own = failures.pop((guest.incident, guest.guest), [])
         if not own and guest.observed == "service_down" and periods:
             continue  # The row of its service says more.
-        rows += _add_impact(write_rows(_keep_periods(own), may_be_mistake=may_be_mistake), guest)
+        rows += _add_impact(write_rows(_keep_periods(own), is_planned_work=is_planned_work), guest)
     others = [period for period in periods if period.planned or (period.incident or "", period.subject) in failures]
-    rows += write_rows(_keep_periods(others), may_be_mistake=may_be_mistake)
+    rows += write_rows(_keep_periods(others), is_planned_work=is_planned_work)
     if not any(" min" in row.duration + row.data_loss for row in rows):
         return rows
     return [row._replace(duration=with_minutes(row.duration), data_loss=with_minutes(row.data_loss)) for row in rows]

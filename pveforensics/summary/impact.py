@@ -247,14 +247,16 @@ def _joint_reason(rows: Sequence[ImpactRow]) -> str:
     return f" because {singular if len(rows) == 1 else plural}"
 
 
-def describe_planned_downtime(rows: Sequence[ImpactRow]) -> str:
-    """Return sentences on the guests that planned shutdowns stopped, or nothing."""
+def describe_planned_downtime(rows: Sequence[ImpactRow], *, may_be_mistake: bool = False) -> str:
+    """Return sentences on the guests that were stopped on request, or nothing."""
+    intent = "after a requested stop" if may_be_mistake else "as planned"
     sentences = []
     if restarted := [row for row in rows if row.end is not None]:
         duration = joint_duration(restarted)
-        sentences.append(f"{_subject(restarted)} down{f' for {duration}' if duration else ''} as planned.")
+        sentences.append(f"{_subject(restarted)} down{f' for {duration}' if duration else ''} {intent}.")
     if stopped := [row for row in rows if row.end is None]:
-        sentences.append(f"{_subject(stopped)} stopped as planned, and no restart is logged.")
+        intent = "on request" if may_be_mistake else "as planned"
+        sentences.append(f"{_subject(stopped)} stopped {intent}, and no restart is logged.")
     return " ".join(sentences)
 
 

@@ -130,7 +130,8 @@ def _summarize_impact(incident: AssessedIncident) -> str:
     if is_orderly_shutdown(incident.view.head) and incident.planned_downtimes:
         return describe_planned_downtime(incident.planned_downtimes)
     if not rows and incident.planned_downtimes and incident.rating.level is ImpactLevel.MINOR:
-        return describe_planned_downtime(incident.planned_downtimes)
+        is_shutdown = incident.view.head.class_ == "planned_shutdown"
+        return describe_planned_downtime(incident.planned_downtimes, may_be_mistake=not is_shutdown)
     sentences = describe_impact(rows)
     sentences += describe_other_stops(incident.planned_downtimes) if sentences else ()
     sentences += (*describe_unproven_effects(rows), *describe_backup_coverage(rows))

@@ -44,7 +44,6 @@ _MOST_NOTES = 20
 _MOST_PLANNED_STOPS = 3
 _MOST_STEPS = 12
 _STYLE_WITHOUT_RESULT = f"act-{ActionResult.UNKNOWN}"
-_FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 _KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
 _OPERATIONS = ("backup", "replication", "lock")
 _DATA_LOSS = "Data loss"
@@ -78,7 +77,7 @@ class Brief:
         self._is_lead = self._id == report.lead_id
         # If nothing new has failed, the worst known problem has only its sentence and its repair.
         self._is_old_news = self._is_lead and incident.long_standing and report.summary.status == Status.NO_FAILURE
-        self._is_failure = incident.category in _FAILURES and not self._is_old_news
+        self._is_failure = report.is_failure(self._id) and not self._is_old_news
         self._is_only_reported = report.is_only_reported(self._id)
         self._guest = report.doc.guest_story
         self._impact = self._select_impact()
@@ -99,7 +98,7 @@ class Brief:
         if self.status == Status.RECOVERED:
             # A daemon that is still down is one that nothing uses, and its start is a follow-up.
             outages = [row for row in outages if not (row.ongoing and row.kind == "service")]
-        is_planned_work = not self._is_failure and not self._report.may_be_mistake(self._id)
+        is_planned_work = self._report.is_planned_work(self._id)
         head = self._report.findings.get(self._incident.head)
         main_kind = _KINDS_OF_CLASSES.get(head.class_, "") if head else ""
         tickets = self._report.tickets_of(self._id)
@@ -325,7 +324,7 @@ class Brief:
     @cached_property
     def follow_ups(self) -> list[FollowUp]:
         """The few goals that follow from this incident."""
-        if self._incident.category not in _FAILURES:
+        if not self._report.is_failure(self._id):
             checks = find_checks_of_status(self._report) if self._is_lead else []
             return [FollowUp(text) for text in self._texts(checks)]
         cause = self._incident.cause

@@ -40,7 +40,7 @@ def select_rows(
 ) -> tuple[list[UnavailableCells], int]:
     """Return the rows, and how many did not fit. The subjects of tickets are left out last, and then what still lasts."""
     noticeable = _with_subjects_of_tickets(_select_noticeable(outages, main_kind), outages, tickets)
-    table = write_rows(_sum_by_intent(noticeable), may_be_mistake=not is_planned_work)
+    table = write_rows(_sum_by_intent(noticeable), is_planned_work=is_planned_work)
 
     def dispensability(row: UnavailableCells) -> tuple[bool, bool]:
         return not any(ticket.is_about(subject) for ticket in tickets for subject in row.subjects), not row.is_ongoing

@@ -73,8 +73,8 @@ def _list_periods(report: ReportContent, rows: Sequence[schema.OutageRow], most:
 
 def _describe(report: ReportContent, row: OutageRow) -> StoredPeriod:
     incident = row.incident or ""
-    may_be_mistake = bool(incident) and report.may_be_mistake(incident)
-    (cells,) = write_rows([sum_periods([row])], may_be_mistake=may_be_mistake)
+    is_planned_work = not incident or report.is_planned_work(incident)
+    (cells,) = write_rows([sum_periods([row])], is_planned_work=is_planned_work)
     # The times are local, like those of the sentence.
     at, ended = (
         report.clock.local(edge.us).isoformat(timespec="seconds") if edge else "" for edge in (row.start, row.end)
