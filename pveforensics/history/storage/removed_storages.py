@@ -17,6 +17,7 @@ from pveforensics.model import ClosedBy, Interval
 from pveforensics.rulepack.errors import what_error_means
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage
+from pveforensics.sources.task_types import MOVING_TASKS, REMOVING_TASKS, STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
 _IDS_OF_TASKS: Mapping[str, Callable[[Storage], str]] = {
@@ -39,7 +40,7 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
     for removal in removals:
         for storage in _storages_of(view, removal):
             # Without guests, errors that have ended only show the order in which somebody retired the storage.
-            is_used = bool(_users_of(view, removal, storage))
+            is_used = bool(_affected_guests(view, removal, storage))
             errors = [error for error in _first_errors(intervals, removal, storage) if is_used or error.end is None]
             starts = _failed_starts(view, intervals, removal, storage)
             if errors or starts:
@@ -99,6 +100,27 @@ def _users_of(view: TimelineIndex, removal: NodeTask, storage: Storage) -> list[
     return [guest.sid for guest in guests if storage.shared or guest.node == removal.node]
 
 
+def _affected_guests(view: TimelineIndex, removal: NodeTask, storage: Storage) -> list[str]:
+    """Return the guests that a removal deprived of a disk. Their configurations can be newer than a rebuilt pool."""
+    users = _users_of(view, removal, storage)
+    if removal.start is None or removal.type == "dirremove":
+        return users
+    return [guest for guest in users if not _was_spared(view, guest, removal.start)]
+
+
+def _was_spared(view: TimelineIndex, guest: str, removed: Instant) -> bool:
+    """Return whether a guest had been deleted before a pool, or the next task that needed its disks found them."""
+    earlier = [task for task in requests_between(view, guest, 0, removed.us) if task.has_succeeded]
+    if earlier and earlier[-1].type in REMOVING_TASKS:
+        return True
+    for task in requests_between(view, guest, removed.us, FOREVER_US):
+        if task.definition.purpose == "restore":
+            return False
+        if task.type in STARTING_TASKS | MOVING_TASKS:
+            return task.has_succeeded
+    return False
+
+
 def _next_start(view: TimelineIndex, guest: str, since_us: int) -> Instant | None:
     return next(
         (task.end for task in requests_between(view, guest, since_us, FOREVER_US) if task.has_started_guest), None
@@ -111,7 +133,7 @@ def _as_destroyed(
     ends = [error.end for error in errors]
     ends += (_next_start(view, start.fields["guest"], start.start.us) for start in starts if start.start)
     end = max(filter(None, ends)) if all(ends) else None
-    users = " ".join(_users_of(view, removal, storage))
+    users = " ".join(_affected_guests(view, removal, storage))
     fields = {
         "storage": storage.id,
         "type": removal.type,

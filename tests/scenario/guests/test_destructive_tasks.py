@@ -118,3 +118,26 @@ def test_a_removal_explains_nothing_once_the_storage_has_worked_again():
     log.run(700, 710, "qmshutdown", 100)
     log.run(800, 801, "qmstart", 100, NO_POOL)
     assert not fields_of(log.analyze(), "destroyed")
+
+
+@pytest.mark.parametrize(
+    ("tasks", "is_lost"),
+    [
+        ([(150, "qmigrate", "OK"), (600, "qmstart", "OK")], False),
+        ([(150, "qmdestroy", "OK"), (600, "qmrestore", "OK")], False),
+        ([(600, "qmrestore", "OK"), (700, "qmstart", "OK")], True),
+        ([(600, "qmstart", "timeout: no zvol device link for 'vm-100-disk-0'"), (700, "qmstart", "OK")], True),
+        ([], True),
+    ],
+    ids=["moved away and back", "deleted before", "restored", "repaired by hand", "not used again"],
+)
+def test_the_rebuild_of_a_pool_erases_only_the_guests_that_were_on_it(tasks, is_lost):
+    log = after_removal("zfsremove", "tank", "zfspool: fast\n\tpool tank\n")
+    error = "could not activate storage 'fast', zfs error: cannot import 'tank': no such pool available"
+    for second in range(210, 400, 10):
+        log.say(second, f"pvestatd[900]: {error}")
+    log.run(400, 405, "zfscreate", "tank")
+    for second, kind, status in tasks:
+        log.run(second, second + 10, kind, 100, status)
+    erased = [fields["erased_guests"] for fields in fields_of(log.analyze(), "destroyed")]
+    assert erased == (["vm:100"] if is_lost else [])
