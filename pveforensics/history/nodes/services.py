@@ -104,18 +104,26 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 def find_idle_services(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
     """Yield the field `idle` for the outages of daemons for which neither the logs nor the setup show any work."""
     setup = setup_of(view)
-    if not setup.has_all_guests:
-        return
     was_ha_used = any(interval.state == "armed" for interval in intervals)
     for position, outage in enumerate(intervals):
         if outage.qualified_state not in ("service.down", "service.inactive"):
             continue
-        if outage.fields.get("unit") in _HA_UNITS:
-            is_idle = not was_ha_used and _has_no_ha_guests(setup, outage.start)
+        is_deliberate = outage.state == "inactive"
+        if outage.fields.get("unit") not in _HA_UNITS:
+            is_idle = is_deliberate and setup.has_all_guests and _has_no_work(setup, outage)
+        elif is_deliberate:
+            # Nodes without HA often have its daemons turned off, so only a sign of its use makes that a fault.
+            is_idle = not was_ha_used and not _shows_ha_guests(view, outage.start)
         else:
-            is_idle = outage.state == "inactive" and _has_no_work(setup, outage)
+            is_idle = not was_ha_used and setup.has_all_guests and _has_no_ha_guests(setup, outage.start)
         if is_idle:
             yield position, {"idle": "yes"}
+
+
+def _shows_ha_guests(view: TimelineIndex, at: Instant | None) -> bool:
+    setup = setup_of(view)
+    is_configured = any(setup.ha_resource(guest, at).value for guest in setup.guest_ids)
+    return is_configured or any(view.events_of_all("crm_service_state_changed", "ha_service_started"))
 
 
 def _has_no_ha_guests(setup: Setup, at: Instant | None) -> bool:

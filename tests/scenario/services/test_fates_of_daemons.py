@@ -4,7 +4,7 @@ import tempfile
 from pathlib import Path
 
 import pytest
-from support.bundles import daemon_logs
+from support.bundles import daemon_logs, pve
 from support.bundles.collected_state import DAY, PACK
 from support.bundles.daemon_logs import DESCRIPTIONS, DaemonLog
 from support.checks.case_facts import cause_rule, leading_incident, time_of_day
@@ -229,3 +229,13 @@ def test_the_start_of_corosync_on_a_peer_ends_a_loss_of_quorum_only_at_once(rega
     log.peers["elm"] = peer
     credited = [step.text for step in leading_incident(case_of(log)).response if step.result == "ended"]
     assert any("elm" in text for text in credited) is is_credited
+
+
+@pytest.mark.parametrize("sign", ["", "configuration", "log"])
+def test_stopped_ha_daemons_are_a_fault_only_with_a_sign_of_ha(sign):
+    log = daemon_logs.left_stopped("pve-ha-lrm")
+    if sign != "configuration":
+        log.setup = {}
+    if sign == "log":
+        log.say(-600, "pve-ha-lrm[70]: service status vm:100 started")
+    assert (pve.case(log.files()).summary.status == "ongoing") is bool(sign)
