@@ -30,7 +30,9 @@ def _stop_requests(view: TimelineIndex, guest: str) -> SpanIndex[GuestRequest]:
     tasks = requests_between(view, guest, 0, FOREVER_US)
     starts = [task.at for task in tasks if task.type in STARTING_TASKS and not task.has_failed]
     processes = [at for at, _ in view.events_of_all_with("vmid", guest.partition(":")[2], "task.vm_started")]
-    returns = SortedTimes.build((*starts, *processes))
+    # A reset keeps the process, but its guest boots again and forgets a shutdown that was under way.
+    resets = [task.at for task in tasks if task.effect is TaskEffect.RESETS]
+    returns = SortedTimes.build((*starts, *processes, *resets))
     delegated = {id(task.parent) for task in tasks if task.definition.downtime}
     stops = (task for task in tasks if _can_stop_guest(task) and id(task) not in delegated)
     return SpanIndex(stops, lambda task: _period_of_effect(task, returns))

@@ -149,3 +149,13 @@ def test_a_shutdown_that_times_out_is_not_blamed_on_the_guest():
     log = TaskLog()
     log.run(200, 260, "qmreboot", 100, TIMEOUT)
     assert main_failure(log.analyze()).headline.because == "the VM did not stop in time"
+
+
+@pytest.mark.parametrize("kind", ["qmreboot", "qmshutdown"])
+def test_a_request_that_timed_out_explains_no_exit_after_a_reset(kind):
+    log = powered_off_late(kind)
+    log.run(10, 12, "qmstart", 100)
+    log.run(300, 301, "qmreset", 100)
+    found = log.analyze()
+    assert not fields_of(found, "powered_off_late")
+    assert downtimes_of(found) == [(500, None, False)]
