@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.commands import logged_commands
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.operations.earlier_tasks import EarlierTasks
@@ -11,7 +12,10 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import CRON_JOB, SCHEDULER, TIMER, Action
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant
+
+_SLEEP = LazyPattern(r"\bsleep (?P<count>\d{1,9})(?P<unit>[smhd]?)\b")
+_UNITS_OF_SLEEP = {"": SECOND, "s": SECOND, "m": MINUTE, "h": HOUR, "d": DAY}
 
 
 def find_command(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest) -> Action | None:
@@ -47,9 +51,15 @@ def _rest_of_scripts(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequ
     if previous is None or previous.command is None or not is_same_boot(view, previous, task):
         return
     # A script can fail at any other command, and a person in a shell then finishes its work.
-    is_sleeping = any(" sleep " in line.text for line in previous.command.evidence)
-    if previous.has_succeeded and (is_sleeping or not logins_at(view, task.node, task.at.us, task.at.us)):
+    is_due = task.at.us <= (previous.end or previous.at).us + _sleep_us(previous.command) + LAUNCH_US
+    if previous.has_succeeded and (is_due or not logins_at(view, task.node, task.at.us, task.at.us)):
         yield from _commands_after(view, previous.command)
+
+
+def _sleep_us(command: Action) -> int:
+    """Return how long the script of a command sleeps in all."""
+    sleeps = (found for line in command.evidence[:1] for found in _SLEEP.finditer(line.text))
+    return sum(int(found["count"]) * _UNITS_OF_SLEEP[found["unit"]] for found in sleeps)
 
 
 def _commands_after(view: TimelineIndex, command: Action) -> list[Action]:

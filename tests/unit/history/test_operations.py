@@ -136,7 +136,13 @@ def test_the_start_by_qmeventd_belongs_to_its_reboot(log, announced_at, started_
 
 @pytest.mark.parametrize(
     ("between", "started_by", "requester"),
-    [("sleep 120", "qm", CRON_JOB), ("sleep 120", ROOT, ROOT), ("rsync -a /a /b", "qm", ROOT)],
+    [
+        ("sleep 120", "qm", CRON_JOB),
+        ("sleep 2m", "qm", CRON_JOB),
+        ("sleep 120", ROOT, ROOT),
+        ("rsync -a /a /b", "qm", ROOT),
+        ("sleep 5 && rsync -a /a /b", "qm", ROOT),
+    ],
 )
 def test_one_line_of_cron_stops_and_starts_a_guest(log, between, started_by, requester):
     log.login(350, 500)
