@@ -14,6 +14,7 @@ def notable_actions(log):
         ("qm guest cmd 100 shutdown", [("shut down", "vm:100")]),
         ("qm guest cmd 100 ping", []),
         ("lxc-stop -n 200 --kill", [("stop", "ct:200")]),
+        ("lxc-stop -t 120 -n 200", [("stop", "ct:200")]),
         ("systemctl stop pve-container@200.service", [("stop", "ct:200")]),
     ],
 )

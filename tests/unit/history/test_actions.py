@@ -27,6 +27,7 @@ def test_commands_are_worded_by_their_effect_and_without_private_arguments():
         "sh -c 'echo tulip > /etc/hostname'": "changed /etc/hostname",
         "mv /etc/hosts /root/": "moved /etc/hosts to /root/",
         "mv /etc/hosts.bak /etc/hosts": "restored the earlier version of /etc/hosts",
+        "cp /etc/hosts.bak /root/attic": "changed /root/attic",
         "mv /srv/data.old /srv/data": "moved /srv/data back into place",
         "ln -s /dev/zd0 /dev/zvol/tank/disk": "created the link /dev/zvol/tank/disk",
         "zfs destroy tank/vm-101-disk-0@old": "removed snapshot tank/vm-101-disk-0@old",
