@@ -169,17 +169,10 @@ def _backup_jobs(view: TimelineIndex) -> SpanIndex[NodeTask]:
 def _was_cleaned_up_then(view: TimelineIndex, guest: str, at: Instant) -> bool:
     """Return whether a container had just ended or failed to start. Its hook then saves the configuration."""
     unit = f"pve-container@{guest.partition(':')[2]}.service"
-    # A unit can fail well after its start task, when somebody is already making the edit that lets it start.
-    kinds = ("noise.unit_done",) if _has_next_start_worked(view, guest, at) else ("noise.unit_done", "service.failed")
-    stops = (ended for ended, _ in view.events_of_all_with("unit", unit, *kinds))
+    stops = (ended for ended, _ in view.events_of_all_with("unit", unit, "noise.unit_done", "service.failed"))
     starts = (task for task in requests_between(view, guest, at.us - HOUR, at.us) if task.type == "vzstart")
     failures = (start.end for start in starts if start.end and not start.has_succeeded)
     return any(abs(ended.us - at.us) <= _CLEANUP_US for ended in (*stops, *failures))
-
-
-def _has_next_start_worked(view: TimelineIndex, guest: str, at: Instant) -> bool:
-    starts = (task for task in requests_between(view, guest, at.us, at.us + HOUR) if task.type == "vzstart")
-    return next((start.has_succeeded for start in starts), False)
 
 
 def _was_moved_then(view: TimelineIndex, guest: str, at: Instant) -> bool:

@@ -166,7 +166,6 @@ def test_the_starts_of_400_guests_are_one_step():
         ("network-edit", ("jlee", "pve-firewall"), "unknown"),
         ("network-edit", ("jlee", "VM 110", "VM 120"), "ended"),
         ("idmap-not-delegated", ("/etc/subuid",), "unknown"),
-        ("idmap-not-delegated", ("configuration", "CT 201"), "prepared"),
         ("shutdown-holds-lock", ("root@pam", "stopped", "VM 100"), "unknown"),
         ("config-db-duplicate", ("pve1", "reboot"), "unknown"),
     ],
