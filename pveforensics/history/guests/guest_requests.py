@@ -16,13 +16,12 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner
+from pveforensics.model.outages import RELAPSE_US
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
 _CLEANUP_US = 15 * SECOND
 """The process of a start that has timed out can remain for this long."""
-_TEARDOWN_US = 60 * SECOND
-"""If that process ends unasked within this time, it was still part of the failed start."""
 
 
 def requests_between(view: TimelineIndex, guest: str, first_us: int, last_us: int) -> list[GuestRequest]:
@@ -58,7 +57,8 @@ def _end_of_failed_start(view: TimelineIndex, guest: str, at: Instant) -> Instan
 
 def _end_of_teardown(view: TimelineIndex, guest: str, failed_at: Instant) -> Instant | None:
     """Return when the process of a failed start ended, unless it stayed or somebody stopped it."""
-    until_us = failed_at.us + _TEARDOWN_US
+    # A process that ends unasked this soon is a relapse, whether or not its guest had begun to boot.
+    until_us = failed_at.us + RELAPSE_US
     following = _ends_of(view, guest).between(failed_at.us, until_us)
     first = next(iter(following), None)
     if first is None or first.what not in PROCESS_ENDED:
