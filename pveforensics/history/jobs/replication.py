@@ -169,7 +169,7 @@ def _with_refusal_of_peer(view: TimelineIndex, failed: Interval) -> Interval:
         return failed
     slack_us = _SAME_ERROR_US + failed.start.error_us
     refusals = view.events_between(peer, failed.start.us - slack_us, failed.start.us + slack_us, "ssh_root_refused")
-    own = [refusal for at, refusal in refusals if _can_be_of_node(view, refusal, at, failed.node)]
+    own = [refusal for _, refusal in refusals if _can_be_of_node(view, refusal, failed.node)]
     if not own:
         return failed
     fields = {**failed.fields, "refused_by": peer, "asked_for_ip": ""}
@@ -189,12 +189,10 @@ def _find_admission(view: TimelineIndex, failed: Interval, peer: str) -> Instant
     return None
 
 
-def _can_be_of_node(view: TimelineIndex, refusal: Event, at: Instant, node: str) -> bool:
+def _can_be_of_node(view: TimelineIndex, refusal: Event, node: str) -> bool:
     """Return False for the login of a stranger. sshd tests `PermitRootLogin` only for a client with valid credentials."""
     is_authenticated = not refusal.fields.get("option")
-    members = setup_of(view).members(at)
-    addresses = (address for member in members if member.name == node for address in member.addresses)
-    return is_authenticated or refusal.fields["address"] in addresses
+    return is_authenticated or nodes_by_address(view).get(refusal.fields["address"]) == node
 
 
 def _reports_of_failures(view: TimelineIndex, node: str) -> Iterator[tuple[Instant | None, Event]]:
