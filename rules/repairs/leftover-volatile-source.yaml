@@ -3,6 +3,12 @@ stage: leftovers
 goal: Make sure that {path}[[ on {node}]] is created at each boot, or move it to a disk, because a reboot empties /run.
 steps:
   - role: check
+    text: Check that no disk or share is mounted on {path}.
+    on: "{node}"
+    command: findmnt --mountpoint {path}
+    expect: No output.
+    otherwise: Stop, and add that mount to /etc/fstab. An empty directory in its place would keep new data only in memory.
+  - role: check
     text: Check that a file in /etc/tmpfiles.d creates the directory.
     on: "{node}"
     command: grep -rF {path} /etc/tmpfiles.d

@@ -3,19 +3,23 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.advice.needs import Need
+from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.causes.repaired_causes import IN_MEMORY, is_link_of_disk
 from pveforensics.incidents.failures import is_skipped_at_boot
 from pveforensics.incidents.fix.evident_repairs import is_mount_source
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.actions import CRON_JOB, Verb
 from pveforensics.model.incidents import GuestOutage
-from pveforensics.setup.parts import is_set
+from pveforensics.setup.dependencies.unique_addresses import shares_address
+from pveforensics.setup.parts import Guest, is_set
 
 _ROUTINE_VERBS = (Verb.BACK_UP, Verb.REBOOT, Verb.RELOAD, Verb.RESTART, Verb.START)
 """A job that does one of these only brings a defect to light. The defect is what needs correcting."""
 _REPEATED_BY_START = ("nodes-fall-with-guest", "address-conflict", "address-taken-at-boot")
 """The start of a guest with such a finding can cause the next outage."""
+_TAKES_DISKS_OF_NODE = ("disk-controller-taken",)
 
 
 def find_remaining_causes(context: StateContext, needs: Sequence[Need]) -> Iterator[Need]:
@@ -43,6 +47,9 @@ def _volatile_sources(context: StateContext, incident: AssessedIncident) -> Iter
     """Yield the sources of bind mounts that were supplied manually, in a file system that a reboot empties."""
     head = incident.view.head
     changes = incident.response.fix.changes if incident.response else ()
+    # A directory that is created at each boot would take the place of a disk, and keep the new data only in memory.
+    if any(step.action.verb is Verb.MOUNT for step in changes):
+        return
     for change in (step.action for step in changes):
         path = change.resource.name if change.resource else ""
         if path.startswith(IN_MEMORY) and is_mount_source(context.index, head.guests, path):
@@ -56,8 +63,8 @@ def _cron_job(incident: AssessedIncident) -> Iterator[Need]:
     if trigger is None or trigger.action.actor != CRON_JOB or trigger.action.verb in _ROUTINE_VERBS:
         return
     job = trigger.action
-    if trigger.is_certain or trigger.is_interruption or job.verb is Verb.BLOCK:
-        facts = {"node": job.node, "at": job.at.utc_words()}
+    if trigger.is_certain or trigger.is_interruption:
+        facts: RepairFacts = {"node": job.node, "at": job.at.utc_words(), "is_filter": job.verb is Verb.BLOCK}
         yield Need("leftover-cron-job", f"cron on {job.node}", facts, (incident.view.head,))
 
 
@@ -79,15 +86,26 @@ def _guests_with_local_disks(context: StateContext, incident: AssessedIncident) 
 def _guests_left_out(context: StateContext, incident: AssessedIncident) -> Iterator[Need]:
     """Yield the guests that ran before an outage, and that the next boot of their node would leave down again."""
     risky = {guest for finding in context.index.findings_of_rules(_REPEATED_BY_START) for guest in finding.guests}
+    takeovers = matches_of(list(context.index.findings_of_rules(_TAKES_DISKS_OF_NODE)), "taken")
+    risky.update(takeover.fields["guest"] for takeover in takeovers)
     left_out = [down.guest for down in incident.guests if _was_left_out(down)]
     left_out += (guest for stop in filter(is_skipped_at_boot, incident.view.group) for guest in stop.guests)
     for guest in dict.fromkeys(left_out):
         configured = context.configuration.guests.get(guest)
         if configured is None or guest in risky or guest in context.ha_resources:
             continue
-        if not is_set(configured.options, "onboot"):
+        if not is_set(configured.options, "onboot") and not _is_kept_off(context, incident, configured):
             facts = context.guest_facts(guest)
             yield Need("leftover-no-autostart", guest, facts, (incident.view.head,), guests=(guest,))
+
+
+def _is_kept_off(context: StateContext, incident: AssessedIncident, guest: Guest) -> bool:
+    """Return whether a guest has been retired or replaced, or somebody has turned off its start since the outage."""
+    if guest.template or shares_address(context.view, guest):
+        return True
+    edits = (edit for edit in context.case.history.changes if (edit.guest, edit.key) == (guest.sid, "onboot"))
+    began = incident.view.start
+    return began is not None and any(edit.at and began <= edit.at for edit in edits)
 
 
 def _was_left_out(down: GuestOutage) -> bool:

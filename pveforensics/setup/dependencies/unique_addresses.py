@@ -83,6 +83,19 @@ def find_taken_addresses(view: TimelineIndex) -> Iterator[TakenAddress]:
             yield max(taken, key=lambda address: address.is_certain)
 
 
+def shares_address(view: TimelineIndex, guest: Guest) -> bool:
+    """Return whether another guest is configured with one of its addresses, as a restored copy is. Neither has to run."""
+    owners = _configured_owners(view)
+    return any(set(owners.get((use.address, use.segment), ())) - {guest.sid} for use in addresses_of_guest(view, guest))
+
+
+@remembered
+def _configured_owners(view: TimelineIndex) -> Mapping[tuple[str, _Segment], Sequence[str]]:
+    guests = (guest for guest in configuration_of_view(view).guests.values() if not guest.template)
+    uses = (use for guest in guests for use in addresses_of_guest(view, guest))
+    return dict(group_by_key(((use.address, use.segment), use.guest) for use in uses))
+
+
 @remembered
 def _uses_by_address(view: TimelineIndex) -> Mapping[tuple[str, _Segment], Sequence[AddressUse]]:
     """Return the addresses of the nodes and the running guests."""
