@@ -20,7 +20,7 @@
   kind: ups_power_failure
   general: true
   says: A program reported a power failure or that the UPS is on battery.
-  match: '(?:(?:^|[,:;.] |is |now )[Rr]unning on batter|[Ss]witch(?:ed|ing) to batter|(?:is|UPS|now) on batter|[Oo]n battery (?:for|power|since)|(?:[Mm]ains|[Uu]tility|AC) power (?:is )?(?:off\b|lost|fail)|[Mm]ains (?:is |are )?(?:off\b|lost|fail)|[Pp]ower outage)(?:.*?(?P<low>[Bb]attery (?:is )?(?:low|critical)\b))?.*'
+  match: '(?:(?:^|[,:;.] |is |now )[Rr]unning on batter|[Ss]witch(?:ed|ing) to batter|(?:is|UPS|now) on batter|[Oo]n battery (?:for|power|since)|(?:[Mm]ains|[Uu]tility|AC) power (?:is )?(?:off\b|lost|fail)|[Mm]ains (?:is |are )?(?:off\b|lost|fail)|[Pp]ower outage)(?:.*?(?P<low>[Bb]attery (?:is )?(?:low|critical))(?:[.,;!)]| and | - |$))?.*'
   versions: when installed
   source: common wording of UPS monitors and site scripts
   severity: warning
@@ -29,6 +29,8 @@
       fields: {}
     - line: 'Mar 14 02:10:00 alpha ups-watch[980]: UPS on battery, battery is low'
       fields: {low: battery is low}
+    - line: 'Mar 14 02:10:00 alpha ups-watch[980]: UPS on battery, charge 98%, battery low threshold 20%'
+      fields: {}
   not:
     - 'Mar 14 02:10:00 alpha ups-watch[980]: no longer running on battery'
 - id: ipmi.sel_over
