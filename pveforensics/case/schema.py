@@ -550,6 +550,7 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     newer_data_on: str = ""
     newer_data_presumed: bool = False
     newer_data_left_on: str = ""
+    newer_data_possibly_on: str = ""
     data_lost_earlier: bool = False
     restarted_by: str = ""
     pool: str = ""

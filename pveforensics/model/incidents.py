@@ -292,6 +292,8 @@ class ImpactRow(Struct, frozen=True):
     newer_data_presumed: bool = False
     newer_data_left_on: str = ""
     """The node whose disks still have that data, which replication has not overwritten and nobody has set aside."""
+    newer_data_possibly_on: str = ""
+    """The node on which that data was left, if nothing proves whether replication has overwritten it."""
     data_lost_earlier: bool = False
     """True if `data_age_s` is a period of lost changes, and not the age of the data with which the guest last started."""
     restarted_by: str = ""

@@ -28,9 +28,13 @@ def _describe_loss(row: schema.ImpactRow) -> str:
     guest = guest_label(row.guest, row.name)
     if row.newer_data_on:
         return f"{guest} was {extent[0].lower()}{extent[1:]}."
+    missing = f"{extent.lower()} of changes" if row.data_age_s else "its last changes"
     if row.newer_data_left_on:
-        missing = f"{extent.lower()} of changes" if row.data_age_s else "its last changes"
         return f"{guest} lacks {missing}, which exist only on {row.newer_data_left_on}."
+    if row.newer_data_possibly_on:
+        return (
+            f"{guest} lacks {missing}. They are lost unless they can still be saved from {row.newer_data_possibly_on}."
+        )
     if row.data_age_s:
         return f"{guest} lost {extent.lower()} of changes."
     return f"{guest} lost an unknown amount of data."

@@ -138,18 +138,25 @@ def _has_failed_over(index: CaseIndex, outage: GuestOutage) -> bool:
 
 
 def _with_preserved_data(index: CaseIndex, row: ImpactRow, outages: Sequence[GuestOutage]) -> ImpactRow:
-    """Return the row with the node that has the newer data. After several rollbacks, that would be only part of it."""
     rollbacks: list[Mapping[str, str]] = []
     for outage in outages:
         restores = index.series(f"guest:{row.guest}@{outage.node_after}", "restored")
         rollbacks += (restored.fields for restored in restores.starting_at(outage.interval.end))
+    return with_newer_data(row, rollbacks)
+
+
+def with_newer_data(row: ImpactRow, rollbacks: Sequence[Mapping[str, str]]) -> ImpactRow:
+    """Return the row with the node that has the newer data. After several rollbacks, that would be only part of it."""
     if len(rollbacks) != 1:
         return row
     (rollback,) = rollbacks
     if rollback.get("saved") in ("yes", "likely"):
         return replace(row, newer_data_on=rollback["node_before"], newer_data_presumed=rollback["saved"] == "likely")
-    is_left = rollback.get("overwritten") == "no" and rollback.get("job_basis") != "own_disks"
-    return replace(row, newer_data_left_on=rollback["node_before"]) if is_left else row
+    if rollback.get("job_basis") == "own_disks":
+        return row
+    if rollback.get("overwritten") == "possibly":
+        return replace(row, newer_data_possibly_on=rollback["node_before"])
+    return replace(row, newer_data_left_on=rollback["node_before"]) if rollback.get("overwritten") == "no" else row
 
 
 def _with_end(index: CaseIndex, row: ImpactRow, outage: GuestOutage) -> ImpactRow:

@@ -9,7 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
-from pveforensics.incidents.impact.downtime import row_of_outages
+from pveforensics.incidents.impact.downtime import row_of_outages, with_newer_data
 from pveforensics.incidents.impact.exposed_guests import rows_of_exposed_guests
 from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS, find_state_of_guest
 from pveforensics.incidents.impact.impairments import IMPAIRMENTS, find_impairments, row_of_report
@@ -226,8 +226,9 @@ def _row_of_named_guest(
 
 def _with_age_of_replica(row: ImpactRow, findings: Sequence[Finding]) -> ImpactRow:
     """Return the row of a guest that lost data without a downtime, because it was taken over while it ran."""
-    ages = [int(back.fields["age_s"]) for back in matches_of(findings, "back") if back.fields.get("age_s")]
-    return replace(row, data_age_s=max(ages, default=None))
+    rollbacks = [back.fields for back in matches_of(findings, "back")]
+    ages = [int(rollback["age_s"]) for rollback in rollbacks if rollback.get("age_s")]
+    return with_newer_data(replace(row, data_age_s=max(ages, default=None)), rollbacks)
 
 
 def _with_downtime_in_task(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding]) -> ImpactRow:

@@ -52,7 +52,13 @@ def test_a_step_names_each_guest_with_its_own_node(nodes, expected):
 def test_data_that_is_left_on_the_old_node_is_told_apart(name, guest, node):
     row = leading_impact(recording_case(name))[guest]
     assert row.data_age_s
-    assert row.newer_data_left_on == node
+    assert (row.newer_data_left_on, row.newer_data_possibly_on) == (node, "")
+
+
+@pytest.mark.parametrize(("name", "node"), [("both-copies-run", "garza"), ("both-copies-run-collected", "")])
+def test_data_counts_as_lost_only_if_its_overwriting_is_proven(name, node):
+    row = leading_impact(recording_case(name))["vm:704"]
+    assert (row.newer_data_left_on, row.newer_data_possibly_on) == ("", node)
 
 
 def test_a_job_that_still_fails_after_a_reboot_is_not_expected():
