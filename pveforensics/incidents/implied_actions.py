@@ -156,7 +156,9 @@ def find_ended_processes(
 def _end_without_task(index: CaseIndex, stop: OutageRow, outage: Disruption) -> Iterator[JudgedAction]:
     if stop.start is None or not outage.start_us <= stop.start_us <= outage.end_us:
         return
-    tasks = index.actions.on_resource(outage.resource, outage.start_us, stop.start_us + ROUNDING_US)
+    earlier = index.actions.on_resource(outage.resource, 0, stop.start_us + ROUNDING_US)
+    # A shutdown can begin before the hang is noticed, and still be what ends the process.
+    tasks = [task for task in earlier if task.last_us >= outage.start_us]
     lines = index.lines_at(stop.start, stop.evidence)[:1]
     if lines and not any(_can_have_stopped(task, stop.start_us) for task in tasks):
         process = f"the hung QEMU process of {name_resource(outage.resource)}"

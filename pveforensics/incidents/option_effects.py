@@ -7,7 +7,6 @@ from typing import Literal
 
 from msgspec import Struct, convert
 
-from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.failures import is_failed_start, is_only_observed
 from pveforensics.model import Change, Finding
@@ -18,7 +17,6 @@ from pveforensics.rulepack.errors import look_up_error
 _WITHOUT_EFFECT = frozenset({"onboot", "startup"})
 """These decide when a guest is started, and not whether it then works."""
 _OPTIONS_OF_SNIPPETS = frozenset({"cicustom", "hookscript"})
-_MISSING_VOLUME = LazyPattern(r"volume '(?P<volume>[^']+)' does not exist")
 
 
 class OptionGroup(Struct, frozen=True, forbid_unknown_fields=True):
@@ -31,6 +29,10 @@ class OptionGroup(Struct, frozen=True, forbid_unknown_fields=True):
     is_shared: bool = False
     amounts: tuple[str, ...] = ()
     needs: Literal["", "less", "more"] = ""
+
+    def has_any(self, options: Sequence[str]) -> bool:
+        """Return whether one of these options belongs to the group."""
+        return any(fnmatchcase(option, pattern) for option in options for pattern in self.options)
 
 
 OPTION_GROUPS = convert(read_table(__file__, "option_effects.toml"), dict[str, OptionGroup])
@@ -68,9 +70,9 @@ def is_against_error(
     """Return whether an edit concerns another volume than the missing one, or moves an amount the wrong way."""
     own = [failure for failure in failures if guest in failure.guests and not failure.is_node_end]
     answered = _last_refusal(own) or own
-    missing = next(filter(None, map(_MISSING_VOLUME.search, errors_of(answered))), None)
+    missing = find_in_errors(answered, "volume-missing", "volume")
     if missing and options:
-        return not _can_detach(missing["volume"], options, changes)
+        return not any(_can_detach(volume, options, changes) for volume in missing)
     groups = _groups_of(answered, Aspect.OTHER)
     helps = [_has_helped(change, group) for group in groups for change in changes if change.key in group.amounts]
     return bool(helps) and not any(helps) and len(changes) == len(options)
@@ -99,11 +101,9 @@ def _last_refusal(failures: Sequence[Finding]) -> list[Finding]:
 
 
 def _fit_of_groups(options: Sequence[str], groups: Sequence[OptionGroup]) -> EditFit:
-    patterns = [pattern for group in groups for pattern in group.options]
     if not options:
-        return EditFit.OPEN if patterns else EditFit.NONE
-    is_of_group = any(fnmatchcase(option, pattern) for option in options for pattern in patterns)
-    return EditFit.CLOSE if is_of_group else EditFit.NONE
+        return EditFit.OPEN if any(group.options for group in groups) else EditFit.NONE
+    return EditFit.CLOSE if any(group.has_any(options) for group in groups) else EditFit.NONE
 
 
 def is_held_by_others(failures: Sequence[Finding]) -> bool:
@@ -116,6 +116,12 @@ def errors_of(failures: Sequence[Finding]) -> list[str]:
     steps = (step for failure in failures for match in failure.facts for step in match.steps.values())
     texts = {text for step in steps for text in step.fields.values() if " " in text}
     return sorted(texts.union(failure.headline.detail for failure in failures))
+
+
+def find_in_errors(failures: Sequence[Finding], error: str, field: str) -> list[str]:
+    """Return the values that a field has in the errors of one kind."""
+    known = filter(None, map(look_up_error, errors_of(failures)))
+    return sorted({each.fields[field] for each in known if each.meaning.id == error})
 
 
 def _groups_of(failures: Sequence[Finding], aspect: Aspect) -> list[OptionGroup]:

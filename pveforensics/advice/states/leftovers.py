@@ -15,6 +15,7 @@ from pveforensics.history.actions.resources import vmids_in
 from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.history.jobs.tasks import storage_of_backup_job
 from pveforensics.incidents.causes.prerequisites import prerequisites_of_fault
+from pveforensics.incidents.option_effects import OPTION_GROUPS
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import ClosedBy, Finding, GuestState, NodeState, RepairStage, Status, join_names
 from pveforensics.model.actions import Action, Verb
@@ -258,15 +259,22 @@ def _disabled_autostarts(context: StateContext) -> Iterator[_Override]:
 def _removed_disks(context: StateContext) -> Iterator[_Override]:
     """Yield the missing disks that were taken out of a guest so that it could start. An ISO image has no owner."""
     for incident in context.incidents:
-        fix = incident.correction
+        fix = _find_detachment(incident)
         guest = context.configuration.guests.get(fix.guest) if fix else None
-        if not fix or not guest or fix.verb is not Verb.REMOVE or not guest.options.keys().isdisjoint(fix.options):
+        if not fix or not guest or not guest.options.keys().isdisjoint(fix.options):
             continue
         volume = prerequisites_of_fault(incident.view.head, context.case.history).missing_volume.removeprefix("volume:")
         storage, _, name = volume.partition(":")
         for owner in vmids_in([name]):
             facts = {**context.guest_facts(guest.sid), "volume": volume, "storage": storage, "owner": owner}
             yield _Override("leftover-disk", guest.sid, fix.at, facts, [guest.sid])
+
+
+def _find_detachment(incident: AssessedIncident) -> Action | None:
+    """Return the last removal of a volume from a guest. Its data is missing whether or not that was the fix."""
+    steps = incident.response.actions if incident.response else ()
+    removals = (step.action for step in reversed(steps) if step.is_final_change and step.action.verb is Verb.REMOVE)
+    return next((removal for removal in removals if OPTION_GROUPS["volumes"].has_any(removal.options)), None)
 
 
 def _stopped_services(context: StateContext) -> Iterator[_Override]:

@@ -155,8 +155,9 @@ class _TriggerSearch:
                 yield from self._as_trigger(action, bearing)
 
     def _has_run_without_effect(self, action: Action) -> bool:
-        """Return whether the previous run of a command on its node was not followed by a failure of this kind."""
-        earlier = self._index.actions.on_resource(action.resource, 0, action.at.us - 1)
+        """Return whether an earlier run of a command on its node was not followed by a failure of this kind."""
+        # A command that runs every minute precedes any failure, so only a run before that period can be compared.
+        earlier = self._index.actions.on_resource(action.resource, 0, self._failed_us - NOTICED_US - 1)
         runs = [run for run in earlier if (run.command, run.node) == (action.command, action.node)]
         if not runs:
             return False
@@ -222,9 +223,10 @@ class _TriggerSearch:
         return str(action.resource) == self._root.subject
 
     def find_correction(self, response: IncidentResponse | None) -> tuple[Action | None, list[Trigger]]:
-        """Return the last edit before the recovery, and the earlier one that it undid. Of several, one must undo one."""
+        """Return the edit among the fixes, and the earlier one that it undid. Of several, one must undo one."""
         steps = response.actions if response and self._root.start else ()
-        edits = filter(self._is_later_edit, (judged.action for judged in steps if judged.is_final_change))
+        credited = (judged.action for judged in steps if judged.is_final_change and judged.result.is_credited)
+        edits = filter(self._is_later_edit, credited)
         fixes = [edit for edit in edits if self._test.bearing_of(edit) >= Bearing.NEEDED and not edit.is_deletion]
         for fix in reversed(fixes):
             undone = self._find_undone(fix)

@@ -9,17 +9,17 @@ from pveforensics.history.actions.resources import METADATA
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, lacks_path_in_hook
-from pveforensics.incidents.option_effects import errors_of
+from pveforensics.incidents.option_effects import errors_of, find_in_errors
 from pveforensics.model import Finding
 from pveforensics.model.action_wording import name_resource
 from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.model.response import ActionResult
-from pveforensics.rulepack.errors import look_up_error
 from pveforensics.timebase import FOREVER_US, Meaning
 
 MOUNT_POINT = LazyPattern(r"mp\d+")
+_PACKAGE_MANAGERS = ("apt", "apt-get", "dpkg")
 
 
 def with_evident_repairs(
@@ -33,7 +33,7 @@ def with_evident_repairs(
 
 def _find_corrected_drives(failures: Sequence[Finding], steps: Sequence[JudgedAction]) -> Iterator[JudgedAction]:
     """Yield the correction of each drive that was refused. Proxmox VE checks it on every start, before QEMU runs."""
-    if any(_is_of_package(step.action) for step in steps):
+    if any(_can_have_changed_version(step.action) for step in steps):
         return  # Another version of Proxmox VE can accept the same drive.
     refusals = [failure for failure in failures if is_failed_start(failure)]
     for guest in dict.fromkeys(guest for refusal in refusals for guest in refusal.guests):
@@ -43,12 +43,13 @@ def _find_corrected_drives(failures: Sequence[Finding], steps: Sequence[JudgedAc
             yield correction
 
 
-def _is_of_package(action: Action) -> bool:
-    return action.resource is not None and action.resource.kind is ResourceKind.PACKAGE
+def _can_have_changed_version(action: Action) -> bool:
+    is_of_package = action.resource is not None and action.resource.kind is ResourceKind.PACKAGE
+    return is_of_package or action.command.partition(" ")[0] in _PACKAGE_MANAGERS
 
 
 def _find_corrected_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAction]) -> JudgedAction | None:
-    drives = _find_in_errors(refusals, "iso-without-media", "drive")
+    drives = find_in_errors(refusals, "iso-without-media", "drive")
     if len(drives) != 1 or any(_can_have_edited(step.action, drives[0]) for step in steps):
         return None
     if not any(step.result is ActionResult.ENDED for step in steps):
@@ -63,7 +64,7 @@ def _find_corrected_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAct
 
 def _find_start_past_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAction]) -> JudgedAction | None:
     """Return the first start that reached QEMU after the last refusal of a drive."""
-    refused = [refusal for refusal in refusals if _find_in_errors([refusal], "iso-without-media", "drive")]
+    refused = [refusal for refusal in refusals if find_in_errors([refusal], "iso-without-media", "drive")]
     times_us = [time.us for refusal in refused for time in (refusal.start, refusal.end) if time]
     last_refusal_us = max(times_us, default=FOREVER_US)
     starts = (step for step in steps if step.action.verb is Verb.START and step.action.at.us > last_refusal_us)
@@ -127,7 +128,7 @@ def name_repair_of_path(index: CaseIndex, failures: Sequence[Finding], step: Jud
     is_vague = change.trace is ActionTrace.FILE_TIME and change.verb is Verb.CHANGE and not change.phrase
     if not is_vague or step.result is not ActionResult.PREPARED or path is None or path.kind is not ResourceKind.PATH:
         return step
-    scripts = _find_in_errors(failures, "hook-script-not-executable", "script")
+    scripts = find_in_errors(failures, "hook-script-not-executable", "script")
     is_refused_script = any(path.name.endswith(f"/{script.partition(':')[2]}") for script in scripts)
     if is_refused_script and change.part == METADATA:
         return replace(step, action=replace(change, phrase=EditPhrase("mark", "the hook script", "as executable")))
@@ -147,9 +148,3 @@ def is_mount_source(index: CaseIndex, guests: Sequence[str], path: str) -> bool:
     states = (dependencies.state_of(dependencies.guest(guest)) for guest in guests)
     mounts = (need for state in states for need in state.requirements if MOUNT_POINT.fullmatch(need.key))
     return any(source.name == path for mount in mounts for source in mount.any_of)
-
-
-def _find_in_errors(failures: Sequence[Finding], error: str, field: str) -> list[str]:
-    """Return the values that a field has in the errors of one kind."""
-    known = filter(None, map(look_up_error, errors_of(failures)))
-    return sorted({each.fields[field] for each in known if each.meaning.id == error})

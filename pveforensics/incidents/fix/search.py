@@ -81,7 +81,7 @@ class CreditSearch:
                 continue
             changes = [step.action for step in own if step.is_final_change]
             if subject in repaired:
-                yield from self._choose(list(filter(self._undoes_edit, changes)), subject)
+                yield from self._choose([change for change in changes if self._undoes_edit(change, subject)], subject)
             else:
                 edits = list(self._choose([*changes, *self._stops_of_rivals(subject)], subject))
                 yield from edits or self._find_started_units(subject)
@@ -108,13 +108,12 @@ class CreditSearch:
         own = (change for change in self._index.case.history.changes if change.guest == edit.guest and change.key)
         return [change for change in own if change == edit.change or _is_made_by(change, edit)]
 
-    def _undoes_edit(self, change: Action) -> bool:
-        """Return whether a file was put back as it had been before an edit of the last day."""
+    def _undoes_edit(self, change: Action, subject: Disruption) -> bool:
+        """Return whether a file was put back that had been edited in the day before an outage, and not just in it."""
         if not change.is_reversal:
             return False
-        return any(
-            map(is_change, self._index.actions.on_resource(change.resource, change.at.us - DAY, change.at.us - 1))
-        )
+        edits = self._index.actions.on_resource(change.resource, subject.start_us - DAY, subject.start_us + ROUNDING_US)
+        return any(map(is_change, edits))
 
     def _find_started_units(self, subject: Disruption) -> Iterator[Credit]:
         """Yield the last start of a unit that a subject needs, if the subject came back after that."""
@@ -152,7 +151,7 @@ class CreditSearch:
             return EditFit.NONE
         if change.at.us <= subject.start_us + ROUNDING_US:
             return EditFit.NONE  # It belongs to the fault.
-        if change.verb in STOPS or self._undoes_edit(change):
+        if change.verb in STOPS or self._undoes_edit(change, subject):
             return EditFit.CLOSE
         if change.resource != subject.resource or not change.guest:
             return EditFit.OPEN

@@ -36,6 +36,8 @@ def told_seconds(report):
         ("/usr/sbin/ip link set eno1 down", [1999], [1999]),
         (DROP, [799, 1999], []),
         (DROP, [799], []),
+        (DROP, range(55, 3000, 60), []),
+        (DROP, range(1975, 2400, 60), [1975]),
         (f"ping -c 1 192.0.2.1 || {DROP}", [1999], []),
         ("iptables -L -n", [1999], []),
     ],

@@ -3,6 +3,7 @@
 import pytest
 from support.bundles.pve import case as analyze
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog
+from support.bundles.task_logs import TaskLog
 from support.checks.case_facts import leading_incident
 from support.shared_cases import recording_case
 
@@ -48,6 +49,26 @@ def test_a_drive_that_another_version_accepts_was_not_corrected():
     downgrade += "2026-03-14 02:06:48 status installed qemu-server:amd64 8.3.8\n"
     case = analyze({**refused_drive().files(), "alpha/var/log/dpkg.log": downgrade})
     assert not any("ide0" in text for text in fixes(case).values())
+
+
+def test_a_drive_need_not_have_been_corrected_after_a_command_that_installs_packages():
+    log = refused_drive()
+    log.sudo(400, "apt install qemu-server=8.3.8")
+    assert not fixes(log.analyze())
+
+
+@pytest.mark.parametrize(("shut_down_by", "is_without_task"), [(1602, False), (995, True)])
+def test_a_shutdown_that_began_before_a_hang_can_have_ended_the_process(shut_down_by, is_without_task):
+    log = TaskLog()
+    log.run(20, 22, "qmstart", 100)
+    log.run(990, shut_down_by, "qmshutdown", 100, "received interrupt" if is_without_task else "OK")
+    error = "qmp command 'query-status' failed - unable to connect to VM 100 qmp socket - timeout after 51 retries"
+    for second in range(1000, 1600, 10):
+        log.say(second, f"pvestatd[900]: VM 100 qmp command failed - VM 100 {error}")
+    log.vm_ends(1601)
+    log.run(1700, 1702, "qmstart", 100)
+    steps = [step for incident in log.analyze().summary.incidents for step in incident.response]
+    assert any(step.at.seconds_since(START) == 1601 for step in steps) is is_without_task
 
 
 @pytest.mark.parametrize(

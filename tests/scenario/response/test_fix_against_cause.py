@@ -60,6 +60,43 @@ def test_an_edit_of_known_content_must_be_able_to_remove_the_error(error, edit, 
     assert has_open_fix(incident) == (not incident.fix) == (result == "unknown")
 
 
+@pytest.mark.parametrize(
+    ("error", "is_trigger"), [(TOO_MANY_CORES, True), (NO_IMAGE, False), ("VM is locked (backup)", False)]
+)
+def test_an_edit_that_was_undone_is_the_trigger_only_if_that_was_the_fix(error, is_trigger):
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.update(50, 100, "-cores 4")
+    log.task(180, "qmshutdown", 100)
+    log.task(200, "qmstart", 100, status=error)
+    log.update(900, 100, "-cores 2")
+    log.task(960, "qmstart", 100)
+    assert any(change.role == "cause" for change in log.analyze().history.changes) is is_trigger
+
+
+@pytest.mark.parametrize(
+    ("edits", "is_asked"),
+    [(["-delete scsi1"], True), (["-delete scsi1", "-cores 1"], True), (["-delete net1"], False)],
+)
+def test_only_the_removal_of_a_disk_leaves_its_data_to_be_checked(edits, is_asked):
+    log = refused_start("volume 'nas:100/vm-100-disk-1.qcow2' does not exist")
+    for second, edit in enumerate(edits):
+        log.update(900 + 10 * second, 100, edit)
+    assert any("vm-100-disk-1" in repair.goal for repair in log.analyze().repairs) is is_asked
+
+
+@pytest.mark.parametrize(("edited", "is_certain"), [(1900, True), (2100, False)])
+def test_the_reversal_of_a_mere_attempt_is_no_certain_fix(edited, is_certain):
+    log = RepairLog()
+    log.say(2000, "corosync[800]:   [KNET  ] link: host: 2 link: 0 is down")
+    log.say(2005, "pmxcfs[900]: [status] notice: node lost quorum")
+    log.sudo(edited, "nano /etc/network/interfaces")
+    log.sudo(2480, "cp /etc/network/interfaces.bak /etc/network/interfaces")
+    log.say(2500, "pmxcfs[900]: [status] notice: node has quorum")
+    (fix,) = credited(leading_incident(log.analyze()))
+    assert ("likely" not in fix) is is_certain
+
+
 def test_a_stated_fix_closes_the_question():
     document = make_document(refused_start(TOO_MANY_CORES).analyze())
     closed = close_repairs(document, [document.summary.incident])
