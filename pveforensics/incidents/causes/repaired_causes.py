@@ -20,8 +20,9 @@ def explain_by_repair(
 ) -> RootCause:
     """Return an unknown cause with the reason that its fix suggests. A trigger or an error says more than that."""
     is_open = cause.basis is CauseBasis.UNKNOWN and origin.trigger is None and not quoted_reason(cause.finding)
-    changes = response.fix.changes if response and is_open else ()
-    clause = _name_lack(index, cause.finding, changes[0].action) if len(changes) == 1 else ""
+    if not is_open or response is None or len(response.fix.changes) != 1:
+        return cause
+    clause = _name_lack(index, cause.finding, response)
     if not clause:
         return cause
     return replace(cause, basis=CauseBasis.WEIGHED, confidence=LIKELY, reason=Explanation(clause, LIKELY))
@@ -33,15 +34,25 @@ def is_link_of_disk(change: Action) -> bool:
     return is_of_volume and change.command.startswith("ln ")
 
 
-def _name_lack(index: CaseIndex, failure: Finding, fix: Action) -> str:
-    """Return a clause on what a change supplied, or an empty string if it can have had several purposes."""
+def _name_lack(index: CaseIndex, failure: Finding, response: IncidentResponse) -> str:
+    """Return a clause on what the only fix supplied, or an empty string if it can have had several purposes."""
+    fix = response.fix.changes[0].action
     name = fix.resource.name if fix.resource else ""
     if has_lacked_source(index, failure, name):
         remark = ", which does not survive a reboot," if name.startswith(IN_MEMORY) else ""
         return f"its bind mount source {name}{remark} was missing"
     if is_link_of_disk(fix):
         return "the device link of its disk was missing"
-    return "its disk was full" if _has_enlarged_root(failure, fix) and not lacks_path_in_hook(failure) else ""
+    if lacks_path_in_hook(failure) or _was_followed_by_other_attempt(fix, response):
+        return ""
+    return "its disk was full" if _has_enlarged_root(failure, fix) else ""
+
+
+def _was_followed_by_other_attempt(fix: Action, response: IncidentResponse) -> bool:
+    """Return whether something else, such as a reboot, was tried before the next start could put a change to the test."""
+    later = (step.action for step in response.steps if step.action.at > fix.at)
+    following = next(later, None)
+    return following is not None and following.resource != fix.resource
 
 
 def _has_enlarged_root(failure: Finding, fix: Action) -> bool:

@@ -69,3 +69,15 @@ def test_a_resize_explains_only_a_container_that_failed_without_a_reason(start, 
     log.task(1500, "resize", 200)
     log.task(1530, start, 200)
     assert (leading_incident(log.analyze()).cause.basis == "weighed") is is_explained
+
+
+@pytest.mark.parametrize(("restarted", "is_explained"), [(1000, True), (1510, False)])
+def test_a_resize_explains_nothing_if_something_else_was_tried_before_the_next_start(restarted, is_explained):
+    log = RepairLog()
+    log.task(100, "vzstart", 200)
+    log.task(180, "vzshutdown", 200)
+    log.task(200, "vzstart", 200, status="startup for container '200' failed")
+    log.sudo(restarted, "systemctl restart lxcfs")
+    log.task(1500, "resize", 200)
+    log.task(1530, "vzstart", 200)
+    assert (leading_incident(log.analyze()).cause.basis == "weighed") is is_explained
