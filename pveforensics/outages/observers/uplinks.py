@@ -204,10 +204,14 @@ def _are_independent(losses: Sequence[_LostPeer]) -> bool:
 
 
 def _may_be_one_machine(view: TimelineIndex, losses: Sequence[_LostPeer]) -> bool:
-    """Return whether only a node that may have crashed and one server were lost, which can be a guest of that node."""
+    """Return whether only a node that may have crashed was lost, with servers that can be its guests.
+
+    One node often runs both the NAS and the backup server.
+    """
     peers = {nodes_by_address(view).get(loss.address, ""): loss.start for loss in losses if loss.kind == "link"}
-    servers = {loss.address for loss in losses if loss.kind != "link"}
-    if len(peers) != 1 or len(servers) != 1:
+    servers = [loss for loss in losses if loss.kind != "link"]
+    may_be_guests = len({server.address for server in servers}) == 1 or all(server.storages for server in servers)
+    if len(peers) != 1 or not may_be_guests:
         return False
     ((peer, lost),) = peers.items()
     return not state_at(view, peer, lost.plus(1)).is_alive

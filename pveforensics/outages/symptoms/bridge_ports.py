@@ -16,12 +16,13 @@ from pveforensics.model.actions import NETWORKING
 from pveforensics.model.dependencies import DefectKind, ResourceKind, UnmetRequirement
 from pveforensics.outages.symptoms.cut_off_guests import GuestsBehindPorts
 from pveforensics.setup.collected.configuration import Configuration
-from pveforensics.setup.collected.interfaces import LiveInterface, NodeNetwork, network_of
+from pveforensics.setup.collected.interfaces import LiveInterface, NodeNetwork, network_of, parse_ip
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.network_users import is_spare_bridge
 from pveforensics.setup.dependencies.node_defects import locate_option
 from pveforensics.setup.management import infer_management_network, management_address_on, uplink_to
+from pveforensics.setup.service_table import unit_named_by
 from pveforensics.setup.versions.file_times import modification_times
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
@@ -76,12 +77,24 @@ def track_missing_bridges(view: TimelineIndex, _: Configuration, __: Sequence[In
         existed_us = min((shown.us for shown, _ in signs), default=FOREVER_US)
         signs += _logins_through(view, node, bridge, at, existed_us)
         end, lines = min(signs, key=lambda sign: sign[0], default=(None, ()))
-        if (node, end) in ends or (end is None and network_of(view, node).listing is not None):
+        if (node, end) in ends or (end is None and not _may_still_lack_network(view, node, at)):
             continue
         ends.add((node, end))
         fields = {"bridge": bridge, "address": address, "closed_by": ClosedBy.BACK if end else ClosedBy.NOTHING}
         evidence = (*error.evidence[:1], *lines[:1])
         yield Interval(f"bridge:{bridge}@{node}", "not_created", booted, end, fields, evidence)
+
+
+def _may_still_lack_network(view: TimelineIndex, node: str, since: Instant) -> bool:
+    """Return whether nothing shows a network after a time. `ip` creates one without a log line, and so can a daemon."""
+    if network_of(view, node).listing is not None or _has_reached_peer(view, node, since.us, FOREVER_US):
+        return False
+    clients = (parse_ip(login.address) for login in logins_at(view, node, since.us, FOREVER_US) if login.start > since)
+    return not any(client and not client.is_loopback for client in clients)
+
+
+def _has_reached_peer(view: TimelineIndex, node: str, first_us: int, last_us: int) -> bool:
+    return bool(view.events_between(node, first_us, last_us, "knet_link_up"))
 
 
 def _address_lost_with(view: TimelineIndex, node: str, bridge: str, missed: Instant) -> str:
@@ -99,14 +112,14 @@ def _boot_without_network(view: TimelineIndex, node: str, at: Instant) -> Instan
         return None
     changes = _changes_of_networking(view, node, boot.start.us, "service.started", "service.stopped", "service.failed")
     has_run = any(changed <= at or change.kind == "service.stopped" for changed, change in changes[:1])
-    return None if has_run else boot.start
+    # Something else has then configured the interfaces, such as systemd-networkd.
+    has_network = _has_reached_peer(view, node, boot.start.us, at.us)
+    return None if has_run or has_network else boot.start
 
 
 def _changes_of_networking(view: TimelineIndex, node: str, since_us: int, *kinds: str) -> list[tuple[Instant, Event]]:
     changes = view.events_between(node, since_us, FOREVER_US, *kinds)
-    return [
-        (at, change) for at, change in changes if change.fields.get("unit", "").removesuffix(".service") == NETWORKING
-    ]
+    return [(at, change) for at, change in changes if unit_named_by(change) == NETWORKING]
 
 
 def _signs_of_bridge(view: TimelineIndex, node: str, bridge: str, missed: Instant) -> Iterator[_SignOfUplink]:

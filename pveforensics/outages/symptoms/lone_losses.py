@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
+from pveforensics.index.evidence import whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Interval
 from pveforensics.setup.collected.configuration import Configuration
@@ -35,7 +36,12 @@ def find_lone_losses(
 
 
 def _has_ended_with_network_edit(view: TimelineIndex, loss: Interval, start: Instant) -> bool:
-    """Return whether the errors stopped within a round of timeouts of an edit that was made during the outage."""
+    """Return whether the errors stopped within a round of timeouts after an edit that was made during the outage."""
     edited = network_written_at(view, loss.node)
     last_error_us = loss.end.us if loss.end else int(loss.fields.get(LAPSED_AT, FOREVER_US))
-    return edited is not None and start < edited and abs(last_error_us - edited.us) <= MINUTE
+    if edited is None or edited <= start or last_error_us - edited.us > MINUTE:
+        return False
+    # The storage was already back if a whole round passed without an error before the edit.
+    rounds = max(whole_number(loss.fields.get("count")) - 1, 1)
+    round_us = (last_error_us - start.us) // rounds
+    return edited.us - last_error_us <= min(round_us, MINUTE)

@@ -151,7 +151,7 @@ def test_the_end_of_a_process_shows_that_it_ran_until_then(old_end, is_cut_off):
     assert (("vm:100", "unreachable") in {(row.subject, row.effect) for row in case(files).outages}) is is_cut_off
 
 
-@pytest.mark.parametrize(("edited_s", "is_cause"), [(290, True), (60, False), (900, False)])
+@pytest.mark.parametrize(("edited_s", "is_cause"), [(290, True), (60, False), (340, False), (900, False)])
 def test_an_edit_of_the_network_explains_only_a_loss_that_ended_with_it(tmp_path, edited_s, is_cause):
     node = EditedNode()
     node.write(STORAGES, "nfs: nas\n\tserver 192.0.2.20\n\texport /data\n\tpath /mnt/pve/nas\n\tcontent backup\n")
@@ -210,3 +210,33 @@ def test_a_node_that_is_still_cut_off_has_not_vanished_when_its_log_ends(own_log
     report = case(files)
     assert any(finding.rule == "outage-of-uplink" for finding in report.findings) is is_running
     assert [row.ongoing for row in report.outages if row.subject == "node:alpha"] == [True]
+
+
+def test_the_only_peer_can_have_crashed_with_both_storage_servers():
+    error = "pvestatd[18]: pbs: error fetching datastores - 500 Can't connect to 192.0.2.21:8007 (No route to host)"
+    files = bundle(lost_peers(("02:13:24", error), ("02:14:14", error), ("02:15:14", error), peers=(2,)), size=2)
+    files["alpha/etc/pve/storage.cfg"] += "\npbs: pbs\n\tserver 192.0.2.21\n\tdatastore main\n\tcontent backup\n"
+    assert cut_off(files) == set()
+
+
+@pytest.mark.parametrize(
+    "sign",
+    [
+        ("02:00:03", "systemd[1]: Finished Network initialization."),
+        ("02:00:12", "corosync[15]:   [KNET  ] rx: host: 2 link: 0 is up"),
+        ("02:05:00", "corosync[15]:   [KNET  ] rx: host: 2 link: 0 is up"),
+        REMOTE_LOGIN,
+    ],
+    ids=["Proxmox VE 7", "a peer at the boot", "a later peer", "a remote login"],
+)
+def test_a_node_with_a_sign_of_its_network_is_not_still_out_for_a_missing_bridge(sign):
+    lines = [
+        ("02:00:00", "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP"),
+        ("02:00:02", "systemd[1]: Started x.service."),
+        ("02:00:30", "pve-guests[31]: bridge 'vmbr0' does not exist"),
+    ]
+    assert "node:alpha" not in {row.subject for row in case(bundle([*lines, sign])).outages}
+
+
+def test_a_loss_that_spares_the_guests_has_no_placeholder_in_its_headline():
+    assert "unknown" not in case(bundle(lost_peers(sudo("ip addr flush dev vmbr0")))).summary.headline
