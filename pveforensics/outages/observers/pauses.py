@@ -76,12 +76,17 @@ def _on_request(
     """Yield a pause that somebody asked for, if the logs show the stop or the task that ended it."""
     begun = replace(_of_task(pause, Effect.PAUSED), is_message=True)
     if stop and stop.start and (following is None or stop.start <= following.at):
-        if view.covered(pause.node, pause.at, stop.start):
+        if _is_forced(stop) and view.covered(pause.node, pause.at, stop.start):
             yield begun
             yield Observation(begun.capability, stop.start, None, stop.evidence[:1], node=pause.node)
     elif following and (following.type == "qmresume" or may_be_of_backup(view, following)):
         yield begun
         yield _of_task(following, None)
+
+
+def _is_forced(stop: Interval) -> bool:
+    """Return whether a VM ended without its own doing. One that shuts down was continued before, as in its monitor."""
+    return stop.is_unplanned or stop.fields.get("operation") == "stop"
 
 
 def _of_task(task: GuestRequest, effect: Effect | None) -> Observation:

@@ -124,10 +124,13 @@ def _ignored_request(view: TimelineIndex, kill: Event) -> _MissedWork | None:
 
 
 def _was_working(view: TimelineIndex, node: str, unit: str, at: Instant) -> bool:
-    """Return whether pvestatd was only in the middle of a round, or pveproxy had just served a request."""
+    """Return whether pvestatd was only in the middle of a round, or a daemon of the API had just served a request."""
     if unit == "pvestatd":
         return bool(view.timeline.metric_store.samples(MetricSubject("node", node), at.plus(-POLL_S), at))
-    served = _statuses_between(view, node, at.us - MINUTE, at.us) if unit == "pveproxy" else ()
+    recent_us = at.us - MINUTE
+    if unit == "pvedaemon":
+        return _last_work_us(view, node, recent_us, at) > recent_us
+    served = _statuses_between(view, node, recent_us, at.us) if unit == "pveproxy" else ()
     return any("200" in responses.counts for responses in served)
 
 

@@ -8,7 +8,9 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.episodes import end_of_logs_us
-from pveforensics.history.guests.guest_changes import STOPS
+from pveforensics.history.guests.bridges import logged_bridges
+from pveforensics.history.guests.container_restarts import restarts_of
+from pveforensics.history.guests.guest_changes import STOPS, GuestChangeKind, changes_by_guest
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.guest_witnesses import last_running_report
 from pveforensics.history.guests.paused_guests import ERROR_STATUSES, RunStatus, paused_guests
@@ -183,7 +185,7 @@ class SymptomFinder:
         return replace(symptom, still_down=still_down, is_trial=is_trial, is_undated=self._is_undated(record))
 
     def _judge_by_logs(self, record: GuestRecord, failed_starts: Sequence[Interval]) -> StillDown:
-        """Return whether a guest that is meant to run has stayed down. Every start has a task, which is logged."""
+        """Return whether a guest that is meant to run has stayed down. A complete log shows every start."""
         first, last = failed_starts[0], failed_starts[-1]
         if first.start is None or last.start is None:
             return StillDown.NOT_SHOWN
@@ -205,7 +207,7 @@ class SymptomFinder:
         if report is not None and report.at > failed:
             return True
         later_tasks = requests_between(self._view, sid, failed.us + 1, FOREVER_US)
-        if any(task.type in STARTING_TASKS for task in later_tasks):
+        if any(task.type in STARTING_TASKS for task in later_tasks) or _has_process(self._view, sid, node, failed):
             return True
         hosts = {node}
         if self.is_managed(sid) or sid not in self._guests:
@@ -291,6 +293,19 @@ def _boot_that_is_over(view: TimelineIndex, node: str, at: Instant) -> Instant |
     last = last_autostart(view, node, FOREVER_US)
     progress = last.at if last else booted
     return booted if at.us - progress.us > STALLED_AUTOSTART_US else None
+
+
+def _has_process(view: TimelineIndex, sid: str, node: str, since: Instant) -> bool:
+    """Return whether a guest came up without a start task, as through systemd, a rollback with RAM or a live restore."""
+    if any(restart.has_worked for restart in restarts_of(view, node, sid).between(since.us + 1, FOREVER_US)):
+        return True
+    later = (change for change in changes_by_guest(view).get(sid, ()) if change.at > since)
+    if any(change.what is GuestChangeKind.STARTED for change in later):
+        return True
+    vmid = sid.partition(":")[2]
+    return bool(
+        logged_bridges(view, node, vmid, Instant(end_of_logs_us(view))) - logged_bridges(view, node, vmid, since)
+    )
 
 
 def _is_logged_since(view: TimelineIndex, node: str, since: Instant) -> bool:

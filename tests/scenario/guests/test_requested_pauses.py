@@ -42,3 +42,11 @@ def test_a_stop_ends_a_pause_that_no_resume_has_ended(is_resumed, end):
     log.run(2000, 2001, "qmstop", 100)
     log.run(2010, 2012, "qmstart", 100)
     assert downtimes_of(log.analyze()) == [(200, end, True), (2001, 2012, True)]
+
+
+def test_a_vm_that_shuts_down_was_no_longer_paused():
+    log = TaskLog()
+    log.run(200, 201, "qmpause", 100)
+    log.run(2000, 2010, "qmshutdown", 100)
+    log.run(2020, 2022, "qmstart", 100)
+    assert downtimes_of(log.analyze()) == [(2010, 2022, True)]

@@ -239,3 +239,9 @@ def test_stopped_ha_daemons_are_a_fault_only_with_a_sign_of_ha(sign):
     if sign == "log":
         log.say(-600, "pve-ha-lrm[70]: service status vm:100 started")
     assert (pve.case(log.files()).summary.status == "ongoing") is bool(sign)
+
+
+def test_a_pvedaemon_that_has_just_started_a_task_had_not_hung():
+    log = daemon_logs.hung("pvedaemon")
+    log.task(-20, -2, "qmstart")
+    assert rows(case_of(log), "pvedaemon") == []
