@@ -84,9 +84,10 @@ def collect_from_report(document: schema.Document, collector: Collector) -> None
 def _collect_from_lines_of_guests(document: schema.Document, collector: Collector) -> None:
     """Take each unknown word that a guest logged for a name. No file of a node lists its sites, databases or users."""
     paths = {source.path for source in document.sources if source.kind == GUEST_LOG}
-    messages = (line.text.split(": ", 1)[-1] for line in document.evidence.values() if line.path in paths)
-    for message in messages:
-        collector.add("label", message)
+    for line in (line for line in document.evidence.values() if line.path in paths):
+        header, _, message = line.text.partition(": ")
+        program = header.rpartition(" ")[2].partition("[")[0]
+        collector.add("label", f"{program} {message}" if message else header)
         for path in _ABSOLUTE_PATH.findall(message):
             collector.add("file_path", path)
 

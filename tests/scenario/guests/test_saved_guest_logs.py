@@ -60,6 +60,12 @@ def test_redaction_replaces_every_name_that_only_the_guest_knows(analyze):
     assert "cannot open database" in text
 
 
+def test_redaction_replaces_the_name_of_a_program_in_a_guest(analyze):
+    log = log_of({"b": outage()}).replace(" nginx[", " quokkad[")
+    assert "quokkad" in analyze(log).to_json()
+    assert "quokkad" not in analyze(log, redact=True).to_json()
+
+
 @pytest.mark.parametrize(("own", "other"), [("b.example.com", "c.example.com"), ("b", "printer"), ("www", "c")])
 def test_only_the_lines_of_the_guest_count_in_the_export_of_a_log_server(analyze, own, other):
     report = analyze(log_of({own: outage(), other: outage("payslips")}))

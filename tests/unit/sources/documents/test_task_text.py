@@ -227,3 +227,7 @@ def test_a_device_or_file_names_the_guest_of_a_task(line: str, guest: str) -> No
 def test_a_restored_archive_has_no_private_directory(directory, shown):
     name = "vzdump-lxc-200-2026_03_14-02_00_00.tar.zst"
     assert restored_archive([f"extracting archive '{directory}{name}'"]) == shown + name
+
+
+def test_a_renamed_archive_is_not_named():
+    assert restored_archive(["extracting archive '/var/lib/vz/dump/vzdump-lxc-200-numbatco-final.tar.zst'"]) == ""

@@ -75,7 +75,9 @@ _STATE_STEP = LazyPattern(
     r"INFO: (?:Starting Backup of VM (?P<vmid>\d{1,9}) \((?P<type>qemu|lxc)\)"
     rf"|Backup started at (?P<began>{_DATE})|status = (?P<status>running|stopped))"
 )
-_ARCHIVE = LazyPattern(r"(?<=[ '])/[\w./-]{1,200}/vzdump-(?:lxc|qemu)-\d+-[\w.-]{1,60}")
+_ARCHIVE = LazyPattern(
+    r"(?<=[ '])/[\w./-]{1,200}/vzdump-(?:lxc|qemu)-\d+-[\d_-]{1,20}\.(?:tar|tgz|vma)(?:\.(?:bz2|gz|lzo|zst))?(?![\w.-])"
+)
 _STANDARD_DUMP_DIRECTORY = LazyPattern(r"(?:/var/lib/vz|/mnt/pve/[\w.-]+)/dump")
 _MOST_START_LINES = 200
 _LONGEST_START_LINE = 2000
@@ -383,7 +385,7 @@ def restored_vmid(lines: Sequence[str]) -> str:
 def restored_archive(lines: Sequence[str]) -> str:
     """Return the file that a restore read, or an empty string.
 
-    Only a standard directory is included. Another one can have a customer's name, which `--redact` does not know.
+    Only a standard name and directory are included. Others can have a customer's name, which `--redact` does not know.
     """
     path = next((found[0] for line in lines[:100] if (found := _ARCHIVE.search(line[:_LONGEST_START_LINE]))), "")
     directory, _, name = path.rpartition("/")
