@@ -1,6 +1,7 @@
 """Says which readers can apply to a long or frequent file, because its command or path shows what wrote it."""
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.sources.documents.dumps.packages import DPKG_PATH
 
 _BY_COMMAND = {
     "chronyc -n sources": ("chrony_sources",),
@@ -53,7 +54,6 @@ _BY_PATH = {
     "proc/pressure/memory": ("pressure",),
     "proc/self/mounts": ("mounts", "shared_mounts"),
 }
-_DPKG_LOG = LazyPattern(r"var/log/dpkg\.log(?:\.\d+)?(?:\.gz)?$")
 _JOB_LOG = LazyPattern(r"var/log/(?:vzdump/(?:qemu|lxc)-\d+\.log|pve/replicate/\d+-\d+)$")
 
 
@@ -64,7 +64,7 @@ def kinds_of_command(command: str) -> tuple[str, ...]:
 
 def kinds_of_path(path: str) -> tuple[str, ...]:
     """Return the kinds of readers to try first for a known path. Others are needed if it holds something else."""
-    if _DPKG_LOG.search(path):
+    if DPKG_PATH.search(path):
         return ("dpkg_log",)
     return next((kinds for ending, kinds in _BY_PATH.items() if path.endswith(ending)), ())
 

@@ -275,11 +275,19 @@ def score_by_lines(
     return score
 
 
-def score_by_most_lines(pattern: LazyPattern, share: float = 0.8) -> Callable[[DocumentPage], float]:
-    """Return a scoring function for pages in which at least the given share of lines matches the pattern."""
+def score_by_most_lines(
+    pattern: LazyPattern, share: float = 0.8, own_path: LazyPattern | None = None
+) -> Callable[[DocumentPage], float]:
+    """Return a scoring function for pages in which at least the given share of lines matches the pattern.
+
+    One line is enough at the `own_path` of such a file, which can have been saved with the text of a mail around it.
+    """
 
     def score(page: DocumentPage) -> float:
         lines = plain_lines(page)
-        return 0.95 if lines and sum(1 for line in lines if pattern.match(line)) >= share * len(lines) else 0.0
+        count = sum(1 for line in lines if pattern.match(line))
+        if lines and count >= share * len(lines):
+            return 0.95
+        return 0.6 if count and own_path and own_path.search(page.path) else 0.0
 
     return score

@@ -14,6 +14,7 @@ from pveforensics.sources.documents.page import LONGEST_LINE, DocumentPage, Docu
 from pveforensics.sources.readings import DocumentReading, TimeHint
 
 DPKG = "dpkg_log"
+DPKG_PATH = LazyPattern(r"(?:^|/)dpkg\.log(?:\.\d+)?(?:\.gz)?$")
 MOST_ROWS = 50_000
 
 _VERSION = LazyPattern(
@@ -174,6 +175,6 @@ def read_terminal(page: DocumentPage) -> DocumentReading:
 READERS = (
     DocumentReader("pveversion", score_versions, read_versions, pasted=True),
     DocumentReader("apt_history", score_by_lines(_START_DATE), read_apt, keep_newest=last_lines),
-    DocumentReader(DPKG, score_by_most_lines(_DPKG), read_dpkg, keep_newest=last_lines),
+    DocumentReader(DPKG, score_by_most_lines(_DPKG, own_path=DPKG_PATH), read_dpkg, keep_newest=last_lines),
     DocumentReader("apt_term", score_by_lines(LazyPattern("^Log started: ")), read_terminal, keep_newest=last_lines),
 )

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from itertools import pairwise
 
 from msgspec.structs import replace
 
@@ -63,32 +64,30 @@ def score_sections(page: DocumentPage) -> float:
     """Recognize the file by its section types and indented keys. The file name decides if a type is a common word."""
     page = _restore_indentation(page)
     lines = [line for line in page.lines[:5000] if line.strip() and not line.startswith("#")]
-    is_named = bool(_kind_by_name(page))
+    name = _kind_by_name(page)
     if not lines:
-        return 0.6 if is_named and page.lines else 0.0  # A file with only comments shows that there are no sections.
-    return _score_content(lines, is_named=is_named)
-
-
-def _score_content(lines: Sequence[str], *, is_named: bool) -> float:
-    """Score the lines that are not comments. Without a known name, half of them must be headings or indented keys."""
+        return 0.6 if name and page.lines else 0.0  # A file with only comments shows that there are no sections.
     types = [found["type"] for line in lines if (found := _HEAD.match(line))]
     keys = sum(1 for line in lines if _INDENTED_KEY.match(line))
+    if not types or 2 * (len(types) + keys) < len(lines):
+        return 0.6 if name and _has_whole_sections(lines, name) else 0.0
     has_known_types = bool(_kind_by_types(set(types)))
-    is_mostly_sections = bool(types) and 2 * (len(types) + keys) >= len(lines)
-    if is_named and is_mostly_sections:
+    if name:
         return 0.9 if has_known_types else 0.6
     if not keys or not has_known_types:
         return 0.0
-    return _score_known_sections(
-        is_named=is_named, is_mostly_sections=is_mostly_sections, has_enough_keys=keys >= len(types)
-    )
+    return 0.9 if keys >= len(types) else 0.6
 
 
-def _score_known_sections(*, is_named: bool, is_mostly_sections: bool, has_enough_keys: bool) -> float:
-    if is_mostly_sections:
-        return 0.9 if has_enough_keys else 0.6
-    # A file that still has its name can have been saved with the text of a mail around it.
-    return 0.6 if is_named else 0.0
+def _has_whole_sections(lines: Sequence[str], name: str) -> bool:
+    """Return whether the text of a mail surrounds sections of a named file, and none has lost its indentation."""
+    own_types = TYPES[name][1].split()
+    below = [following for line, following in pairwise((*lines, "")) if _type_of(line) in own_types]
+    return bool(below) and not any(map(_UNINDENTED.match, below))
+
+
+def _type_of(line: str) -> str:
+    return found["type"] if (found := _HEAD.match(line)) else ""
 
 
 def read_sections(page: DocumentPage) -> DocumentReading:

@@ -471,7 +471,7 @@ def _task_type(tool: str, verb: str) -> str:
 
 
 TASK_LOGS = DocumentReader(LOG, score_task_log, read_task_log, keep_newest=first_and_last_lines)
-TASK_LISTS = DocumentReader(LIST, score_by_most_lines(_ENTRY, 0.3), read_task_list, keep_newest=last_lines)
+TASK_LISTS = DocumentReader(LIST, score_by_most_lines(_ENTRY, 0.3, STORED_LIST), read_task_list, keep_newest=last_lines)
 READERS = (
     TASK_LISTS,
     DocumentReader(LIST, lambda page: 0.96 if _listed_tasks(page) else 0.0, read_listed_tasks),
