@@ -7,7 +7,6 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.incidents.causes.certainty import is_unconfirmed
-from pveforensics.incidents.impact.impact_level import FAILED_OPERATION
 from pveforensics.model import CauseBasis, ImpactLevel, IncidentCategory, Status, join_names
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.response import ActionResult
@@ -46,6 +45,7 @@ _MOST_STEPS = 12
 _STYLE_WITHOUT_RESULT = f"act-{ActionResult.UNKNOWN}"
 _KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
 _OPERATIONS = ("backup", "replication", "lock")
+_FAILED_OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
 _DATA_LOSS = "Data loss"
 _NOT_CHECKED = "Applications inside the guests and the external network were not checked."
 _STATUS_NAMES = {**STATUSES, Status.UNKNOWN.value: "Recovery not confirmed"}
@@ -286,7 +286,9 @@ class Brief:
         reason, *remarks = split_sentences(self._incident.impact_reason) or [""]
         is_minor = self._incident.impact_level == ImpactLevel.MINOR
         has_row = any(total.first.kind in _OPERATIONS for row in self.rows for total in row.totals)
-        is_repeat = reason == FAILED_OPERATION or (is_minor and has_row)
+        head = self._report.findings.get(self._incident.head)
+        is_in_headline = head is not None and head.class_ in _FAILED_OPERATIONS
+        is_repeat = is_minor and (has_row or is_in_headline)
         return " ".join(self._texts(remarks if is_repeat else [reason, *remarks]))
 
     @property
@@ -348,7 +350,7 @@ class Brief:
         """The log lines that prove the cause, the failure and the recovery."""
         claims = find_proofs(self._report, self._incident, self._recovery, self._private) if self._has_proof else []
         quoted = select_lines(claims, self._private)
-        return [LabeledText(label_line(line, self._report, self.clock), line.text) for line in quoted]
+        return [LabeledText(label_line(line, self._report, self.clock, self._private), line.text) for line in quoted]
 
 
 def _without_repeats(steps: Iterable[BriefStep]) -> Iterator[BriefStep]:

@@ -193,10 +193,11 @@ def _place_in_time(line: schema.Evidence) -> str:
     return "" if is_row else line.at or ""
 
 
-def label_line(line: schema.Evidence, report: ReportContent, clock: ReportClock) -> str:
+def label_line(line: schema.Evidence, report: ReportContent, clock: ReportClock, private: Anonymizer) -> str:
     """Return what a line does not say about itself: its node, the file of a row, and its time on this page."""
     node = "" if line.node in line.text else line.node
-    note = _describe_time(line, report, clock) if _is_logged(report, line) else PurePosixPath(line.path).name
+    file_name = private.log_line(PurePosixPath(line.path).name)
+    note = _describe_time(line, report, clock) if _is_logged(report, line) else file_name
     return f"{', '.join(filter(None, (node, note)))}:" if note else node
 
 

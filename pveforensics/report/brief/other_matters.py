@@ -2,6 +2,7 @@
 
 from pveforensics.case import schema
 from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, OutageRow
+from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
@@ -10,7 +11,7 @@ from pveforensics.report.subject_names import kind_of
 from pveforensics.timebase import HOUR
 
 _NOTICEABLE = ("guest", "node", "quorum", "web")
-_WEB_DAEMONS = ("service:pveproxy@", "service:pvedaemon@", "service:pve-cluster@")
+_WEB_DAEMONS = tuple(f"service:{unit}@" for unit in SERVICES_OF_WEB_INTERFACE)
 _OF_NODES = ("fencing", "unclean_boot", "kernel_crash", "node_lost", "quorum_loss", "network_failure")
 _HOLD_DATA = ("storage_failure", "hardware_error", "replication_divergence")
 
