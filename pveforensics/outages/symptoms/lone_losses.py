@@ -36,12 +36,17 @@ def find_lone_losses(
 
 
 def _has_ended_with_network_edit(view: TimelineIndex, loss: Interval, start: Instant) -> bool:
-    """Return whether the errors stopped within a round of timeouts after an edit that was made during the outage."""
+    """Return whether the errors stopped within a round of timeouts of an edit that was made during the outage."""
     edited = network_written_at(view, loss.node)
     last_error_us = loss.end.us if loss.end else int(loss.fields.get(LAPSED_AT, FOREVER_US))
-    if edited is None or edited <= start or last_error_us - edited.us > MINUTE:
+    if edited is None or edited <= start or abs(last_error_us - edited.us) > MINUTE:
         return False
-    # The storage was already back if a whole round passed without an error before the edit.
+    # The storage was already back if its next error was overdue at the edit, and no poll was waiting for a server.
     rounds = max(whole_number(loss.fields.get("count")) - 1, 1)
-    round_us = (last_error_us - start.us) // rounds
-    return edited.us - last_error_us <= min(round_us, MINUTE)
+    next_error_us = last_error_us + (last_error_us - start.us) // rounds
+    return edited.us <= next_error_us or _is_in_slow_round(view, loss.node, edited)
+
+
+def _is_in_slow_round(view: TimelineIndex, node: str, at: Instant) -> bool:
+    slow_rounds = view.events_between(node, at.us, FOREVER_US, "pvestatd_slow")
+    return any(ended.plus(-float(slow.fields["seconds"])) <= at for ended, slow in slow_rounds[:1])
