@@ -147,8 +147,12 @@ def _collect_headings(lines: Sequence[bytes]) -> tuple[dict[str, dict[int, str]]
 
 
 def _most_lines_above(heading: re.Match[str]) -> int:
-    """Return how far down the first heading of a form can be. Output has bare words and comments, but no such marks."""
-    is_marked = len(heading["drawn"] or "") > 1 or bool(heading["word"])
+    """Return how far down the first heading of a form can be.
+
+    Output has bare words and comments, but no drawn marks. Notes have those too, around words such as `symptom`.
+    """
+    is_drawn = len(heading["drawn"] or "") > 1
+    is_marked = (is_drawn and bool(_NUMBER.search(heading["host"]))) or bool(heading["word"])
     return _MAX_LINES_OF_PREFACE if is_marked else _MAX_LINES_ABOVE_HEADING
 
 

@@ -85,3 +85,7 @@ def test_notes_may_precede_the_first_heading(heading):
 @pytest.mark.parametrize("heading", ["{}", "{}:", "# {}"])
 def test_bare_names_within_a_text_are_no_headings(heading):
     assert parts_of_nodes(f"{NOTES}{heading.format('pve1')}\none\n{heading.format('pve2')}\ntwo\n".encode()) == {}
+
+
+def test_the_sections_of_notes_are_no_nodes():
+    assert parts_of_nodes(f"{NOTES}=== symptom ===\none\n=== workaround ===\ntwo\n".encode()) == {}
