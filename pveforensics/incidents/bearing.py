@@ -14,6 +14,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.actions.network_edits import is_network_edit
 from pveforensics.history.actions.resources import CONFIGURATION, vmids_in
+from pveforensics.incidents.causes.filtered_traffic import filters_other_traffic
 from pveforensics.incidents.causes.prerequisites import (
     PARTS,
     ConfiguredPart,
@@ -104,12 +105,19 @@ class BearingTest:
         """Return what an action has to do with the failures: during one of their disruptions, or else before them."""
         if action.resource in ([disruption.resource] if disruption else self.failed):
             return Bearing.DIRECT if self._bears_on_itself(action, disruption) else Bearing.NONE
-        if action.is_automatic or (disruption and _is_beside(disruption, action)):
+        if action.is_automatic or (disruption and _is_beside(disruption, action)) or self._filters_others(action):
             return Bearing.NONE
         can_be_needed = disruption is None or ServiceRole.REPORTS not in _roles_of_service(action)
         if can_be_needed and self._is_needed(action, disruption):
             return Bearing.NEEDED
         return Bearing.POSSIBLE if action.node in self.nodes and self._may_bear(action, disruption) else Bearing.NONE
+
+    def _filters_others(self, action: Action) -> bool:
+        """Return whether a rule of the packet filter misses the connections of every failure."""
+        if action.resource is None or action.resource.kind is not ResourceKind.FIREWALL:
+            return False
+        cluster = self._history.cluster_at(action.at)
+        return all(filters_other_traffic(action.command, needs, cluster) for needs in self._prerequisites)
 
     def is_in_error(self, action: Action) -> bool:
         """Return whether the errors name the resource of an action."""

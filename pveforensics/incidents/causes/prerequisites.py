@@ -46,6 +46,7 @@ class ConfiguredPart(Struct, frozen=True, forbid_unknown_fields=True):
     software: tuple[str, ...] = ()
     software_errors: str = ""
     spans_cluster: bool = False
+    ports: tuple[tuple[int, int], ...] = ()
 
 
 PARTS = convert(read_table(__file__, "configured_parts.toml"), dict[str, ConfiguredPart])

@@ -86,3 +86,30 @@ def test_moving_a_path_that_a_container_needs_is_the_trigger(command, expected):
 
     config = "hostname: wiki\nmemory: 512\nrootfs: local:200/vm-200-disk-0.raw\nmp0: /srv/share/docs,mp=/docs\n"
     assert causes(analyze(fail_start, {100: command}, {"alpha/etc/pve/nodes/alpha/lxc/200.conf": config})) == expected
+
+
+RING = "".join(
+    f"  node {{\n    name: {name}\n    nodeid: {number}\n    ring0_addr: 192.0.2.{number}\n  }}\n"
+    for number, name in enumerate(("alpha", "beta"), 1)
+)
+CLUSTER = STORAGES | {"alpha/etc/pve/corosync.conf": f"nodelist {{\n{RING}}}\ntotem {{\n  cluster_name: lab\n}}\n"}
+
+
+@pytest.mark.parametrize(
+    ("rule", "cuts"),
+    [
+        ("iptables -I INPUT -p tcp --dport 23 -j DROP", ()),
+        ("nft add rule inet filter input tcp dport 23 drop", ()),
+        ("iptables -I INPUT -s 203.0.113.7 -j DROP", ()),
+        ("iptables -I INPUT -p udp --dport 5406 -j DROP", (lose_quorum,)),
+        ("iptables -I INPUT -s 192.0.2.2 -j DROP", (lose_quorum,)),
+        ("iptables -I OUTPUT -p tcp --dport 2049 -j DROP", (lose_share,)),
+        ("iptables -I OUTPUT -d 192.0.2.8/29 -j DROP", (lose_share,)),
+        ("iptables -I INPUT ! -s 203.0.113.7 -j DROP", (lose_quorum, lose_share)),
+        ("iptables -I INPUT -d 198.51.100.1 -j DROP", (lose_quorum, lose_share)),
+    ],
+)
+@pytest.mark.parametrize("failure", [lose_quorum, lose_share])
+def test_a_rule_for_other_ports_or_hosts_is_no_trigger(failure, rule, cuts):
+    report = analyze(failure, {395: rule}, CLUSTER)
+    assert causes(report) == ([395] if failure in cuts else [])
