@@ -15,7 +15,6 @@ from pveforensics.incidents.impact.downtime import RESTART_US, has_dated_stop
 from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
 from pveforensics.model import Course, Finding, GuestOutage
 from pveforensics.model.outages import PREPARATION_US, Aspect
-from pveforensics.outages.fold import RELAPSE_WINDOW_US
 from pveforensics.sources.task_types import REPLACING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
@@ -215,8 +214,10 @@ def _was_delayed_by(unit: Finding, stop: GuestOutage) -> bool:
         return stop.stays_down == "start_at_boot_failed" and not stop.planned and not is_repaired
     over = unit.recovered_by or unit.end
     over_us = over.us if over else FOREVER_US
-    # A guest that does not start at boot could not have been started either, and is easily forgotten after the repair.
-    delay_us = RELAPSE_WINDOW_US if "left_out" in stop.interval.fields else RESTART_US
+    # A guest that does not start at boot is easily forgotten after the repair, but any reboot would have left it off.
+    # The unit then accounts for its downtime only if it was out for most of that.
+    blocked_us = over_us - start_us(unit) if "left_out" in stop.interval.fields else 0
+    delay_us = max(RESTART_US, blocked_us)
     is_in_time = start_us(unit) + MINUTE <= min(stop.down_to.us, over_us) and stop.down_to.us <= over_us + delay_us
     return is_in_time and stop.node_after in ("", stop.node_before)
 

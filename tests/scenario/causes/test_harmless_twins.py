@@ -193,3 +193,21 @@ def test_only_an_archive_that_was_truncated_is_named_as_the_cause(error, is_name
     status = "unable to restore CT 200 - command 'tar xpf -' failed: exit code 2"
     log.run(200, 210, "vzrestore", 200, status, output=[f"extracting archive '/mnt/usb/{archive}'", error])
     assert (archive in leading_incident(case(log.files())).headline) is is_named
+
+
+@pytest.mark.parametrize(
+    ("repaired", "started", "is_blamed"), [(290, 900, True), (290, 36_000, False), (28_000, 36_000, True)]
+)
+def test_a_short_failure_at_boot_does_not_account_for_a_guest_that_stayed_off_all_day(repaired, started, is_blamed):
+    log = RepairLog()
+    log.task(20, "qmstart", 101)
+    log.say(95, "systemd-logind[512]: System is rebooting.")
+    log.task(98, "qmshutdown", 101, "root@pam", program="pve-guests")
+    log.say(109, "systemd-journald[301]: Journal stopped")
+    log.say(160, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC")
+    log.say(170, "systemd[1]: pve-cluster.service: Failed with result 'exit-code'.")
+    log.say(repaired, "systemd[1]: Started pve-cluster.service.")
+    log.task(repaired + 10, "qmstart", 100, "root@pam", program="pve-guests")
+    log.task(started, "qmstart", 101)
+    report = case(log.files() | {"alpha/etc/pve/nodes/alpha/qemu-server/101.conf": "name: lab\n"})
+    assert any(row.subject == "vm:101" and not row.planned for row in report.outages) is is_blamed
