@@ -63,11 +63,15 @@ def find_links(
 
 
 def _without_unread_storages(links: Sequence[Link], findings: Sequence[Finding]) -> list[Link]:
-    """Drop the links from offline storages to the services that lacked pmxcfs, and so could not even read storage.cfg."""
+    """Drop the links from storages to the services that lacked pmxcfs, and so could not even read storage.cfg.
+
+    The storage on which pmxcfs itself failed keeps its links.
+    """
     services = {finding.id: finding.subject_name for finding in findings if finding.is_about("service")}
-    offline = {finding.id for finding in findings if finding.rule == "storage-offline"}
+    below_pmxcfs = {link.cause for link in links if services.get(link.effect) == PMXCFS}
+    unread = {finding.id for finding in findings if finding.class_ == "storage_failure"} - below_pmxcfs
     without_pmxcfs = {link.effect for link in links if services.get(link.cause) == PMXCFS and link.effect in services}
-    return [link for link in links if not (link.cause in offline and link.effect in without_pmxcfs)]
+    return [link for link in links if not (link.cause in unread and link.effect in without_pmxcfs)]
 
 
 class _Downtimes:

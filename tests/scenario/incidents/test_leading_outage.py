@@ -281,3 +281,11 @@ def test_a_lock_that_was_gone_does_not_explain_a_failed_start(analyze, kind, is_
     qemu_exit = (HOUR + 21, "qmeventd[3800]: Starting cleanup for 101")
     case = analyze(*refusal, *restart, qemu_exit, *task(HOUR + 200, "qmstart", 101))
     assert (main_failure(case).class_ == "stuck_lock") is not is_unlocked
+
+
+def test_a_daemon_without_pmxcfs_has_not_waited_for_a_hung_share(analyze):
+    hang = [(second, "kernel: nfs: server 192.0.2.9 not responding, still trying") for second in (HOUR - 90, HOUR - 30)]
+    case = analyze(*hang, *failed_unit(HOUR, "pve-cluster"), *failed_unit(HOUR + 5, "pvescheduler"))
+    subjects = {finding.id: finding.subject for finding in case.findings}
+    causes = {subjects[link.cause] for incident in case.incidents for link in incident.links}
+    assert causes == {"service:pve-cluster@alpha"}
