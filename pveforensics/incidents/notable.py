@@ -9,7 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_lasting_stop, is_orderly_shutdown, is_undone_stop
-from pveforensics.incidents.impact.downtime import row_of_outages
+from pveforensics.incidents.impact.downtime import RESTART_US, row_of_outages
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.impact.impact_rows import complete_row
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
@@ -38,7 +38,8 @@ class WebEdit(NamedTuple):
 def find_doubtful_web_edit(index: CaseIndex) -> WebEdit | None:
     """Return such an edit of the last day if it remains, and somebody has repeatedly restarted pveproxy since.
 
-    Many nodes have a modified script that works, and one restart is part of such an edit.
+    Many nodes have a modified script that works, and one restart is part of such an edit. Nobody does without
+    the web interface for more than a day.
     """
     history = index.case.history
     scripts = set(history.scope.modified_files).intersection(SERVICES[PROXY].scripts)
@@ -52,8 +53,11 @@ def find_doubtful_web_edit(index: CaseIndex) -> WebEdit | None:
 
 
 def _with_repeated_restarts(edit: WebEdit, restarts: Sequence[Action]) -> WebEdit | None:
+    """Return an edit with the restarts of the same work. Its author sees a blank page at once, and tries again."""
+    edited = edit.action
     manual = (restart for restart in restarts if restart.actor and not restart.is_automatic)
-    later = [restart for restart in manual if restart.node == edit.action.node and restart.at.us >= edit.action.at.us]
+    own = (restart for restart in manual if restart.node == edited.node)
+    later = [restart for restart in own if 0 <= restart.at.us - edited.at.us <= RESTART_US]
     return edit._replace(restarts=later) if len(later) > 1 else None
 
 

@@ -16,6 +16,7 @@ SCRIPT = "js/pvemanagerlib.js"
     [
         pytest.param(SCRIPT, (5, 240), 600, "unknown", id="restarted again"),
         pytest.param(SCRIPT, (5,), 600, "no_failure", id="one restart"),
+        pytest.param(SCRIPT, (5, 7200), 9000, "no_failure", id="restarted for other work"),
         pytest.param(SCRIPT, (-240, 5), 600, "no_failure", id="restarted earlier"),
         pytest.param(SCRIPT, (5, 240), 2 * DAY, "no_failure", id="days ago"),
         pytest.param("images/logo-128.png", (5, 240), 600, "no_failure", id="no script"),
