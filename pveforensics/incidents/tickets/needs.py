@@ -11,12 +11,13 @@ from pveforensics.incidents.impact.impact_rows import are_operations
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets.matching import TicketMatch, as_missed, bears_on, earliest_start_us
 from pveforensics.model import Finding, OutageRow
-from pveforensics.model.actions import Verb
+from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Effect
-from pveforensics.model.tickets import LATE_US, OVERNIGHT_US, Ticket
+from pveforensics.model.tickets import LATE_US, OVERNIGHT_US, SERVICES_OF_WEB_INTERFACE, Ticket
 from pveforensics.resources import read_table
-from pveforensics.setup.service_table import SERVICES
+from pveforensics.setup.dependencies.node_defects import NodeFunction
+from pveforensics.setup.service_table import COROSYNC, SERVICES
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 RELATED_FAILURES = read_table(__file__, "related_failures.toml")["failures"]
@@ -24,11 +25,11 @@ _JOBS = ("backup", "replication")
 _WRITABLE_CONFIGURATION = ("quorum:{node}", "service:pve-cluster@{node}")
 """Without these, /etc/pve cannot be written, so that nobody can log in, and no task can start."""
 _NEEDS_OF_JOBS = (*_WRITABLE_CONFIGURATION, "service:pvescheduler@{node}", "lock:{guest}")
-_NEEDS_OF_MANAGEMENT = ("filesystem:/@{node}", *(f"service:{unit}@{{node}}" for unit in SERVICES))
-"""Without one of these, the web interface does not load, shows a node as unknown, or does not carry out a request."""
+_UNITS_OF_WEB = (*SERVICES_OF_WEB_INTERFACE, "pvestatd", COROSYNC, NETWORKING, "openvswitch-switch", "pve-firewall")
+"""Without one of these, the web interface cannot be reached, refuses a login, or shows a node as unknown."""
 _NEEDS_OF_KINDS = {
-    "node": ("web:{node}", *_NEEDS_OF_MANAGEMENT),
-    "web": ("quorum:{node}", *_NEEDS_OF_MANAGEMENT),
+    "node": ("web:{node}", "filesystem:/@{node}", *(f"service:{unit}@{{node}}" for unit in SERVICES)),
+    "web": ("quorum:{node}", "filesystem:/@{node}", *(f"service:{unit}@{{node}}" for unit in _UNITS_OF_WEB)),
     "lock": _WRITABLE_CONFIGURATION,
     "backup": (*_NEEDS_OF_JOBS, "backup:node:{node}"),
     "replication": _NEEDS_OF_JOBS,
@@ -154,14 +155,35 @@ def _has_exposed(index: CaseIndex, incident: AssessedIncident, match: TicketMatc
     """Return whether a failure of that time can have affected the subject of a ticket, without giving it a row."""
     nodes = nodes_of_subject(index, match)
     link = find_suspect_link(index, incident)
-    is_behind_link = bool(match.ticket.guest) and link is not None and nodes == [link.node]
-    if is_behind_link and _was_in_effect(index, incident.cause.finding, match):
-        return True
-    failures = filter(is_failure, incident.view.problems)
+    if match.ticket.guest and link is not None and nodes == [link.node]:
+        is_behind_link = not _uses_other_nics(index, match, Resource(ResourceKind.NIC, link.nic, link.node))
+        if is_behind_link and _was_in_effect(index, incident.cause.finding, match):
+            return True
+    failures = (
+        each for each in incident.view.problems if is_failure(each) and not _is_of_other_nic(index, each, match)
+    )
     reaching = (
         each for each in failures if _names_subject(index, each, match) or _can_reach(each, match.ticket, nodes)
     )
     return any(_was_in_effect(index, failure, match) for failure in reaching)
+
+
+def _is_of_other_nic(index: CaseIndex, failure: Finding, match: TicketMatch) -> bool:
+    if not failure.is_about("card"):
+        return False
+    nics = (Resource(ResourceKind.NIC, failure.subject_name, node) for node in failure.nodes[:1])
+    return any(_uses_other_nics(index, match, nic) for nic in nics)
+
+
+def _uses_other_nics(index: CaseIndex, match: TicketMatch, nic: Resource) -> bool:
+    """Return whether the configuration shows that a guest or a web interface was connected, but not through a NIC."""
+    ticket, dependencies = match.ticket, index.case.history.dependencies
+    if not (ticket.guest or ticket.kind == "web") or nic not in dependencies:
+        return False
+    user = dependencies.guest(ticket.guest) if ticket.guest else NodeFunction.NETWORK.on(nic.node)
+    needs = dependencies.needs_of(user, match.start)
+    used = [need for need in needs if need.kind is ResourceKind.NIC and need.node == nic.node]
+    return bool(used) and nic not in used
 
 
 def _names_subject(index: CaseIndex, failure: Finding, match: TicketMatch) -> bool:

@@ -234,3 +234,27 @@ def test_a_subject_may_be_typed_as_people_know_it(tmp_path):
 def test_a_subject_that_only_resembles_one_is_refused(tmp_path, typed):
     with pytest.raises(UsageError, match="shows nothing with this"):
         answer(quiet_node(1), tmp_path, typed, at=30)
+
+
+@pytest.mark.parametrize(
+    ("unit", "is_needed"), [("pvestatd", True), ("pvescheduler", False), ("qmeventd", False), ("chrony", False)]
+)
+def test_a_web_interface_needs_only_some_services(tmp_path, unit, is_needed):
+    node = quiet_node(1)
+    node.log(20, f"systemd[1]: {unit}.service: Main process exited, code=killed, status=11/SEGV")
+    node.log(20, f"systemd[1]: {unit}.service: Failed with result 'signal'.")
+    node.log(40, f"systemd[1]: Started {unit}.service.")
+    case = answer(node, tmp_path, "web", at=22, ended=38)
+    assert ("reported-outage" not in headline_rules(case)) is is_needed
+
+
+@pytest.mark.parametrize("subject", ["web", "wiki"])
+@pytest.mark.parametrize(("nic", "is_related"), [("eno1", True), ("eno2", False), ("eno9", True)])
+def test_a_nic_explains_no_ticket_for_what_is_known_to_use_another(tmp_path, subject, nic, is_related):
+    bridge = "auto vmbr0\niface vmbr0 inet static\n  address 10.0.0.2/24\n  gateway 10.0.0.1\n  bridge-ports eno1\n"
+    other = "auto eno2\niface eno2 inet static\n  address 10.9.0.2/24\n"
+    node = quiet_node(1).file("etc/network/interfaces", f"iface eno1 inet manual\n{bridge}{other}")
+    for minute in range(20, 40):
+        node.log(minute, f"kernel: e1000e 0000:00:1f.6 {nic}: Detected Hardware Unit Hang:")
+    case = answer(node, tmp_path, subject, at=22, ended=38)
+    assert ("card-hung" in headline_rules(case)) is is_related
