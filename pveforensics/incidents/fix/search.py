@@ -27,7 +27,7 @@ from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.response import ActionResult
-from pveforensics.timebase import DAY, MINUTE, Meaning
+from pveforensics.timebase import MINUTE, Meaning
 
 NOTICED_US = MINUTE
 """What an edit repairs works again within this time. NFS, the slowest, retries once a minute."""
@@ -109,11 +109,17 @@ class CreditSearch:
         return [change for change in own if change == edit.change or _is_made_by(change, edit)]
 
     def _undoes_edit(self, change: Action, subject: Disruption) -> bool:
-        """Return whether a file was put back that had been edited in the day before an outage, and not just in it."""
+        """Return whether a file was put back whose last edit before an outage can still have been untested.
+
+        An edit takes effect with the next boot at the latest, so one with which the node has come up did no harm.
+        """
         if not change.is_reversal:
             return False
-        edits = self._index.actions.on_resource(change.resource, subject.start_us - DAY, subject.start_us + ROUNDING_US)
-        return any(map(is_change, edits))
+        earlier = self._index.actions.on_resource(change.resource, 0, subject.start_us + ROUNDING_US)
+        edit = next(filter(is_change, reversed(earlier)), None)
+        if edit is None or edit.is_reversal:
+            return False
+        return not self._index.returns_of(edit.node).any_between(edit.at.us, subject.start_us - STARTUP_US)
 
     def _find_started_units(self, subject: Disruption) -> Iterator[Credit]:
         """Yield the last start of a unit that a subject needs, if the subject came back after that."""
@@ -271,8 +277,11 @@ def _is_made_by(change: Change, edit: Action) -> bool:
 
 
 def _is_start_of_unit(action: Action) -> bool:
-    is_of_unit = action.resource is not None and action.resource.kind is ResourceKind.SERVICE
-    return is_of_unit and action.verb is Verb.START and action.has_succeeded is True and not action.is_automatic
+    """Return whether somebody started a unit that can bring something back. A stopped firewall blocks nothing."""
+    unit = action.resource
+    if unit is None or unit.kind is not ResourceKind.SERVICE or belongs_to(PARTS["firewall"], unit):
+        return False
+    return action.verb is Verb.START and action.has_succeeded is True and not action.is_automatic
 
 
 def _is_move_of_guest(action: Action) -> bool:

@@ -170,3 +170,38 @@ def test_three_runs_are_a_schedule_only_at_a_usual_period(days, is_scheduled):
     for run in range(3):
         log.task(200 + run * days * 86_400, "qmreboot", 100)
     assert {action.is_scheduled for action in log.analyze().history.actions if action.guest} == {is_scheduled}
+
+
+@pytest.mark.parametrize(
+    ("between", "result"),
+    [
+        ("", "prepared"),
+        (BOOT, "unknown"),
+        ("sudo[700]:  kim : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/cp /etc/fstab.bak /etc/fstab", "unknown"),
+    ],
+    ids=["dormant", "booted with it", "already undone"],
+)
+def test_an_old_edit_is_undone_only_if_it_has_not_been_tested(between, result):
+    log = refused_start("unable to activate storage 'ssd' - directory is expected to be a mount point: '/mnt/ssd'")
+    log.sudo(-9000 if between else -3 * 86_400, "sed -i.bak /ssd/d /etc/fstab")
+    if between == BOOT:
+        log.say(-5100, "systemd-logind[512]: System is rebooting.")
+        log.say(-5060, "systemd-journald[301]: Journal stopped")
+    if between:
+        log.say(-5000, between)
+    log.say(200, "pvestatd[900]: storage 'ssd' is not online")
+    log.sudo(880, "mv /etc/fstab.bak /etc/fstab")
+    log.sudo(900, "mount /mnt/ssd")
+    assert results(leading_incident(log.analyze()))[880] == result
+
+
+@pytest.mark.parametrize(("unit", "is_fix"), [("networking", True), ("pve-firewall", False)])
+def test_the_start_of_a_firewall_restores_no_connection(unit, is_fix):
+    log = RepairLog()
+    log.say(400, "corosync[800]:   [KNET  ] link: host: 2 link: 0 is down")
+    log.say(400, "corosync[800]:   [KNET  ] host: host: 2 has no active links")
+    log.say(405, "pmxcfs[900]: [status] notice: node lost quorum")
+    log.sudo(884, f"systemctl start {unit}")
+    log.say(885, f"systemd[1]: Started {unit}.service.")
+    log.say(900, "pmxcfs[900]: [status] notice: node has quorum")
+    assert bool(credited(leading_incident(log.analyze()))) is is_fix
