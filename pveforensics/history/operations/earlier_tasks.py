@@ -18,6 +18,7 @@ class EarlierTasks:
         self._power_tasks: dict[str, GuestRequest] = {}
         self._bulk_actions: dict[str, GuestRequest] = {}
         self._commanded: dict[str, GuestRequest] = {}
+        self._of_hooks: dict[str, GuestRequest] = {}
         self._carried_out: set[tuple[int, str]] = set()
         self._by_span: SpanIndex[GuestRequest] = SpanIndex((), lambda task: span_of_times(task.at, task.end))
 
@@ -33,6 +34,8 @@ class EarlierTasks:
             self._bulk_actions[task.node] = task
         if task.command:
             self._commanded[task.node] = task
+        if task.hook_of:
+            self._of_hooks[task.hook_of] = task
         if request := task.command or task.parent:
             self._carried_out.add((id(request), task.type))
         self._by_span.add(task)
@@ -57,6 +60,10 @@ class EarlierTasks:
     def last_commanded(self, node: str) -> GuestRequest | None:
         """Return the last task of a node that carried out a logged command."""
         return self._commanded.get(node)
+
+    def last_of_hook(self, guest: str) -> GuestRequest | None:
+        """Return the last task that the hook script of a guest ran."""
+        return self._of_hooks.get(guest)
 
     def running_at(self, at: Instant) -> list[GuestRequest]:
         """Return the tasks of all nodes that are known to have been running at a time, the latest first."""

@@ -1,6 +1,7 @@
 """Recognizes the tasks that the hook script of a guest ran. No line states that, so it is only likely."""
 
 from pveforensics.history.actions.commands import interpret_script
+from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.operations.earlier_tasks import EarlierTasks
 from pveforensics.history.operations.record import LAUNCH_US, Channel, GuestRequest
@@ -33,22 +34,30 @@ def _waiting_owners(view: TimelineIndex, earlier: EarlierTasks, task: GuestReque
     if task.end is None:
         return []
     hosts = (host for host in earlier.running_at(task.at) if host.was_running_at(task.end))
-    owners = [host.guest for host in hosts if _can_have_run(view, host, task)]
+    owners = [host.guest for host in hosts if _can_have_run(view, earlier, host, task)]
     owners += _guests_in_cleanup(view, task.node, task.at, task.end)
     return [guest for guest in owners if guest != task.guest]
 
 
-def _can_have_run(view: TimelineIndex, host: GuestRequest, task: GuestRequest) -> bool:
+def _can_have_run(view: TimelineIndex, earlier: EarlierTasks, host: GuestRequest, task: GuestRequest) -> bool:
     """Return whether a start or stop was in a phase with a hook, from which the tool of another task can descend."""
     if host.node != task.node or host.type not in _WITH_HOOKS:
         return False
-    # After its hook, a stop can wait for the guest for minutes.
-    if host.type not in STARTING_TASKS and task.at.us - host.at.us > LAUNCH_US:
+    # After its first hook, a stop can wait for minutes. A start runs a second one, but a shell is the likelier origin.
+    is_late = not _follows_without_pause(earlier, host, task)
+    if is_late and (host.type not in STARTING_TASKS or logins_at(view, task.node, task.at.us, task.at.us)):
         return False
     # A tool that is older than the worker, or that ran in another unit, merely worked in parallel.
     is_younger = bool(task.caller and host.worker) and int(task.caller) > int(host.worker)
     origin = origin_of_tool(view, task.node, task.guest, task.at)
     return is_younger and origin in ("", origin_of_tool(view, host.node, host.guest, host.at))
+
+
+def _follows_without_pause(earlier: EarlierTasks, host: GuestRequest, task: GuestRequest) -> bool:
+    """Return whether a task began as soon as the first hook of another can have got to it."""
+    previous = earlier.last_of_hook(host.guest)
+    free = max(host.at, previous.end) if previous and previous.end else host.at
+    return task.at.us - free.us <= LAUNCH_US
 
 
 def _guests_in_cleanup(view: TimelineIndex, node: str, began: Instant, ended: Instant) -> list[str]:

@@ -273,6 +273,20 @@ def test_a_tool_within_the_start_of_another_guest_is_its_hook(log, files, logged
 
 
 @pytest.mark.parametrize(
+    ("has_shell", "is_hook_busy", "requester"),
+    [(True, False, ROOT), (True, True, HOOK_SCRIPT), (False, False, HOOK_SCRIPT)],
+)
+def test_a_stop_late_in_a_slow_start_can_come_from_a_shell(log, has_shell, is_hook_busy, requester):
+    log.run(300, 500, "qmstart", vmid=103)
+    log.run(400, 402, "qmstop", "qm")
+    if has_shell:
+        log.login(200, 900)
+    if is_hook_busy:
+        log.run(302, 398, "qmshutdown", "qm", vmid=104)
+    assert log.facts(HOOKED)[1][-1] == ("stop", requester)
+
+
+@pytest.mark.parametrize(
     ("detached_at", "vmid", "requester"), [(500, 100, HOOK_SCRIPT), (504, 100, ROOT), (500, 101, ROOT)]
 )
 def test_the_last_hook_of_a_vm_can_leave_its_command_to_systemd(log, detached_at, vmid, requester):
