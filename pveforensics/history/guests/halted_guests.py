@@ -10,6 +10,8 @@ from pveforensics.common.span_index import index_intervals
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.metrics.rates import COARSEST_S, RateSeries
+from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.sources.task_types import MOVING_TASKS, REBOOTING_TASKS, STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
@@ -34,12 +36,20 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
             continue
         guest = task.fields["guest"]
         end = _find_forced_end(view, task, task.end)
-        if end is None or (guest, end) in reported:
+        if end is None or (guest, end) in reported or _was_working(view, guest, task.end, end):
             continue
         reported.add((guest, end))
         fields = {"guest": guest, "closed_by": ClosedBy.BACK}
         lines = (*task.evidence[:1], *absence.evidence[:1])
         yield Interval(f"guest:{guest}@{task.node}", "halted", task.end.meant_as(Meaning.DETECTED), end, fields, lines)
+
+
+def _was_working(view: TimelineIndex, guest: str, since: Instant, until: Instant) -> bool:
+    """Return whether a VM sent or wrote anything in a period, which it cannot do once it has powered off."""
+    subject = MetricSubject("guest", guest.partition(":")[2])
+    samples = view.timeline.metric_store.samples(subject, since, until, coarsest_s=COARSEST_S)
+    series = (RateSeries(samples, quantity) for quantity in (Quantity.NET_OUT, Quantity.DISK_WRITE))
+    return any(rate.value for own in series for rate in own.rates if since <= rate.start and rate.end < until)
 
 
 def _is_timeout_of_reboot(task: Interval) -> bool:

@@ -1,12 +1,18 @@
 """Finds the operation that took a guest down. A request explains only its own effect."""
 
+from collections.abc import Mapping, Sequence
+
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex
+from pveforensics.history.actions.commands import logged_commands
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US
 from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.operations.decide import all_operations
 from pveforensics.history.operations.record import GuestRequest, TaskOutcome
 from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model.actions import CRON_JOB, Verb
 from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS, TaskEffect
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
@@ -32,10 +38,19 @@ def _stop_requests(view: TimelineIndex, guest: str) -> SpanIndex[GuestRequest]:
     processes = [at for at, _ in view.events_of_all_with("vmid", guest.partition(":")[2], "task.vm_started")]
     # A reset keeps the process, but its guest boots again and forgets a shutdown that was under way.
     resets = [task.at for task in tasks if task.effect is TaskEffect.RESETS]
-    returns = SortedTimes.build((*starts, *processes, *resets))
+    returns = SortedTimes.build((*starts, *processes, *resets, *_shutdowns_without_tasks(view).get(guest, ())))
     delegated = {id(task.parent) for task in tasks if task.definition.downtime}
     stops = (task for task in tasks if _can_stop_guest(task) and id(task) not in delegated)
     return SpanIndex(stops, lambda task: _period_of_effect(task, returns))
+
+
+@remembered
+def _shutdowns_without_tasks(view: TimelineIndex) -> Mapping[str, Sequence[Instant]]:
+    """Return when somebody shut each guest down from inside or through its agent, which supersedes earlier requests."""
+    with_tasks = {id(task.command) for task in all_operations(view)}
+    typed = (command for command in logged_commands(view) if command.actor != CRON_JOB)
+    shutdowns = (command for command in typed if command.verb is Verb.SHUT_DOWN and id(command) not in with_tasks)
+    return group_by_key((command.guest, command.at) for command in shutdowns)
 
 
 def _can_stop_guest(task: GuestRequest) -> bool:

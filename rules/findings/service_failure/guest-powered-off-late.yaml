@@ -2,7 +2,7 @@ id: guest-powered-off-late
 split_from: task-failed
 class: service_failure
 title: "{guests} stayed off after its {off.fields.operation}[[ on {node}]]"
-summary: "{guests} finished shutting down[[ on {node}]] at {off.start}. Its {off.fields.operation} {off.fields.outcome} by then, and did not start it again."
+summary: "{guests} powered off[[ on {node}]] at {off.start}. Its {off.fields.operation} {off.fields.outcome} by then, and did not start it again."
 phrases:
   off.fields.outcome: {aborted: "had been aborted", "*": "had timed out"}
 headline:
@@ -13,8 +13,8 @@ headline:
   now: "is down"
   now_many: "are down"
   recovered: "started again"
-  because: "the shutdown finished only after the {off.fields.operation} {off.fields.outcome}"
-  lead: "The shutdown took {off.fields.took}, and a {off.fields.operation} that has stopped waiting does not start the guest again."
+  because: "it powered off only after its {off.fields.operation} {off.fields.outcome}"
+  lead: "It powered off {off.fields.took} after the request, and a {off.fields.operation} that has stopped waiting does not start the guest again."
 check: {name: "Guests that shut down too late for their restart", fallback: true}
 course: outage
 impact: {effect: down, text: "Down"}
@@ -36,6 +36,7 @@ why: |
   but the guest continues its shutdown.
 not_to_confuse:
   - "A guest that ignores the request and keeps running."
+  - "A later power-off inside a guest that had ignored the request. Only the log of the guest shows that."
 references:
   - https://pve.proxmox.com/pve-docs/qm.1.html
 examples:

@@ -1,6 +1,7 @@
 """Reboots, backups and migrations stop and start their guests without tasks for that."""
 
 import pytest
+from support.bundles.busy_guests import BUSY, BusyNode, Load, between, second_of
 from support.bundles.repair_logs import START
 from support.bundles.task_logs import TaskLog, downtimes_of
 from support.checks.case_facts import fields_of, guests_out, main_failure
@@ -159,3 +160,25 @@ def test_a_request_that_timed_out_explains_no_exit_after_a_reset(kind):
     found = log.analyze()
     assert not fields_of(found, "powered_off_late")
     assert downtimes_of(found) == [(500, None, False)]
+
+
+@pytest.mark.parametrize(("vmid", "is_late"), [(100, False), (101, True)])
+def test_a_later_shutdown_through_the_agent_is_not_that_of_the_reboot(vmid, is_late):
+    log = powered_off_late("qmreboot")
+    log.sudo(490, f"qm guest cmd {vmid} shutdown")
+    found = log.analyze()
+    assert bool(fields_of(found, "powered_off_late")) is is_late
+    assert (found.guest_outages[0].actor == "ada@pve") is is_late
+
+
+@pytest.mark.parametrize(("load", "is_halted"), [(BUSY, False), (Load(netin=0, netout=0, diskwrite=0), True)])
+def test_a_vm_that_works_after_its_reboot_has_timed_out_is_not_waiting_for_qmeventd(tmp_path, load, is_halted):
+    node = BusyNode().guest("vm:100", between(10.2, 25, load))
+    node.log(1, "rsyslogd[410]: rsyslogd was HUPed")
+    for minute, verb in ((5, "Stopping"), (5.1, "Stopped")):
+        node.log(minute, f"systemd[1]: {verb} qmeventd.service - PVE Qemu Event Daemon.")
+    upid = f"UPID:alpha:00001000:000BE618:{second_of(10):X}:qmreboot:100:ops@pve:"
+    node.log(10, f"pvedaemon[731]: <ops@pve> starting task {upid}")
+    node.log(11, f"pvedaemon[731]: <ops@pve> end task {upid} {TIMEOUT}")
+    node.task(25, "vm:100", "qmreset")
+    assert bool(fields_of(node.analyze(tmp_path), "halted")) is is_halted
