@@ -7,18 +7,17 @@ from msgspec.structs import replace
 
 from pveforensics.history.actions.cluster import IN_HA
 from pveforensics.history.actions.resources import resource_on
+from pveforensics.history.storage.silenced_polls import SLOW_ROUND_S
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.dated import setup_of
-from pveforensics.timebase import MINUTE, SECOND
+from pveforensics.timebase import SECOND
 
 _SAVE_US = 2 * SECOND
 """A request is logged when it has ended, and both it and the file are dated to the second."""
-_POLL_US = MINUTE
-"""A round of pvestatd takes this long at most, even with a storage that times out."""
 _HA_GUEST = r"cluster/ha/resources/((?:vm|ct):\d+)"
 _REQUESTS = (
     (rf"DELETE {_HA_GUEST}", Verb.REMOVE, ResourceKind.GUEST, "from HA"),
@@ -52,7 +51,7 @@ def _with_known_content(view: TimelineIndex, edit: Action) -> Action:
     if saved is None or storage is None or not storage.disabled or abs(saved.us - edit.at.us) > _SAVE_US:
         return edit
     errors = view.events_of_all_with("storage", name, "storage.offline")
-    was_polled = any(0 <= edit.at.us - at.us <= _POLL_US for at, _ in errors)
+    was_polled = any(0 <= edit.at.seconds_since(at) <= SLOW_ROUND_S for at, _ in errors)
     return replace(edit, verb=Verb.DISABLE) if was_polled else edit
 
 

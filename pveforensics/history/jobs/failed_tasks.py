@@ -52,6 +52,8 @@ from pveforensics.sources.task_types import (
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning, TimeBasis
 
 _ATTEMPTS = STARTING_TASKS | REBOOTING_TASKS
+_SIZING_TASKS = ("resize", "vzdestroy", "vzrestore")
+"""These resize a file system of a container, or delete it."""
 _COMMAND_OF_RESUME = LazyPattern(r"qmp command '(?:query-status|cont|system_wakeup)' failed")
 _EXCERPT_S = 30 * 60
 """A complete log that extends this far before or after an error was not cut out for that error."""
@@ -78,9 +80,9 @@ def _backups_without_restart(view: TimelineIndex, node: str) -> Iterator[Interva
 
 
 def _partial_resizes(view: TimelineIndex, node: str) -> Iterator[Interval]:
-    """Yield each resize that enlarged a volume but not its file system, unless it has been repeated. It ends with OK."""
-    resizes = (task for task in tasks_of_node(view, node) if task.type == "resize" and task.has_succeeded)
-    newest = {task.tid: task for task in sorted(resizes, key=lambda task: task.start or Instant(0))}
+    """Yield each resize that enlarged a volume but not its file system, unless it is superseded. It ends with OK."""
+    sizing = (task for task in tasks_of_node(view, node) if task.type in _SIZING_TASKS and task.has_succeeded)
+    newest = {task.tid: task for task in sorted(sizing, key=lambda task: task.start or Instant(0))}
     for task in newest.values():
         if "resize_error" in task.details and not is_outside_window(view, task):
             fields = {"guest": f"ct:{task.tid}", "error": task.details["resize_error"]}

@@ -9,8 +9,10 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.history.guests.guest_changes import GuestChangeKind, changes_by_guest
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
+from pveforensics.history.storage.silenced_polls import SLOW_ROUND_S
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
@@ -18,7 +20,7 @@ from pveforensics.rulepack.errors import what_error_means
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage
 from pveforensics.sources.task_types import MOVING_TASKS, REMOVING_TASKS, STARTING_TASKS
-from pveforensics.timebase import FOREVER_US, MINUTE, Instant
+from pveforensics.timebase import FOREVER_US, Instant
 
 _IDS_OF_TASKS: Mapping[str, Callable[[Storage], str]] = {
     "dirremove": lambda storage: storage.directory.removeprefix("/mnt/pve/") if storage.type == "dir" else "",
@@ -30,8 +32,8 @@ _IDS_OF_TASKS: Mapping[str, Callable[[Storage], str]] = {
 }
 """The ID that each type of task has if it destroys a storage."""
 _NAME = LazyPattern(r"[\w./-]+")
-_NOTICED_US = MINUTE
-"""Even a slow round of pvestatd has polled every storage within this time."""
+_REFUSED_IN_USE = ("lvmremove", "lvmthinremove", "zfsremove")
+"""LVM and ZFS do not destroy a volume that is open."""
 
 
 def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
@@ -64,9 +66,8 @@ def _first_errors(intervals: Sequence[Interval], removal: NodeTask, storage: Sto
         return []
     offline = (state for state in intervals if state.state == "offline" and _is_within_reach(state, removal, storage))
     own = (state for state in offline if storage.id in state.fields.get("ids", "").split())
-    return [
-        state for state in own if state.start and removal.start.us <= state.start.us <= removal.end.us + _NOTICED_US
-    ]
+    noticed = removal.end.plus(SLOW_ROUND_S)
+    return [state for state in own if state.start and removal.start.us <= state.start.us <= noticed.us]
 
 
 def _failed_starts(
@@ -105,7 +106,18 @@ def _affected_guests(view: TimelineIndex, removal: NodeTask, storage: Storage) -
     users = _users_of(view, removal, storage)
     if removal.start is None or removal.type == "dirremove":
         return users
+    if removal.type in _REFUSED_IN_USE:
+        users = [guest for guest in users if not _was_running(view, guest, removal.node, removal.start)]
     return [guest for guest in users if not _was_spared(view, guest, removal.start)]
+
+
+def _was_running(view: TimelineIndex, guest: str, node: str, at: Instant) -> bool:
+    """Return whether a complete log has the start of a guest, and no other change of it until a time in that boot."""
+    changes = (change for change in changes_by_guest(view).get(guest, ()) if change.what is not GuestChangeKind.ORDER)
+    last = max((change for change in changes if change.at <= at), key=lambda change: change.at.us, default=None)
+    if last is None or last.what is not GuestChangeKind.STARTED or last.node != node:
+        return False
+    return view.covered(node, last.at, at) and not view.starts_of_boots(node).any_between(last.at.us, at.us)
 
 
 def _was_spared(view: TimelineIndex, guest: str, removed: Instant) -> bool:

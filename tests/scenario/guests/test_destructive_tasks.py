@@ -141,3 +141,24 @@ def test_the_rebuild_of_a_pool_erases_only_the_guests_that_were_on_it(tasks, is_
         log.run(second, second + 10, kind, 100, status)
     erased = [fields["erased_guests"] for fields in fields_of(log.analyze(), "destroyed")]
     assert erased == (["vm:100"] if is_lost else [])
+
+
+@pytest.mark.parametrize(("has_ended", "is_lost"), [(False, False), (True, True)])
+def test_a_guest_that_ran_during_the_removal_of_a_pool_got_its_disk_there_later(has_ended, is_lost):
+    log = after_removal("zfsremove", "tank", "zfspool: fast\n\tpool tank\n")
+    log.run(120, 122, "qmstart", 100)
+    if has_ended:
+        log.vm_ends(150)
+    error = "could not activate storage 'fast', zfs error: cannot import 'tank': no such pool available"
+    for second in range(210, 400, 10):
+        log.say(second, f"pvestatd[900]: {error}")
+    log.run(400, 405, "zfscreate", "tank")
+    assert bool(fields_of(log.analyze(), "destroyed")) is is_lost
+
+
+@pytest.mark.parametrize(("later", "is_left"), [("vzstart", True), ("vzdestroy", False), ("vzrestore", False)])
+def test_a_file_system_that_no_longer_exists_needs_no_resize(later, is_left):
+    log = TaskLog()
+    log.run(200, 202, "resize", 200, output=["Failed to update the container's filesystem: resize2fs failed"])
+    log.run(300, 302, later, 200)
+    assert bool(fields_of(log.analyze(), "partial")) is is_left
