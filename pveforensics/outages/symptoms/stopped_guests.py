@@ -26,7 +26,7 @@ from pveforensics.rulepack.errors import look_up_error
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.identity import UNKNOWN
-from pveforensics.sources.task_types import STARTING_TASKS
+from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, WEEK, Instant, Meaning
 
 _SETTLING_TASKS = frozenset({*STARTING_TASKS, "qmdestroy", "vzdestroy"})
@@ -209,6 +209,8 @@ class SymptomFinder:
         later_tasks = requests_between(self._view, sid, failed.us + 1, FOREVER_US)
         if any(task.type in STARTING_TASKS for task in later_tasks) or _has_process(self._view, sid, node, failed):
             return True
+        if any(task.type in MOVING_TASKS and task.has_succeeded for task in later_tasks):
+            return True  # No line names the target of a migration.
         hosts = {node}
         if self.is_managed(sid) or sid not in self._guests:
             hosts |= self._view.without_doubles(member.name for member in setup_of(self._view).members(failed))

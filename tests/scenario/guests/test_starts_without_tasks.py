@@ -2,6 +2,7 @@
 
 import pytest
 from support.bundles.task_logs import UNIT, TaskLog
+from support.checks.case_facts import guests_out
 
 FORWARDING = "kernel: vmbr0: port 2(veth200i0) entered forwarding state"
 DISABLED = "kernel: vmbr0: port 2(veth200i0) entered disabled state"
@@ -24,3 +25,14 @@ def test_a_later_process_ends_the_claim_that_a_guest_is_down(kind, vmid, lines, 
     for second, text in lines:
         log.say(second, text)
     assert any(row.ongoing for row in log.analyze().outages) is is_down
+
+
+@pytest.mark.parametrize(("status", "is_down"), [("OK", False), ("migration aborted", True)])
+def test_a_guest_that_moved_on_after_a_failed_start_may_be_running_there(status, is_down):
+    log = TaskLog()
+    log.others["alpha/etc/pve/nodes/alpha/qemu-server/100.conf"] = ""
+    log.run(10, 12, "qmstart", 100)
+    log.run(100, 110, "qmshutdown", 100)
+    log.run(200, 202, "qmstart", 100, "start failed: QEMU exited with code 1")
+    log.run(300, 302, "qmigrate", 100, status)
+    assert bool(guests_out(log.analyze())) is is_down
