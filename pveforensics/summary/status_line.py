@@ -136,7 +136,8 @@ def _describe_guests_of_absent_nodes(index: CaseIndex, status: Status) -> Iterat
     if unseen:
         guests = list_guests((record.guest for record in unseen), _MOST_UNSEEN_GUESTS)
         nodes = list_nodes({record.configured_on for record in unseen})
-        yield f"{guests} on {nodes} {'is' if len(unseen) == 1 else 'are'} presumably not running."
+        # Guests keep running on a node that has only stopped corosync.
+        yield f"It is unknown whether {guests} on {nodes} {'is' if len(unseen) == 1 else 'are'} running."
 
 
 def _find_undecided_stops(impact: Sequence[ImpactRow]) -> list[ImpactRow]:

@@ -66,7 +66,16 @@ from pveforensics.summary.planned_stops import (
 from pveforensics.summary.quotes import quote_within
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.summary.total_words import times_words
-from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, Instant, duration_words, parse_moment
+from pveforensics.timebase import (
+    DAY,
+    FOREVER_US,
+    HOUR,
+    MINUTE,
+    Instant,
+    duration_words,
+    longest_pause_us,
+    parse_moment,
+)
 
 _SHORTEST_QUOTE = 5
 """A quotation of fewer words is left out."""
@@ -222,10 +231,15 @@ def _has_new_error(index: CaseIndex) -> bool:
 
 
 def _is_as_old_as_logs(index: CaseIndex, error: Event) -> bool:
-    """Return whether a program repeats an error from the first minute of the logs. Those of the kernel always count."""
-    if index.start is None or error.at is None or error.program == "kernel":
+    """Return whether a program keeps repeating an error that is there from the first minute of the logs.
+
+    A log is often cut to begin with a failure, so neither a burst nor an error of the kernel counts as old.
+    """
+    if index.start is None or index.end is None or error.at is None or error.program == "kernel":
         return False
-    return error.count > 1 and error.at.us - index.start.us <= MINUTE
+    last = error.last or error.at
+    continues = error.count > 1 and index.end.us - last.us <= longest_pause_us(error.at, last, error.count)
+    return continues and error.at.us - index.start.us <= MINUTE
 
 
 def admit_accepted_failures(opening: Opening) -> Opening:
