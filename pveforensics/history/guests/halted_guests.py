@@ -25,8 +25,7 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
 
     A VM that ignores the request times out in the same way, and keeps working. The forced stop is the second witness.
     """
-    of_daemon = (state for state in intervals if state.subject.startswith("service:qmeventd@"))
-    absences = index_intervals(state for state in of_daemon if state.state in ("down", "inactive"))
+    absences = index_intervals(filter(_is_absence_of_qmeventd, intervals))
     reported = set()
     for task in filter(_is_timeout_of_reboot, intervals):
         if task.start is None or task.end is None:
@@ -42,6 +41,10 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
         fields = {"guest": guest, "closed_by": ClosedBy.BACK}
         lines = (*task.evidence[:1], *absence.evidence[:1])
         yield Interval(f"guest:{guest}@{task.node}", "halted", task.end.meant_as(Meaning.DETECTED), end, fields, lines)
+
+
+def _is_absence_of_qmeventd(state: Interval) -> bool:
+    return state.subject.startswith("service:qmeventd@") and state.state in ("down", "inactive")
 
 
 def _was_working(view: TimelineIndex, guest: str, since: Instant, until: Instant) -> bool:

@@ -71,8 +71,13 @@ def score_sections(page: DocumentPage) -> float:
     keys = sum(1 for line in lines if _INDENTED_KEY.match(line))
     if not types or 2 * (len(types) + keys) < len(lines):
         return 0.6 if name and _has_whole_sections(lines, name) else 0.0
+    return _score_types(types, keys, is_named=bool(name))
+
+
+def _score_types(types: Sequence[str], keys: int, *, is_named: bool) -> float:
+    """Score a text that consists of sections by their types and the number of their keys."""
     has_known_types = bool(_kind_by_types(set(types)))
-    if name:
+    if is_named:
         return 0.9 if has_known_types else 0.6
     if not keys or not has_known_types:
         return 0.0
