@@ -105,19 +105,29 @@ class BearingTest:
         """Return what an action has to do with the failures: during one of their disruptions, or else before them."""
         if action.resource in ([disruption.resource] if disruption else self.failed):
             return Bearing.DIRECT if self._bears_on_itself(action, disruption) else Bearing.NONE
-        if action.is_automatic or (disruption and _is_beside(disruption, action)) or self._filters_others(action):
+        if action.is_automatic or (disruption and _is_beside(disruption, action)) or self._cuts_others(action):
             return Bearing.NONE
         can_be_needed = disruption is None or ServiceRole.REPORTS not in _roles_of_service(action)
         if can_be_needed and self._is_needed(action, disruption):
             return Bearing.NEEDED
         return Bearing.POSSIBLE if action.node in self.nodes and self._may_bear(action, disruption) else Bearing.NONE
 
-    def _filters_others(self, action: Action) -> bool:
-        """Return whether a rule of the packet filter misses the connections of every failure."""
-        if action.resource is None or action.resource.kind is not ResourceKind.FIREWALL:
+    def _cuts_others(self, action: Action) -> bool:
+        """Return whether a rule of the packet filter, or a NIC that was taken down, misses every failed connection."""
+        resource = action.resource
+        if resource is None:
+            return False
+        if resource.kind is ResourceKind.NIC and action.verb is Verb.STOP:
+            return resource in self._history.dependencies and self._use_other_nics(resource)
+        if resource.kind is not ResourceKind.FIREWALL:
             return False
         cluster = self._history.cluster_at(action.at)
         return all(filters_other_traffic(action.command, needs, cluster) for needs in self._prerequisites)
+
+    def _use_other_nics(self, nic: Resource) -> bool:
+        """Return whether the interfaces below each failure are known, and this is none of them."""
+        are_known = all(any(thing.startswith("interface:") for thing in needs.things) for needs in self._prerequisites)
+        return are_known and name_thing(str(nic)) not in self._things
 
     def is_in_error(self, action: Action) -> bool:
         """Return whether the errors name the resource of an action."""

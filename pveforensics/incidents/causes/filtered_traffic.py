@@ -9,11 +9,15 @@ from pveforensics.setup.collected.interfaces import parse_ip, parse_network
 
 _PORTS = LazyPattern(r"[ -][sd]ports? (\d{1,5}(?:,\d{1,5})*)(?!\S)")
 """Single ports. A range can also have those that clients pick at random."""
+_FORWARDS = LazyPattern(r" -[ADIP] FORWARD\b|^nft .* forward ")
 _REMOTE_END = LazyPattern(r"(?i) (?:input\b.* (?:-s|--source|saddr)|output\b.* (?:-d|--destination|daddr)) (\S+)")
 
 
 def filters_other_traffic(command: str, needs: Prerequisites, cluster: Cluster) -> bool:
-    """Return whether a rule is limited to ports or hosts that a failure is known not to have used."""
+    """Return whether a rule is limited to a chain, ports or hosts that a failure is known not to have used."""
+    is_of_own_connection = any(part.ports for part in needs.parts)
+    if is_of_own_connection and _FORWARDS.search(command):
+        return True
     if "!" in command:
         return False  # A negated condition matches everything else.
     return _has_other_ports(command, needs) or _has_other_hosts(command, _remote_hosts(needs, cluster))

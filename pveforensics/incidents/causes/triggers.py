@@ -183,7 +183,8 @@ class _TriggerSearch:
         if is_failed_start(self._root) and self._test.has_value_in_error(edit):
             return True
         is_of_storage = edit.resource is not None and edit.resource.kind is ResourceKind.STORAGE
-        is_reconfigured = is_of_storage and not edit.command.startswith(("rm ", "truncate "))
+        is_of_content = edit.verb is Verb.REMOVE and bool(edit.part)
+        is_reconfigured = is_of_storage and not is_of_content
         is_recent = self._failed_us - edit.at.us <= _SETTLING_US
         return is_reconfigured and is_recent and self._test.is_in_error(edit) and not self._test.is_short_of_space
 

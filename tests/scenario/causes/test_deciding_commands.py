@@ -101,6 +101,7 @@ CLUSTER = STORAGES | {"alpha/etc/pve/corosync.conf": f"nodelist {{\n{RING}}}\nto
         ("iptables -I INPUT -p tcp --dport 23 -j DROP", ()),
         ("nft add rule inet filter input tcp dport 23 drop", ()),
         ("iptables -I INPUT -s 203.0.113.7 -j DROP", ()),
+        ("iptables -I FORWARD -i vmbr1 -j DROP", ()),
         ("iptables -I INPUT -p udp --dport 5406 -j DROP", (lose_quorum,)),
         ("iptables -I INPUT -s 192.0.2.2 -j DROP", (lose_quorum,)),
         ("iptables -I OUTPUT -p tcp --dport 2049 -j DROP", (lose_share,)),
@@ -113,3 +114,11 @@ CLUSTER = STORAGES | {"alpha/etc/pve/corosync.conf": f"nodelist {{\n{RING}}}\nto
 def test_a_rule_for_other_ports_or_hosts_is_no_trigger(failure, rule, cuts):
     report = analyze(failure, {395: rule}, CLUSTER)
     assert causes(report) == ([395] if failure in cuts else [])
+
+
+@pytest.mark.parametrize(("interface", "expected"), [("eno1", [395]), ("vmbr0", [395]), ("eno2", [])])
+def test_a_nic_that_a_share_does_not_use_is_no_trigger(interface, expected):
+    bridge = "auto vmbr0\niface vmbr0 inet static\n  address 192.0.2.1/24\n  bridge-ports eno1\n"
+    other = "auto eno2\niface eno2 inet static\n  address 10.9.0.2/24\n"
+    files = STORAGES | {"alpha/etc/network/interfaces": f"iface eno1 inet manual\n{bridge}{other}"}
+    assert causes(analyze(lose_share, {395: f"ip link set {interface} down"}, files)) == expected
