@@ -42,8 +42,10 @@ def _node(case, row):
 
 
 def _web(case, _):
-    """It names the web interface of a node on which a service or quorum failed."""
-    row = next((row for row in _dated_failures(case) if row.kind in ("service", "quorum")), None)
+    """It names the web interface of a node on which quorum or a service of that interface failed."""
+    units = ("pveproxy", "pvedaemon", "pvestatd", "pve-cluster", "corosync", "networking", "pve-firewall")
+    needed = ("quorum:", *(f"service:{unit}@" for unit in units))
+    row = next((row for row in _dated_failures(case) if row.subject.startswith(needed)), None)
     return row and {"outages": (f"web:{row.subject.replace('@', ':').rpartition(':')[2]}",), **_rough_times(row)}
 
 
