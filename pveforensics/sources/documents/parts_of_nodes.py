@@ -112,7 +112,8 @@ def _find_part_starts(lines: Sequence[bytes]) -> dict[int, str]:
     if addressed_nodes := _name_nodes(addressed | prompts):
         return addressed_nodes
     for form, begins in forms.items():
-        if nodes := _name_nodes(begins, form, lines):
+        nodes = _name_nodes(begins, form, lines)
+        if nodes and not _are_sections_of_notes(begins, form, lines):
             known = set(nodes.values())
             return nodes | {index: host if host in known else "" for index, host in prompts.items()}
     return {}
@@ -147,13 +148,23 @@ def _collect_headings(lines: Sequence[bytes]) -> tuple[dict[str, dict[int, str]]
 
 
 def _most_lines_above(heading: re.Match[str]) -> int:
-    """Return how far down the first heading of a form can be.
-
-    Output has bare words and comments, but no drawn marks. Notes have those too, around words such as `symptom`.
-    """
-    is_drawn = len(heading["drawn"] or "") > 1
-    is_marked = (is_drawn and bool(_NUMBER.search(heading["host"]))) or bool(heading["word"])
+    """Return how far down the first heading of a form can be. Output has bare words and comments, but no such marks."""
+    is_marked = len(heading["drawn"] or "") > 1 or bool(heading["word"])
     return _MAX_LINES_OF_PREFACE if is_marked else _MAX_LINES_ABOVE_HEADING
+
+
+def _are_sections_of_notes(begins: Mapping[int, str], form: str, lines: Sequence[bytes]) -> bool:
+    """Return whether plain words below a preface, such as `symptom`, head texts that begin differently.
+
+    A loop runs the same command on each node, so its outputs begin alike.
+    """
+    lines_above = sum(bool(line.strip()) for line in lines[: min(begins)])
+    is_named_as_host = any(map(str.isalpha, form)) or any(map(_NUMBER.search, begins.values()))
+    if is_named_as_host or lines_above <= _MAX_LINES_ABOVE_HEADING:
+        return False
+    texts_below = (b" ".join(lines[index + 1 : index + 4]) for index in begins)
+    first_words = {tuple(text.split()[:1]) for text in texts_below}
+    return len(first_words) > 1
 
 
 def _name_nodes(begins: Mapping[int, str], form: str = "", lines: Sequence[bytes] = ()) -> dict[int, str]:
