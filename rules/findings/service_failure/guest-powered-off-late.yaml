@@ -13,7 +13,7 @@ headline:
   now: "is down"
   now_many: "are down"
   recovered: "started again"
-  because: "it powered off only after its {off.fields.operation} {off.fields.outcome}"
+  because: "the power-off came only after the {off.fields.operation} {off.fields.outcome}"
   lead: "It powered off {off.fields.took} after the request, and a {off.fields.operation} that has stopped waiting does not start the guest again."
 check: {name: "Guests that shut down too late for their restart", fallback: true}
 course: outage
