@@ -136,11 +136,21 @@ def sum_by_subject(rows: Iterable[OutageRow]) -> list[SubjectTotal]:
 def _sum_subject(rows: Sequence[OutageRow]) -> SubjectTotal:
     periods = [[rows[0]]]
     for earlier, later in pairwise(rows):
-        if later.start and abs(later.start_us - earlier.end_us) <= _SAME_MOMENT_US:
+        follows_at_once = later.start and abs(later.start_us - earlier.end_us) <= _SAME_MOMENT_US
+        if follows_at_once or _overlap_s(earlier, later):
             periods[-1].append(later)
         else:
             periods.append([later])
     return _sum(periods)
+
+
+def _overlap_s(earlier: OutageRow, later: OutageRow) -> float:
+    """Return for how long the next state of a subject had lasted when the earlier one ended, or else 0."""
+    if earlier.start is None or earlier.end is None or later.duration_s is None:
+        return 0
+    takes_over = earlier.start_us <= later.start_us and earlier.end_us <= later.end_us
+    overlap_us = earlier.end_us - later.start_us
+    return min(overlap_us / SECOND, later.duration_s) if takes_over and overlap_us > _SAME_MOMENT_US else 0
 
 
 def sum_periods(rows: Iterable[OutageRow]) -> SubjectTotal:
@@ -155,7 +165,8 @@ def _sum(periods: Sequence[Sequence[OutageRow]]) -> SubjectTotal:
     # A lower bound and an upper bound add up to no estimate.
     is_known = len(lengths) == len(rows) and not bounds >= {"at_least", "at_most"}
     bound = next(bound for bound in ("at_least", "at_most", "about", "exact") if bound in bounds)
-    return SubjectTotal(periods, sum(lengths) if is_known else None, bound)
+    counted_twice_s = sum(_overlap_s(earlier, later) for period in periods for earlier, later in pairwise(period))
+    return SubjectTotal(periods, sum(lengths) - counted_twice_s if is_known else None, bound)
 
 
 def sum_impact(effects: Iterable[ImpactRow], rows: Sequence[OutageRow]) -> list[ImpactRow]:

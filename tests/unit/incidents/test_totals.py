@@ -3,7 +3,7 @@
 import pytest
 
 from pveforensics.incidents.length_words import describe_length
-from pveforensics.incidents.totals import sum_rows
+from pveforensics.incidents.totals import sum_by_subject, sum_rows
 from pveforensics.model import OutageRow
 from pveforensics.timebase import parse_moment
 
@@ -19,6 +19,12 @@ def row(subject, first_s, last_s, effect="down", **fields):
 def test_successive_states_are_one_period_and_pauses_do_not_count():
     (guest,) = sum_rows([row("vm:100", 0, 300, "hung"), row("vm:100", 300, 360), row("vm:100", 900, 960)]).guests
     assert (len(guest.periods), guest.seconds) == (2, 420)
+
+
+@pytest.mark.parametrize(("failing_s", "words"), [((12, 95), "95 s"), ((200, 210), "104 s in all")])
+def test_the_time_in_which_two_states_overlap_counts_once(failing_s, words):
+    service = "service:pve-cluster@oak"
+    assert describe_length(sum_by_subject([row(service, 0, 94), row(service, *failing_s, "failing")])) == words
 
 
 def test_the_guests_of_a_reboot_delay_the_end_but_are_not_counted():
