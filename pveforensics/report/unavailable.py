@@ -33,6 +33,8 @@ COLUMNS = ("labels", "start", "until", "duration", "data_loss", "last_backup")
 _MOST_PERIODS = 24
 _MOST_ROWS_OF_KIND = 8
 _MOST_STATES = 3
+_NEGLIGIBLE_S = 3
+"""Rounding alone makes a duration differ from its times by almost this much."""
 _JOBS = ("replication", "backup")
 
 _Group = list[SubjectTotal]
@@ -223,11 +225,29 @@ def _write_row(group: _Group, intent: str) -> UnavailableCells:
         effect=_describe_effect(group[0], intent),
         start=time_cell(first.start.iso() if first.start else None, first.start_bound),
         until=_describe_end(last),
-        duration=describe_length_so_far(group) or ("" if last.condition == STILL_STOPPED else UNKNOWN),
+        duration=_describe_duration(group, first, last),
         subjects=tuple(total.first.subject for total in group),
         times=tuple(edge.us for edge in (first.start, last.end) if edge),
         totals=group,
     )
+
+
+def _describe_duration(group: _Group, first: OutageRow, last: OutageRow) -> str:
+    length = describe_length_so_far(group)
+    if not length:
+        return "" if last.condition == STILL_STOPPED else UNKNOWN
+    return f"{length} each" if _are_staggered(group, first, last) else length
+
+
+def _are_staggered(group: _Group, first: OutageRow, last: OutageRow) -> bool:
+    """Return whether subjects failed for equally long, but in turn. The times of their row then span more than that."""
+    if first.planned or first.start is None or last.end is None:
+        return False
+    if len(group) == 1 or any(len(total.periods) > 1 for total in group):
+        return False
+    lengths_s = [total.seconds or 0 for total in group]
+    are_equally_long = max(lengths_s) - min(lengths_s) <= _NEGLIGIBLE_S
+    return are_equally_long and last.end.seconds_since(first.start) - max(lengths_s) > _NEGLIGIBLE_S
 
 
 def _describe_end(row: OutageRow) -> str:

@@ -137,6 +137,13 @@ def test_a_shared_row_has_seconds_only_if_they_fit_each_guest(ends, duration):
     assert row.duration == duration
 
 
+@pytest.mark.parametrize(("lag_s", "duration"), [(10, "90 s each"), (1, "90 s")])
+def test_a_shared_row_says_why_its_times_span_more_than_its_duration(lag_s, duration):
+    lagging = outage("vm:101", f"2026-03-14T02:00:{lag_s:02}.000Z", f"2026-03-14T02:01:{30 + lag_s}.000Z")
+    (row,), _ = select_rows([outage("vm:100", at("02:00"), "2026-03-14T02:01:30.000Z"), lagging])
+    assert row.duration == duration
+
+
 def test_a_known_problem_is_not_presented_as_the_outage_of_a_quiet_night(fenced):
     incidents = [replace(incident, long_standing=True, status="ongoing") for incident in fenced.summary.incidents]
     summary = replace(fenced.summary, incidents=incidents, news_status="no_failure", headline="Nothing new was found.")
