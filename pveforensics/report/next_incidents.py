@@ -83,7 +83,9 @@ def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -
     """Return for how long the guests of an incident were out, or else the first other subjects of its table."""
     if incident.status == Status.ONGOING:
         return "ongoing"
-    totals = sum_most_noticeable(report.rows_of(incident.incident))
+    # A planned reboot among its steps is not an effect of the incident.
+    own_rows = [row for row in report.rows_of(incident.incident) if incident.incident not in row.step_of]
+    totals = sum_most_noticeable(own_rows)
     length = describe_length(totals) if totals else ""
     if not length:
         # A warning can be a single message, which has no duration.

@@ -154,3 +154,12 @@ def test_a_stated_fix_answers_the_question_of_its_own_incident(report, write):
         text = write(replace(report.doc, summary=summary, annotations=[fix]))
         assert (UNKNOWN_FIX in " ".join(text.split())) == is_open
         assert is_open or fix.text in text
+
+
+@pytest.mark.parametrize("is_own", [True, False])
+def test_a_line_has_no_downtime_of_a_reboot_that_was_only_a_step(report, is_own):
+    last = report.happened[-1]
+    stop = row(last, "vm:101", 600, 652, planned=True)
+    if not is_own:
+        stop = replace(stop, incident=report.lead_id, step_of=[last.incident])
+    assert ("52 s" in describe_duration(with_rows(report, stop), last)) == is_own
