@@ -321,7 +321,7 @@ def _has_waited_for(loss: Finding, stop: GuestOutage) -> bool:
 
 def _failed_operation(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
     """Return the failure of the operation for which a guest was stopped."""
-    searches = (_failed_restart, _failed_move, _failed_backup, _failed_preparation)
+    searches = (_failed_restart, _failed_reboot, _failed_move, _failed_backup, _failed_preparation)
     return next(filter(None, (search(stop, naming) for search in searches)), None)
 
 
@@ -333,6 +333,14 @@ def _failed_restart(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | 
     last_us = min(first_us + RESTART_US, stop.down_to.us if stop.down_to else FOREVER_US)
     soon = naming.touching(first_us, last_us)
     return next((failure for failure in soon if has_failed_to_start(failure) or _has_kept_down(failure, stop)), None)
+
+
+def _failed_reboot(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
+    """Return the reboot that could not start a container again. Its task can end before systemd logs the stop."""
+    if not stop.planned or stop.down_from is None or stop.interval.fields.get("request") != "reboot":
+        return None
+    near = naming.around(stop.down_from, round(_EARLY_S * SECOND))
+    return next((task for task in near if is_failed_start(task) and "vzreboot" in _types_of_tasks(task)), None)
 
 
 def _failed_move(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

@@ -166,3 +166,14 @@ def test_the_time_since_an_old_outage_mentions_a_start_that_had_to_be_repeated(c
     since_then = case_of(lines).summary.since_then
     assert "3 days" in since_then
     assert ("VM 101 failed to start" in since_then) == (status != "OK")
+
+
+def rebooted_container(status, stopped, *later):
+    lines = [(0, BOOT), *task(20, 22, "vzstart"), *task(600, 605, "vzreboot", status), (stopped, UNIT_ENDED)]
+    return [*lines, *later, (900, CRON)]
+
+
+@pytest.mark.parametrize("stopped", [604.8, 605.2])
+def test_a_reboot_that_cannot_start_its_container_is_no_requested_downtime(case_of, stopped):
+    case = case_of(rebooted_container(NO_DEVICE, stopped, *task(728, 730, "vzstart")))
+    assert [row.planned for row in case.outages if row.subject == "ct:200"] == [False]
