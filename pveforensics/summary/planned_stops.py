@@ -76,8 +76,10 @@ def _describe_downtime(row: ImpactRow) -> str:
 def describe_planned_stops(times: TimePhrases, stops: Sequence[PlannedStop]) -> list[Sentence]:
     """Return the sentence on the longest stop, with and without a count of the others."""
     longest, *others = stops
-    when = times.lasting(longest.start, longest.duration)
-    statement = (Phrase(f" {longest.guest} was down"), *when, Phrase(f" because {longest.purpose}."))
+    is_brief = longest.seconds < _BRIEF_S
+    state = "briefly down" if is_brief else "down"
+    when = times.lasting(longest.start, "" if is_brief else longest.duration)
+    statement = (Phrase(f" {longest.guest} was {state}"), *when, Phrase(f" because {longest.purpose}."))
     count = Phrase(f" The logs show {count_words(len(others), 'shorter planned stop')}.")
     verb = "was" if len(others) == 1 else "were"
     short_count = Phrase(f" {count_words(len(others), 'other stop')} {verb} shorter.")

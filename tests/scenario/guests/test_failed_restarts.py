@@ -177,3 +177,9 @@ def rebooted_container(status, stopped, *later):
 def test_a_reboot_that_cannot_start_its_container_is_no_requested_downtime(case_of, stopped):
     case = case_of(rebooted_container(NO_DEVICE, stopped, *task(728, 730, "vzstart")))
     assert [row.planned for row in case.outages if row.subject == "ct:200"] == [False]
+
+
+def test_an_all_clear_gives_no_length_for_a_stop_of_a_moment(case_of):
+    headline = case_of(rebooted_container("OK", 604.9)).summary.headline
+    assert "was briefly down at" in headline
+    assert "at least" not in headline
