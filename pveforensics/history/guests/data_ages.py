@@ -9,6 +9,7 @@ from pveforensics.history.guests.guest_listings import listed_names
 from pveforensics.history.guests.lost_nodes import seconds_unseen, when_node_returned, when_node_was_lost
 from pveforensics.history.guests.moves import Move, MoveKind, moves_of
 from pveforensics.history.nodes.states import unproven_fence
+from pveforensics.index.logged_runs import logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.setup.basis import Basis
@@ -173,7 +174,42 @@ def find_recovery(view: TimelineIndex, down: Interval) -> RecoveredGuest | None:
         evidence=move.replica.evidence,
         is_by_hand=move.kind is MoveKind.BY_HAND,
     )
-    return _with_times(view, found, replica, down)
+    found = _with_times(view, found, replica, down)
+    return None if _was_synced_while_down(view, found, move) else found
+
+
+def _was_synced_while_down(view: TimelineIndex, found: RecoveredGuest, move: Move) -> bool:
+    """Return whether the old node logged that it replicated the stopped guest between its failure and the recovery.
+
+    A node that boots before HA has moved its guest still runs the job, so the replica then lacks nothing.
+    """
+    if (
+        move.kind is not MoveKind.HA_RECOVERY
+        or found.lost is None
+        or found.left_over
+        or not _is_job_certain(view, found)
+    ):
+        return False
+    node, job = found.before, found.job.id
+    states = view.events_with(node, "jobid", job, "replication.run_guest")
+    successes = view.events_with(node, "jobid", job, "replication.run_ok")
+    if not states or not successes:
+        return False
+    started, state = states[-1]
+    ended, _ = successes[-1]
+    if state.fields["running"] != "0" or not found.lost < started <= ended < move.at:
+        return False
+    # The name of a snapshot has the time in UTC, whereas the log of a job has no time zone.
+    has_snapshot = any(found.lost < run < move.at for run in logged_runs(view, node, job))
+    # Only an unbroken log shows that the guest did not run there again.
+    return has_snapshot and view.covered(node, ended, move.at)
+
+
+def _is_job_certain(view: TimelineIndex, found: RecoveredGuest) -> bool:
+    """Return whether no other job can have connected the two nodes. The log of a run does not name its target."""
+    jobs = setup_of(view).replication(found.sid, found.lost).or_else(())
+    fitting = [job for job in jobs if job.target in (found.before, found.after, "")]
+    return len(fitting) == 1 and bool(fitting[0].target) and fitting[0].id == found.job.id
 
 
 def find_takeover(view: TimelineIndex, twice: Interval, last_node: str) -> RecoveredGuest | None:

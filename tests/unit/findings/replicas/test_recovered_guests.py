@@ -242,3 +242,42 @@ def test_a_failed_replication_command_is_not_called_a_migration():
     failed = "Mar 14 00:30:00 alpha pvesr[1501]: command 'set -o pipefail && pvesm export tank:vm-100-disk-0 zfs - -snapshot __replicate_100-0_1773448200__' failed: exit code 255\n"
     rules = {finding.rule for finding in case({"alpha/var/log/syslog": failed}).findings}
     assert rules == {"transfer-broke-off"}
+
+
+def run_on_old_node(time="01:11", running=0, number=0, result=""):
+    epoch = EPOCH + 60 * int(time[-2:])
+    lines = (
+        "start replication job",
+        f"guest => VM 100, running => {running}",
+        f"create snapshot '__replicate_100-{number}_{epoch}__' on local-zfs:vm-100-disk-0",
+        f"end replication job{result}",
+    )
+    log = "".join(f"2026-03-14 {time}:0{second} 100-{number}: {line}\n" for second, line in enumerate(lines))
+    return {f"alpha/var/log/pve/replicate/100-{number}": log}
+
+
+@pytest.mark.parametrize(
+    ("run", "has_lost_data"),
+    [
+        ({}, False),
+        ({"running": 2291}, True),
+        ({"time": "01:05"}, True),
+        ({"time": "01:13"}, True),
+        ({"number": 1}, True),
+        ({"result": " with error: got timeout"}, True),
+    ],
+)
+def test_no_data_is_lost_if_the_old_node_replicated_the_stopped_guest_before_the_recovery(run, has_lost_data):
+    rebooted = (
+        "Mar 14 01:00:00 alpha CRON[2101]: (root) CMD (true)\n"
+        "Mar 14 01:09:50 alpha CRON[2102]: (root) CMD (true)\n"
+        "Mar 14 01:10:30 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox)\n"
+        "Mar 14 01:10:40 alpha systemd[1]: Started x.service.\n"
+        "Mar 14 01:10:45 alpha pmxcfs[900]: [status] notice: received log\n"
+        "Mar 14 01:10:50 alpha pvestatd[1501]: starting server\n"
+        "Mar 14 01:14:00 alpha CRON[901]: (root) CMD (true)\n"
+    )
+    files = tree(vm(scsi0=ZFS), home="beta", jobs=job() + "\n" + job("gamma", 1))
+    files |= {"alpha/var/log/syslog": rebooted, "beta/var/log/syslog": CAME_BACK, **run_on_old_node(**run)}
+    states = {state.state for state in case(files, rules=False).history.intervals}
+    assert ("restored" in states) == has_lost_data
