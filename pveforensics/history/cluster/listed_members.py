@@ -1,6 +1,6 @@
 """What command output shows about the members of a quorate cluster and their LRMs."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
@@ -31,6 +31,24 @@ def _counts(view: TimelineIndex) -> Iterator[Interval]:
 def member_rows(dump: Snapshot) -> list[Mapping[str, str]]:
     """Return the rows of a quorum status that are nodes."""
     return [row for row in dump.rows if row.get("nodeid", "0") != "0"]  # The QDevice has the id 0.
+
+
+def credible_rows(view: TimelineIndex, dump: Snapshot) -> Sequence[Mapping[str, str]]:
+    """Return the rows of a status whose online flags can be believed.
+
+    A pmxcfs that lists its own node as offline has no membership to report, so it says nothing about its peers. Its
+    own row counts unless a peer lists the node as online.
+    """
+    own = next((row for row in dump.rows if _is_local(row)), None)
+    if own is None or own.get("online") != "no":
+        return dump.rows
+    of_peers = (row for other in view.dumps("members", "cluster_status") for row in other.rows if not _is_local(row))
+    is_seen_online = any(row.get("name") == own.get("name") and row.get("online") == "yes" for row in of_peers)
+    return () if is_seen_online else (own,)
+
+
+def _is_local(row: Mapping[str, str]) -> bool:
+    return row.get("local") == "yes"
 
 
 def live_resource_managers(view: TimelineIndex) -> Iterator[Interval]:

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, index_intervals
-from pveforensics.history.cluster.listed_members import is_outdated_mode, member_rows
+from pveforensics.history.cluster.listed_members import credible_rows, is_outdated_mode, member_rows
 from pveforensics.history.cluster.quorum import (
     corosync_stops,
     inquorate_spans,
@@ -161,7 +161,7 @@ def _missed_node(view: TimelineIndex, dump: Snapshot, node: str, lines: tuple[Ev
 
 def _missing_nodes(view: TimelineIndex, dump: Snapshot) -> Iterator[tuple[str, tuple[Evidence, ...]]]:
     """Yield the name and the evidence of each node that the output shows as offline, being fenced or not listed."""
-    for row in dump.rows:
+    for row in credible_rows(view, dump):
         # Disarmed HA fences no node, so only the age of its status shows the loss.
         is_lost_while_disarmed = row.get("status") == "disarm mode" and is_outdated_mode(view, dump, row)
         if row.get("online") == "no" or is_lost_while_disarmed:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.history.cluster.listed_members import credible_rows
 from pveforensics.history.nodes.last_period import last_logged_period
 from pveforensics.index.evidence import line_of_field, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
@@ -102,7 +103,7 @@ def _is_maintenance_requested(status: Snapshot, node: str) -> bool:
 def _offline_by_member_lists(view: TimelineIndex, member: Member) -> Iterator[StateReading[bool]]:
     """Yield whether a node is offline according to each list of members from a quorate node."""
     for dump in quorate_dumps(view, "members", "cluster_status"):
-        for row in dump.rows:
+        for row in credible_rows(view, dump):
             if row.get("name") == member.name and row.get("online"):
                 yield StateReading(time_of_dump_us(view, dump), row["online"] == "no")
     for dump in view.uncut_dumps("quorum_status"):

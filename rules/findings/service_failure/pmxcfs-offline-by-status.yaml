@@ -53,6 +53,29 @@ examples:
                  1          1 alpha (local)
                  2          1 beta
     expect: {fires: {nodes: [beta]}}
+  - name: a node lists even itself as offline
+    files:
+      alpha/collect/manifest.tsv: "# pveforensics collect 0.1.0 on alpha\n# began 2026-03-14T02:20:00+0000\noutcome\twhat\twhy\n"
+      alpha/etc/pve/.members: '{"nodename": "alpha", "version": 2, "cluster": {"name": "lab", "version": 2, "nodes": 2, "quorate": 1}, "nodelist": {"alpha": {"id": 1, "online": 0}, "beta": {"id": 2, "online": 0}}}'
+      alpha/pvecm-nodes.txt: |
+        Membership information
+        ----------------------
+            Nodeid      Votes Name
+                 1          1 alpha (local)
+                 2          1 beta
+    expect: {fires: {nodes: [alpha], count: 1}}
+  - name: a peer contradicts the node that lists itself as offline
+    files:
+      alpha/collect/manifest.tsv: "# pveforensics collect 0.1.0 on alpha\n# began 2026-03-14T02:20:00+0000\noutcome\twhat\twhy\n"
+      alpha/etc/pve/.members: '{"nodename": "alpha", "version": 2, "cluster": {"name": "lab", "version": 2, "nodes": 2, "quorate": 1}, "nodelist": {"alpha": {"id": 1, "online": 0}, "beta": {"id": 2, "online": 0}}}'
+      beta/etc/pve/.members: '{"nodename": "beta", "version": 2, "cluster": {"name": "lab", "version": 2, "nodes": 2, "quorate": 1}, "nodelist": {"alpha": {"id": 1, "online": 1}, "beta": {"id": 2, "online": 1}}}'
+      alpha/pvecm-nodes.txt: |
+        Membership information
+        ----------------------
+            Nodeid      Votes Name
+                 1          1 alpha (local)
+                 2          1 beta
+    expect: {fires: false}
   - name: corosync misses the node too
     files:
       alpha/collect/manifest.tsv: "# pveforensics collect 0.1.0 on alpha\n# began 2026-03-14T02:20:00+0000\noutcome\twhat\twhy\n"
