@@ -19,7 +19,8 @@ find:
     any:
       - {event: [guest.start_refused, guest.start_failed, guest.qemu_error, guest.stop_failed, guest.snapshot_failed, guest.device_missing, guest.bridge_missing, guest.hookscript_failed, guest.killed], on: same}
       - {event: storage.full, where: {vg: ""}, on: same}
-      - {event: command.failed, where: {command: {contains: lxc-stop}}, on: same}
+      # A command that was interrupted belongs to a task that somebody aborted, which is not a failure.
+      - {event: command.failed, where: {command: {contains: lxc-stop}, reason: {not: [received interrupt, interrupted by signal]}}, on: same}
       - {event: command.failed, where: {command: {contains: bridge vlan}}, on: same}
   - {as: task, absence: {any: [{state: task.failed, where: {told: {contains: "{refused.quote}"}, undated_guests: {not: ""}}, on: same}, {state: task.failed, on: same, between: [refused.start - 10m, refused.end + 10m]}, {event: task.listed_error, on: same, between: [refused.start - 10m, refused.end + 10m]}]}, coverage: best_effort}
   # The start of all guests warns about a guest that has moved to another node in the meantime, and continues.
@@ -58,6 +59,16 @@ examples:
       alpha: |
         Mar 14 02:03:07 alpha pvesh[1401]: got quorum
         Mar 14 02:13:07 alpha pvedaemon[1501]: Configuration file 'nodes/alpha/qemu-server/310.conf' does not exist
+    expect: {fires: true}
+  - name: the shutdown of a container was aborted
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvedaemon[1501]: command 'lxc-stop -n 310 --nokill --timeout 60' failed: received interrupt
+    expect: {fires: false}
+  - name: the shutdown of a container failed
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvedaemon[1501]: command 'lxc-stop -n 310 --nokill --timeout 60' failed: exit code 1
     expect: {fires: true}
   - name: its task tells it
     lines:
