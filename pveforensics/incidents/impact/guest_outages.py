@@ -13,7 +13,8 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.history.nodes.states import WATCHDOG_S
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failure, is_lasting_stop, withholds_quorum
+from pveforensics.incidents.failures import is_failure, is_lasting_stop, is_refused_by_lock, withholds_quorum
+from pveforensics.incidents.impact.downtime import RESTART_US
 from pveforensics.incidents.impact.guest_surroundings import (
     find_obstacles,
     has_delayed_start,
@@ -321,8 +322,16 @@ def _is_collected_before_reset(index: CaseIndex, outage: GuestOutage) -> bool:
 
 def _kept_down_by(outage: GuestOutage, during: Sequence[Finding]) -> Finding | None:
     """Return the failed start that reports an unplanned downtime. Its incident owns one whose cause is not logged."""
-    reports = (failure for failure in during if failure.impact.effect == "down" and has_failed_to_start(failure))
+    starts = filter(has_failed_to_start, during)
+    reports = (start for start in starts if start.impact.effect == "down" or _is_locked_restart(start, outage))
     return None if outage.planned else next(reports, None)
+
+
+def _is_locked_restart(start: Finding, outage: GuestOutage) -> bool:
+    """Return whether a lock refused the start of a guest that had just gone down. One that was off was not missed."""
+    if start.start is None or outage.down_from is None:
+        return False
+    return is_refused_by_lock(start) and 0 <= start.start.us - outage.down_from.us <= RESTART_US
 
 
 def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

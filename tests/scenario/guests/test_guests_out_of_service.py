@@ -166,3 +166,14 @@ def test_the_reason_of_a_stop_agrees_with_the_number_of_guests(tmp_path, vmids, 
     lines = [line for second, kind, vmid in steps for line in task(second, kind, vmid=vmid)]
     files = {f"oak/etc/pve/nodes/oak/qemu-server/{vmid}.conf": "cores: 1\nmemory: 512\nonboot: 1\n" for vmid in vmids}
     assert missing_from(leading_incident(analyzed(tmp_path, lines, files)).headline, f"stopped {pronoun}") == []
+
+
+@pytest.mark.parametrize(("off_since", "is_of_lock"), [(280, True), (-800, False)])
+def test_a_lock_owns_the_downtime_of_a_guest_whose_restart_it_refused(tmp_path, off_since, is_of_lock):
+    killed = task(-850, "qmsnapshot", "unexpected status")
+    ended = (off_since, "systemd[1]: 100.scope: Deactivated successfully.")
+    refused = task(300, "qmstart", "VM is locked (snapshot)")
+    files = {"oak/etc/pve/nodes/oak/qemu-server/100.conf": CONFIGURATION.replace("onboot: 1\n", "")}
+    case = analyzed(tmp_path, [*killed, ended, *refused, *task(500, "qmstart")], files)
+    rows = {row.subject: row for row in case.outages}
+    assert (rows["vm:100"].incident == rows["lock:vm:100"].incident) is is_of_lock
