@@ -23,7 +23,7 @@ from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.sources.documents.dumps.tasks.task_files import upid_of_file
-from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS, is_task_success
+from pveforensics.sources.task_types import BEGINS_ONLY_UNLOCKED, MOVING_TASKS, STARTING_TASKS, is_task_success
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _LOCKS_OF_COMMANDS = ("mounted", "fstrim")
@@ -36,8 +36,8 @@ def blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
     `held` is `yes` if a running task held the lock, `no` if a complete log shows no such task, and otherwise `untold`.
     """
     episodes = NodeEpisodes(view, node, 30 * MINUTE, outlives_boot=True)
-    for at, event in events_of_kinds(view, node, "lock.guest_locked", "task.end"):
-        if event.kind == "task.end":
+    for at, event in events_of_kinds(view, node, "lock.guest_locked", "task.start", "task.end"):
+        if event.kind != "lock.guest_locked":
             _end_refusals(episodes, f"lock:{_unlocked_guest(event)}@{node}")
             continue
         vmid_of_log = upid_of_file(event.evidence[0].path).get("tid") if event.evidence else ""
@@ -58,9 +58,11 @@ def blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
     return episodes.close()
 
 
-def _unlocked_guest(task_end: Event) -> str:
-    """Return the guest that the end of a task shows to have no lock, or an empty string."""
-    fields = task_end.fields
+def _unlocked_guest(step: Event) -> str:
+    """Return the guest that the start or the end of a task shows to have no lock, or an empty string."""
+    fields = step.fields
+    if step.kind == "task.start":
+        return f"vm:{fields.get('tid', '')}" if fields.get("type") == BEGINS_ONLY_UNLOCKED else ""
     needs_no_lock = fields.get("type") in STARTING_TASKS | MOVING_TASKS
     if not needs_no_lock or not is_task_success(fields.get("status", "")):
         return ""

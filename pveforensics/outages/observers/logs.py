@@ -14,6 +14,7 @@ from pveforensics.model import Interval
 from pveforensics.model.outages import PREPARATION_US, Aspect, Capability, Effect, Observation, SeenIn
 from pveforensics.setup.service_table import PROXY, unit_named_by
 from pveforensics.sources.task_types import (
+    BEGINS_ONLY_UNLOCKED,
     LOCK_CHECKING_TASKS,
     MOVING_TASKS,
     REBOOTING_TASKS,
@@ -54,9 +55,18 @@ def observe_tasks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterato
         if run.end and run.has_succeeded:
             shown = _shown_by_success(view, run, has_type_failed=run.type in failed_types)
             yield from (Observation(capability, run.end, None, run.evidence[:1]) for capability in shown)
+        else:
+            yield from _end_of_earlier_lock(view, run)
     for at, event in view.events_of_all("task.end"):
         if event.program == "pvedaemon" and event.fields.get("status") == "OK":
             yield Observation(Capability(Aspect.WORK, event.program, event.node), at, None, event.evidence[:1])
+
+
+def _end_of_earlier_lock(view: TimelineIndex, task: NodeTask) -> Iterator[Observation]:
+    """Yield that a VM had no lock when the migration began that left its present one."""
+    if task.type == BEGINS_ONLY_UNLOCKED and task.start and task.start == find_lasting_lock(view, task.guest):
+        began = task.start.meant_as(Meaning.DETECTED)
+        yield Observation(Capability(Aspect.UNLOCKED, task.guest), began, None, task.evidence[:1])
 
 
 def _of_failed_replacement(task: Interval, intervals: Sequence[Interval]) -> Iterator[Observation]:

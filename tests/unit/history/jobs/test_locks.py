@@ -170,6 +170,17 @@ def test_old_recoveries_remove_fewer_locks(version, cleared):
     assert told(files)["cleared_by"] == cleared
 
 
+@pytest.mark.parametrize(("migrated", "ongoing"), [(60, [False, True]), (-60, [True])])
+def test_a_migration_that_begins_shows_that_an_earlier_lock_was_gone(migrated, ongoing):
+    refusals = [(at, "qmreboot", "VM is locked (migrate)") for at in (0, 120)]
+    tasks = (
+        upid(kind, "100", f"1 {EPOCH + at + 2:08X} {result}", EPOCH + at, ticks=20_000 + at * 100, pid=0x1000 + at)
+        for at, kind, result in sorted([*refusals, (migrated, "qmigrate", "unexpected status")])
+    )
+    rows = case(locked("migrate") | {TASKS: "".join(tasks)}).outages
+    assert [row.ongoing for row in rows if row.subject == "lock:vm:100"] == ongoing
+
+
 def test_when_the_configuration_was_last_written(tmp_path):
     from pveforensics.pipeline import analyze
 
