@@ -77,7 +77,12 @@ class TaskError(Struct, frozen=True):
         """Return whether the error has the name of a resource. Storage tools leave out the storage ID of a volume."""
         name = resource.name.rstrip("/")
         if resource.kind is ResourceKind.VOLUME:
-            name = name.partition(":")[2].rpartition("/")[2]
+            storage, _, volume = name.partition(":")
+            # Disks on different storages can have the same name.
+            stated_storages = re.findall(rf"(?<![\w/.-])([A-Za-z][\w.-]*):{re.escape(volume)}(?![\w-])", self.reason)
+            if stated_storages:
+                return storage in stated_storages
+            name = volume.rpartition("/")[2]
         elif resource.kind is ResourceKind.MAPPING:
             name = name.partition("/")[2]
         return bool(name and re.search(rf"(?<![\w-]){re.escape(name)}(?![\w-])", self.reason))

@@ -13,7 +13,9 @@ from support.variations import seeds
 
 from pveforensics.case.document import make_document
 from pveforensics.case.restore import restore_case
+from pveforensics.findings.requirements.task_errors import TaskError
 from pveforensics.incidents.failures import is_failure
+from pveforensics.model.dependencies import Resource, ResourceKind
 
 SEEDS = seeds(4)
 COLLECTED = "2026-12-21T19:07:34+0100"
@@ -138,6 +140,21 @@ def test_no_bind_mount_is_suspected_if_two_are_unchecked(files):
     result = analyze(files)
     assert result.requirements == ()
     assert "pct start 200 --debug" in commands_of(result)
+
+
+@pytest.mark.parametrize(
+    ("reason", "storages"),
+    [
+        ("volume 'local:101/vm-101-disk-0.qcow2' does not exist", ["local"]),
+        ("volume 'old-local:101/vm-101-disk-0.qcow2' does not exist", ["old-local"]),
+        ("Could not open '/var/lib/vz/images/101/vm-101-disk-0.qcow2': No such file", ["old-local", "local"]),
+    ],
+)
+def test_an_error_with_a_volume_id_names_no_disk_on_another_storage(reason, storages):
+    volumes = {
+        name: Resource(ResourceKind.VOLUME, f"{name}:101/vm-101-disk-0.qcow2") for name in ("old-local", "local")
+    }
+    assert [name for name, volume in volumes.items() if TaskError(reason, ()).names(volume)] == storages
 
 
 def test_a_specific_error_is_the_cause_and_a_missing_bridge_the_next_obstacle(files):
