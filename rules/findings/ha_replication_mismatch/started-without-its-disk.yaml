@@ -31,7 +31,7 @@ diagnose: []
 avoid: []
 fix: []
 prevent:
-  - text: "Use {ha_restriction} to restrict {guests} to the nodes that have its disk or a replica, or replicate the disk to {node}"
+  - text: "Use {ha_restriction} to restrict {guests} to the nodes that have its disk or a replica, or use shared storage or ZFS replication"
 why: |
   HA selects a recovery node by load and priority, not by storage. With the default shutdown policy `conditional`, HA
   also recovers the guests of a node that was powered off cleanly.
