@@ -73,7 +73,7 @@ fix:
   - text: "[[Make sure that the network fault cannot recur before you migrate guests back to {linked.node}]]"
     aim: prevent
     cause: network
-  - text: "[[Find out what stalled the cluster services on {hang.node}, such as a slow root disk, swapping or a stopped process, before you migrate guests back]]"
+  - text: "[[Find out what stalled the cluster services on {hang.node}, such as a slow root disk, swapping or a stopped process]]"
     aim: prevent
     follows_check: true
 prevent:
