@@ -38,7 +38,7 @@ from pveforensics.history.guests.guest_listings import (
     guest_sightings,
     listed_processes,
 )
-from pveforensics.history.guests.guest_requests import is_in_failed_start, is_in_teardown
+from pveforensics.history.guests.guest_requests import is_first_start_failing, is_in_failed_start, is_in_teardown
 from pveforensics.history.guests.guest_witnesses import (
     GuestReport,
     find_idle_guests,
@@ -241,9 +241,22 @@ def _read_in_order(
                 elif not guest.is_up and not guest.is_down:
                     _apply_witness(view, guest, homes.get(guest.name, ""), mark)
         elif mark.what != GuestChangeKind.UNIT_ENDED and not _is_of_failed_start(view, guests[mark.guest], mark):
+            _discard_failing_order(view, guests[mark.guest], mark)
             resolve_start_order(guests[mark.guest], mark)
             apply_change(guests[mark.guest], mark)
             guests[mark.guest].sighting = mark if mark.what == GuestChangeKind.SEEN else None
+
+
+def _discard_failing_order(view: TimelineIndex, guest: TrackedGuest, change: GuestChange) -> None:
+    """Discard HA's order to start a guest if its task was still under way at the next change, and failed later.
+
+    A start can wait minutes for a disk, and the LRM reports the failure only after somebody has intervened.
+    """
+    order = guest.start_order
+    if order is None or change.what is GuestChangeKind.STARTED:
+        return
+    if is_first_start_failing(view, guest.name, order.at, change.at):
+        guest.fails_to_start()
 
 
 def _is_of_failed_start(view: TimelineIndex, guest: TrackedGuest, change: GuestChange) -> bool:

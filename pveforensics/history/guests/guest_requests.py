@@ -38,6 +38,14 @@ def is_in_failed_start(view: TimelineIndex, guest: str, at: Instant) -> bool:
     return at.us <= (_end_of_teardown(view, guest, failed_at) or failed_at).us + _CLEANUP_US
 
 
+def is_first_start_failing(view: TimelineIndex, guest: str, since: Instant, at: Instant) -> bool:
+    """Return whether the only start of a guest in a period was still under way at its end, and then failed."""
+    # Tasks are dated only to the second.
+    starts = _starts_of(view, guest).between(since.us - SECOND, at.us - 1)
+    failed_at = _end_of_failed_start(view, guest, at)
+    return len(starts) == 1 and failed_at is not None and at.us < failed_at.us
+
+
 def is_in_teardown(view: TimelineIndex, guest: str, at: Instant) -> bool:
     """Return whether a start of a guest had failed, and its process was about to end."""
     failed_at = _end_of_failed_start(view, guest, at)

@@ -220,6 +220,12 @@ class TrackedGuest(Struct):
         if self.start_order is not None:
             self.comes_up(self.start_order)
 
+    def fails_to_start(self) -> None:
+        """Discard the CRM's order to start the guest. One that was stopped on purpose ought to be running by now."""
+        self.start_order = None
+        self.state = "error"
+        self.is_planned = False
+
     def ordered(self, at: Instant) -> str:
         """Return the order that explains an end of the guest at that time: stop, move, or empty."""
         return next((to for to, when in self.orders.items() if 0 <= at.us - when.us <= ORDER_HOLDS_US[to]), "")
@@ -238,10 +244,8 @@ def resolve_start_order(guest: TrackedGuest, change: GuestChange) -> None:
     is_soon = change.at.us - guest.start_order.at.us <= _START_FOLLOWS_US
     if is_soon and (change.was, change.to) == ("started", "migrate"):
         return  # HA can order a failback while the start is still in progress.
-    if change.what == GuestChangeKind.FAILED:  # A guest that was stopped on purpose ought to be running by now.
-        guest.start_order = None
-        guest.state = "error"
-        guest.is_planned = False
+    if change.what == GuestChangeKind.FAILED:
+        guest.fails_to_start()
     elif change.what == GuestChangeKind.STATE and change.to == "error" and is_soon:
         guest.start_order = None
         guest.is_planned = False

@@ -87,6 +87,25 @@ STARTED = ["02:12:15 pve-ha-lrm[1410]: service status vm:310 started"]
 GUEST = "name: {}\nmemory: 2048\ncores: 2\nostype: l26\nonboot: {}\nscsi0: san:vm-1-disk-0,size=8G\nscsihw: virtio-scsi-single\n"
 
 
+@pytest.mark.parametrize(
+    ("status", "end"),
+    [("timeout: no zvol device link for 'vm-310-disk-0' found after 300 sec.", "02:16:30"), ("OK", "02:12:00")],
+)
+def test_a_start_that_hangs_and_fails_after_the_repair_does_not_end_the_downtime(case_of, status, end):
+    upid = "UPID:cedar:0000031A:01EB9DE4:69B4C3F5:qmstart:310:root@pam:"
+    slow_start = [
+        f"02:12:05 pve-ha-lrm[790]: <root@pam> starting task {upid}",
+        f"02:17:05 pve-ha-lrm[790]: <root@pam> end task {upid} {status}",
+    ]
+    repair = [
+        "02:15:00 pve-ha-crm[1301]: service 'vm:310': state changed from 'started' to 'request_stop'",
+        "02:16:30 pvedaemon[364]: VM 310 started with PID 375.",
+    ]
+    case = case_of({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER, *repair], "cedar": [*lost(3, (1, 2), 2), *slow_start]})
+    first = next(outage for outage in case.outages if outage.subject == "vm:310")
+    assert time_of_day(first.end) == end
+
+
 def test_a_guest_that_ha_took_over_was_down_since_its_node_fell_silent(case_of):
     case = case_of({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER], "cedar": [*lost(3, (1, 2), 2), *STARTED]})
     row = leading_impact(case)["vm:310"]
