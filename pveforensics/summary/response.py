@@ -277,7 +277,11 @@ def _describe_detection(response: IncidentResponse) -> str:
 
 def _describe_resolution(response: IncidentResponse, *, is_over: bool) -> str:
     """Return with what the outage ended, and how long it all took."""
-    sentences = [_describe_ending(response)]
+    subject = "The outage"
+    if failover_end := _end_of_failover(response):
+        subject = "The guest outage"
+        response = replace(response, milestones=replace(response.milestones, restored=failover_end), comebacks=())
+    sentences = [_describe_ending(response, subject)]
     if is_over and not response.fix.is_known:
         sentences.append(UNKNOWN_FIX)
     elif not (response.steps or response.comebacks):
@@ -293,13 +297,27 @@ def _describe_resolution(response: IncidentResponse, *, is_over: bool) -> str:
     return " ".join(filter(None, sentences))
 
 
+def _end_of_failover(response: IncidentResponse) -> Instant | None:
+    """Return when HA had started the last guest, if only the failed node was still away after that."""
+    restored = response.milestones.restored
+    outages = [one for one in response.disruptions if not (one.is_of_job or one.is_side_effect)]
+    of_service = (one for one in outages if one.aspect is not Aspect.ONLINE)
+    last = max(of_service, key=lambda one: one.end_us, default=None)
+    if restored is None or last is None or not last.is_downtime or restored.us - last.end_us <= _TOGETHER_US:
+        return None
+    is_awaiting_node = any(abs(restored.us - one.end_us) <= _TOGETHER_US for one in outages)
+    returns = (judged for judged in response.actions if judged.result is ActionResult.ENDED)
+    is_started_by_ha = any(judged.disruption is last and judged.action.actor == HA for judged in returns)
+    return last.end if is_awaiting_node and is_started_by_ha else None
+
+
 def _is_start_of_full_sync(response: IncidentResponse, restored: Instant) -> bool:
     """Return whether a recovery is dated by the start of a full sync, which can take hours."""
     removals = (judged for judged in response.actions if judged.action.part == DIVERGED_REPLICA)
     return any(restored.us == removal.disruption.end_us for removal in removals)
 
 
-def _describe_ending(response: IncidentResponse) -> str:
+def _describe_ending(response: IncidentResponse, subject: str) -> str:
     """Return the step that was itself the last return. That need not be what removed the fault."""
     restored = response.milestones.restored
     if restored is None:
@@ -313,11 +331,11 @@ def _describe_ending(response: IncidentResponse) -> str:
     if any(is_last(back.disruption) for back in response.comebacks[-1:]) and not any(
         step.is_by_person for step in endings
     ):
-        return f"The outage ended when {describe_last_comeback(response.comebacks)}."
+        return f"{subject} ended when {describe_last_comeback(response.comebacks)}."
     if endings:
         last = _group_actions(endings, FOREVER_US)[-1]
         deeds = (judged.action if judged.action.is_automatic else in_brief(judged) for judged in last)
-        return f"The outage ended when {describe_deed(*deeds)}."
+        return f"{subject} ended when {describe_deed(*deeds)}."
     return ""
 
 

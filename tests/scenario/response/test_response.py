@@ -4,11 +4,13 @@ import json
 import random
 
 import pytest
+from support.bundles.pve import case as case_of_files
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
 from support.checks.case_facts import fields_of, leading_incident, main_failure, missing_from
 from support.command_line import run
 from support.recordings.repaired_recordings import recorded_case
-from support.simulations.cluster_simulation import write_tree
+from support.simulations.cluster_simulation import Simulation, write_tree
+from support.simulations.random_histories import log_task
 
 from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
@@ -173,6 +175,25 @@ def test_the_starts_of_400_guests_are_one_step():
 def test_recorded_repairs(recording, names, result):
     steps = (step for incident in recorded_case(recording).summary.incidents for step in incident.response)
     assert {step.result for step in steps if not missing_from(step.text, *names)} == {result}
+
+
+@pytest.mark.parametrize("has_guest_without_ha", [False, True])
+def test_the_boot_of_a_node_does_not_end_an_outage_that_ha_had_ended(has_guest_without_ha):
+    simulation = Simulation("alpha", "beta", "gamma")
+    simulation.quiet(simulation.start_all(ha=("alpha", "gamma"), master="beta"), 900)
+    formed = simulation.lose((("alpha", "beta"),), 902, quorate=("alpha", "beta"))
+    simulation.fence_seen("beta", "gamma", formed, 902, guest="vm:105", target="alpha")
+    upid = f"UPID:alpha:00001000:00001000:{int(simulation.begin.timestamp()) + 1036:08X}:qmstart:105:root@pam:"
+    simulation.say("alpha", 1036, "pve-ha-lrm", f"<root@pam> starting task {upid}")
+    simulation.say("alpha", 1037, "pve-ha-lrm", f"<root@pam> end task {upid} OK")
+    back = simulation.rejoin("gamma", 1300, dirty=True)
+    if has_guest_without_ha:
+        log_task(simulation, "gamma", 600, "qmstart", 106)
+        log_task(simulation, "gamma", back + 5, "qmstart", 106)
+    simulation.quiet(back, back + 900)
+    files = {path: data.decode() for path, data in simulation.tree().items()}
+    resolution = leading_incident(case_of_files(files)).resolution
+    assert resolution.startswith("The guest outage ended when HA started VM 105") is not has_guest_without_ha
 
 
 def test_a_repair_without_a_trace_is_not_invented():
