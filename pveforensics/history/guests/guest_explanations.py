@@ -266,8 +266,10 @@ def _is_missed(view: TimelineIndex, down: Interval, setup: GuestSetup, since: In
     A guest that need not run all the time counts only if it ended just before someone collected the logs.
     """
     if down.end is not None:
-        is_reboot = not setup.has_ha and down.end.seconds_since(since) <= _REBOOT_TAKES_S
-        return setup.should_run and not is_reboot
+        is_back_at_once = not setup.has_ha and down.end.seconds_since(since) <= _REBOOT_TAKES_S
+        # Unlike a VM, a container that is rebooted from inside comes back without a task.
+        has_needed_start = setup.guest.startswith("ct:") and _only_start(view, setup.guest, since, down.end) is not None
+        return setup.should_run and (has_needed_start or not is_back_at_once)
     if _removal(view, setup.guest, since):
         return False
     return end_of_logs_us(view) - since.us <= (_MISSED_WITHIN_US if setup.should_run else HOUR)

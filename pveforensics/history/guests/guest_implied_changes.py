@@ -221,8 +221,14 @@ def _unstated_ends(signs: Sequence[GuestChange]) -> Iterator[tuple[GuestChange, 
             stated = sign
         elif sign.what is GuestChangeKind.STARTED and stated is not None and sign.node == stated.node:
             stated = None  # The next end is that of a new process.
-        elif sign.what is GuestChangeKind.UNIT_ENDED and (stated is None or sign.at.us - stated.at.us > SAME_END_US):
+        elif sign.what is GuestChangeKind.UNIT_ENDED and not (stated and _is_same_end(stated, sign)):
             yield sign, following
+
+
+def _is_same_end(stated: GuestChange, unit_end: GuestChange) -> bool:
+    """Return whether a line has just reported the end of a unit. A migration ends only the process on its source."""
+    is_on_target = stated.what is GuestChangeKind.MOVED and stated.node != unit_end.node
+    return not is_on_target and unit_end.at.us - stated.at.us <= SAME_END_US
 
 
 def _has_stopped_on_request(view: TimelineIndex, end: GuestChange) -> bool:

@@ -67,6 +67,35 @@ def test_a_container_that_ends_right_after_its_backup_was_not_stopped_for_it():
     assert downtimes(case(log.files() | CONTAINER)) == [("ct:200", 230, 501, False)]
 
 
+@pytest.mark.parametrize("has_task", [True, False])
+def test_a_container_that_is_back_at_once_was_rebooted_only_if_it_needed_no_start_task(has_task):
+    log = complete_log()
+    log.task(20, "vzstart", 200)
+    container_ends(log, 230)
+    container_starts(log, 250)
+    if has_task:
+        log.task(250, "vzstart", 200)
+    assert case(log.files() | CONTAINER).summary.status == ("recovered" if has_task else "no_failure")
+
+
+@pytest.mark.parametrize("has_ended", [True, False])
+def test_a_migration_does_not_hide_the_end_of_a_container_on_its_target(has_ended):
+    source, target = complete_log(), complete_log()
+    source.task(20, "vzstart", 200)
+    upid = f"UPID:alpha:00002000:00004E20:{START.us // 10**6 + 200:08X}:vzmigrate:200:ada@pve:"
+    source.say(200, f"pvedaemon[800]: <ada@pve> starting task {upid}")
+    container_ends(source, 202)
+    source.say(211, f"pvedaemon[800]: <ada@pve> end task {upid} OK")
+    target.task(209, "vzstart", 200, program="pct")
+    if has_ended:
+        container_ends(target, 225)
+        target.task(500, "vzstart", 200)
+    log_of_source = source.files()["alpha/var/log/syslog"].replace("alpha", "beta")
+    found = case(target.files() | CONTAINER | {"beta/var/log/syslog": log_of_source})
+    assert (("ct:200", 225, 501, False) in downtimes(found)) == has_ended
+    assert found.summary.status == ("recovered" if has_ended else "no_failure")
+
+
 def test_a_process_that_ends_right_after_a_reboot_is_an_outage():
     log = complete_log()
     log.task(200, "qmreboot", 100)
