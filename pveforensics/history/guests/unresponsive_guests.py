@@ -155,6 +155,12 @@ def find_timed_out(view: TimelineIndex, node: str, first: Instant, last: Instant
     return {event.fields["vmid"] for _, event in errors if _is_qmp_timeout(event)}
 
 
+def timeouts_of_vm(view: TimelineIndex, node: str, vmid: str) -> list[_Timeout]:
+    """Return the commands that the QEMU process of a VM left unanswered, even if they are too few for an outage."""
+    errors = view.events_with(node, "vmid", vmid, "guest.qmp_timeout", "guest.qmp_error")
+    return [(at, event) for at, event in errors if _is_qmp_timeout(event)]
+
+
 def _is_qmp_timeout(event: Event) -> bool:
     """Return whether QEMU itself did not respond. A silent guest agent or an error reply does not show that."""
     is_for_agent = event.fields.get("sock") == "qga" or event.fields.get("cmd", "").startswith("guest-")

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from pveforensics.history.guests.unresponsive_guests import timeouts_of_vm
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.tickets.matching import TicketMatch
 from pveforensics.incidents.tickets.needs import nodes_of_subject
@@ -116,6 +117,15 @@ def find_started_processes(index: CaseIndex, view: TimelineIndex, match: TicketM
                 at_us = listed_at.us - int(row["age_s"]) * SECOND if listed_at else 0
                 if start.us - LATE_US <= at_us <= end.us + MINUTE:
                     yield StartedProcess(row["name"], Instant(at_us), lines_of_rows(dump, row))
+
+
+def find_unanswered_command(index: CaseIndex, view: TimelineIndex, match: TicketMatch) -> tuple[Instant, Event] | None:
+    """Return the last command in the period of a ticket to which the QEMU process of its VM did not respond."""
+    start, end = searched_period(index, match)
+    nodes = nodes_of_subject(index, match)
+    timeouts = (timeout for node in nodes for timeout in timeouts_of_vm(view, node, match.ticket.name))
+    during = [(at, event) for at, event in timeouts if start.us <= at.us <= end.us]
+    return max(during, key=lambda timeout: timeout[0].us, default=None)
 
 
 def has_own_log(index: CaseIndex, view: TimelineIndex, match: TicketMatch) -> bool:

@@ -134,7 +134,12 @@ def _tell_guest(index: CaseIndex, match: TicketMatch, view: TimelineIndex | None
     guest = guest_label(match.ticket.guest)
     activity = signs.find_guest_activity(index, match)
     yield from _tell_fall(match.ticket)
-    if activity and activity.kept_running:
+    if view and (unanswered := signs.find_unanswered_command(index, view, match)):
+        # The metrics also count a process that hangs as running.
+        at, error = unanswered
+        yield _fact(f"At {at.utc_words()}, the QEMU process of {guest} did not respond to a command.", error.evidence)
+        yield _unknown(f"Whether {guest} was hung or only busy.")
+    elif activity and activity.kept_running:
         receiving = " and receiving traffic" if activity.kept_receiving else ""
         yield _fact(f"{guest} kept running{receiving}.", [cite_sample(activity.sample, Quantity.NET_IN)])
     elif activity is None:

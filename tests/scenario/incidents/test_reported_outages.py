@@ -154,6 +154,21 @@ def test_only_an_error_that_is_logged_just_in_the_time_of_a_ticket_is_a_lead(tmp
     assert "advertisement" not in brief_of(case)
 
 
+@pytest.mark.parametrize(
+    ("second", "vmid", "command", "is_told"),
+    [
+        (1850, 100, "query-version", True),
+        (600, 100, "query-version", False),
+        (1850, 101, "query-version", False),
+        (1850, 100, "guest-ping", False),
+    ],
+)
+def test_a_ticket_tells_a_single_command_that_its_vm_left_unanswered(tmp_path, second, vmid, command, is_told):
+    error = f"qm[417]: VM {vmid} qmp command failed - VM {vmid} qmp command '{command}' failed - got timeout"
+    case = quiet_night(tmp_path, (second, error), outages=("100",), at="02:30", ended="02:40")
+    assert ("did not respond to a command" in brief_of(case)) == is_told
+
+
 def test_a_guest_without_downtime_at_a_time_gets_the_command_for_a_ticket(tmp_path):
     case = quiet_night(tmp_path, guest="100", at="02:30")
     assert "within 15 min" in case.summary.headline
