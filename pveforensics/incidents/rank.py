@@ -21,6 +21,7 @@ from pveforensics.incidents.standing import (
     is_ended_lesser_failure,
     is_ended_stop_of_one_guest,
     is_mere_message,
+    is_within_outage_of_cluster,
 )
 from pveforensics.model import Course, Criticality, FailureHarm
 from pveforensics.outages.known_problems import is_never_known, is_spare_storage
@@ -108,6 +109,16 @@ class _Order:
         nearby = _within_an_hour(self._web_outages, incident)
         return [outage for outage in nearby if self._standings[outage].length_us > length_us]
 
+    def _graver_outages(self, incident: AssessedIncident) -> Sequence[AssessedIncident]:
+        """Return the outages that lead over a failure that has ended, even if they ended before it."""
+        if is_ended_lesser_failure(incident):
+            return _within_an_hour(self._vital_outages, incident)
+        if not is_ended_stop_of_one_guest(incident):
+            return []
+        nearby = _within_an_hour(self._vital_outages, incident)
+        of_cluster = [outage for outage in nearby if is_within_outage_of_cluster(incident, outage)]
+        return [*of_cluster, *self._longer_web_outages(incident)]
+
     def place_of(self, incident: AssessedIncident) -> _PlaceInOrder:
         """Return the sort key of an incident. An ended failure follows the graver outages around it."""
         own = self._own_place(incident)
@@ -116,9 +127,7 @@ class _Order:
             return own._replace(tier=Tier.TRIFLE, gives_way=True)
         if own.tier is not Tier.RECENT_OUTAGE:
             return own
-        is_lesser = is_ended_lesser_failure(incident)
-        graver = _within_an_hour(self._vital_outages, incident) if is_lesser else self._longer_web_outages(incident)
-        outage = min(map(self._own_place, graver), default=None)
+        outage = min(map(self._own_place, self._graver_outages(incident)), default=None)
         if outage is None or outage < own:
             return own
         return outage._replace(mildness=(*outage.mildness, own.age_us))

@@ -185,6 +185,14 @@ def has_vital_outage(incident: AssessedIncident) -> bool:
     return incident.is_outage and any(row.kind in _VITAL for row in _rows_of_losses(incident))
 
 
+def is_within_outage_of_cluster(stop: AssessedIncident, outage: AssessedIncident) -> bool:
+    """Return whether something began while another incident had taken out several guests, and a node or quorum."""
+    rows = _rows_of_losses(outage)
+    guests = {row.subject for row in rows if row.kind == "guest"}
+    of_nodes = (row for row in rows if row.kind in ("node", "quorum"))
+    return len(guests) > 1 and any(row.start_us <= stop.start_us <= row.end_us for row in of_nodes)
+
+
 def is_mere_message(incident: AssessedIncident) -> bool:
     """Return whether a failure is not known to have stopped anything, or to have left data less protected."""
     problems = incident.view.problems
