@@ -136,6 +136,8 @@ class Action(Struct, frozen=True):
     """Whether the log of a node ends before its shutdown does, so that a reset may have followed."""
     phrase: EditPhrase | None = None
     """The words for an edit that a sentence has instead of its verb, part and detail."""
+    lacked_quorum: bool = False
+    """Whether it is a request that was refused, without a logged reason, while its node had no quorum."""
 
     @property
     def is_automatic(self) -> bool:

@@ -217,7 +217,7 @@ def _what_followed(group: _Group) -> str:
     if first.has_new_error and len(group) == 1:
         return "It failed with a different error."
     if first.action.has_succeeded is False:
-        return {1: "It failed.", 2: "Both attempts failed."}.get(len(group), "All attempts failed.")
+        return _describe_failure(group)
     if first.action.is_unconfirmed_reboot and first.result is ActionResult.UNKNOWN:
         return "The log ends before the shutdown was complete, so the node may have been reset."
     if _is_harmful(group):
@@ -230,6 +230,14 @@ def _what_followed(group: _Group) -> str:
         return "This was likely the fix."
     end = max((judged.disruption.end for judged in group if judged.disruption.end), default=None)
     return _describe_recovery(group, end) if end and first.result is ActionResult.ENDED else ""
+
+
+def _describe_failure(group: _Group) -> str:
+    attempts = {1: "It", 2: "Both attempts"}.get(len(group), "All attempts")
+    node = group[0].action.node
+    if all(judged.action.lacked_quorum and judged.action.node == node for judged in group):
+        return f"{attempts} failed while {node} had no quorum."
+    return f"{attempts} failed."
 
 
 def _describe_recovery(group: _Group, end: Instant) -> str:

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import actor_of, guest_resource, resource_on
+from pveforensics.history.cluster.quorum import inquorate_spans
 from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import requests_between
@@ -67,7 +68,13 @@ def find_refused_requests(view: TimelineIndex) -> Iterator[Action]:
                     at, view.resolve(node), _REQUESTED_VERBS[verb], guest, ActionTrace.REQUEST, lines, user
                 )
                 if not requests_between(view, guest.name, at.us - _LAUNCH_US, at.us + SECOND):
-                    yield replace(attempt, has_succeeded=False)
+                    yield replace(attempt, has_succeeded=False, lacked_quorum=_lacked_quorum(view, attempt.node, at))
+
+
+def _lacked_quorum(view: TimelineIndex, node: str, at: Instant) -> bool:
+    """Return whether a node is known to have lost quorum before a time, and had not regained it."""
+    window = inquorate_spans(view, node).at(at.us) if node in view.nodes else None
+    return window is not None and window.start is not None
 
 
 def find_aborts(view: TimelineIndex) -> Iterator[Action]:

@@ -39,6 +39,18 @@ def test_a_refused_request_is_one_failed_attempt(second, status, failures):
     assert sum(action.has_succeeded is False for action in report.history.actions) == failures
 
 
+@pytest.mark.parametrize(("regained", "lacked_quorum"), [(550, True), (450, False)])
+def test_a_refused_request_names_a_lack_of_quorum_only_at_its_time(regained, lacked_quorum):
+    log = failed_start()
+    log.say(400, "pmxcfs[900]: [status] notice: node lost quorum")
+    log.say(regained, "pmxcfs[900]: [status] notice: node has quorum")
+    request = {"user": "ada@pve", "method": "POST", "path": "nodes/alpha/qemu/100/status/start", "status": 500}
+    output = query_output("alpha", "web_changes", [{"time": START.us // 10**6 + 500, **request}])
+    report = case({**log.files(), "alpha/commands/web-changes.txt": output})
+    steps = [step.text for incident in report.summary.incidents for step in incident.response]
+    assert any("failed while alpha had no quorum" in step for step in steps) == lacked_quorum
+
+
 def test_a_refused_start_is_the_first_action():
     assert time_of_day(leading_incident(recording_case(POWER_CUT)).milestones.first_action) == "23:06:37"
 
