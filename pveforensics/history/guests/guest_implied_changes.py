@@ -191,6 +191,8 @@ def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Itera
     for guest, signs in by_guest.items():
         for end, following in _unstated_ends(signs):
             if following is not None and following.what is not GuestChangeKind.STARTED:
+                if _was_off_before_stop(view, end, following):
+                    yield replace(end, what=GuestChangeKind.ENDED)
                 continue
             proof = following or stopped.get(guest)
             is_left_off = _has_restart_failed(view, end, following) or _was_killed_by_task(view, end)
@@ -199,6 +201,16 @@ def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Itera
                 yield replace(end, what=GuestChangeKind.STOPPED)
             elif is_left_off or _has_stayed_off(view, end, proof):
                 yield replace(end, what=GuestChangeKind.ENDED)
+
+
+def _was_off_before_stop(view: TimelineIndex, end: GuestChange, following: GuestChange) -> bool:
+    """Return whether a VM failed to start after its unit ended, so that the `following` stop found no process."""
+    if following.what is not GuestChangeKind.STOPPED or not end.guest.startswith("vm:"):
+        return False
+    requests = requests_between(view, end.guest, end.at.us, following.at.us)
+    starts = [request for request in requests if request.type in STARTING_TASKS]
+    has_stayed_down = bool(starts) and all(start.has_failed for start in starts)
+    return has_stayed_down and _has_stayed_off(view, end, following)
 
 
 def _was_killed_by_task(view: TimelineIndex, end: GuestChange) -> bool:

@@ -355,3 +355,14 @@ def test_the_stop_of_a_hung_guest_belongs_to_its_outage(log, timeouts, is_planne
     log.run(385, 400, "qmstop")
     log.run(410, 412, "qmstart")
     assert [down.planned for down in log.case().guest_outages] == [is_planned]
+
+
+@pytest.mark.parametrize(("has_exited", "down_at", "purpose"), [(True, 303, "reboot"), (False, 401, "stop")])
+def test_a_stop_after_a_failed_start_begins_a_downtime_only_if_the_vm_still_ran(log, has_exited, down_at, purpose):
+    if has_exited:
+        log.run(300, 304, "qmreboot")
+        log.say(303, "systemd[1]: 100.scope: Deactivated successfully.")
+    log.run(307, 308, "qmstart", "qm", status="storage 'nas' is not online" if has_exited else "VM 100 already running")
+    log.run(400, 401, "qmstop", "bo@pve")
+    (down,) = log.case().guest_outages
+    assert (down.interval.start.us, down.interval.fields["request"]) == (START.plus(down_at).us, purpose)
