@@ -12,7 +12,7 @@ from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.failures import is_failed_start, runs_twice
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import Finding
-from pveforensics.model.actions import START_AT_BOOT, Action, Verb
+from pveforensics.model.actions import JOBS, START_AT_BOOT, Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import LONGEST_RETRY_US, Aspect
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
@@ -97,13 +97,15 @@ class ActionSelection:
         return bool(action.guest) and not self._test.can_involve(action.guest)
 
     def _operations_on(self, outage: Disruption, first_us: int, last_us: int) -> Iterator[Action]:
-        """Yield what people did to an affected guest, beginning with the request that took it down."""
+        """Yield what people did to an affected guest since the request that took it down, which can be a job's."""
         down_us = min(first_us, outage.down_from_us or first_us)
         for action in self._index.actions.on_resource(outage.resource, down_us - _SHUTDOWN_US, last_us):
             is_operation = action.verb in _OPERATIONS or action.is_ha_request
             is_at_onset = action.verb in INTERRUPTIONS and action.last_us + ROUNDING_US >= down_us
             has_taken_down = is_at_onset and not self._view.head.is_node_end
-            if is_operation and not action.is_automatic and (action.at.us >= first_us or has_taken_down):
+            is_during_failure = action.at.us >= first_us
+            is_of_person = is_operation and not action.is_automatic and (is_during_failure or has_taken_down)
+            if is_of_person or (is_during_failure and has_taken_down and _is_failed_reboot_by_job(action)):
                 yield action
 
     def _stops_of_guests(self, first_us: int, last_us: int) -> Iterator[Action]:
@@ -238,6 +240,10 @@ class ActionSelection:
         if boot is None:
             return FOREVER_US
         return boot.us if disruption.is_lasting else min(boot.us, disruption.last_failure_us + QUIET_US)
+
+
+def _is_failed_reboot_by_job(action: Action) -> bool:
+    return action.actor in JOBS and action.verb is Verb.REBOOT and action.has_succeeded is False
 
 
 def _is_since(outage: Disruption, action: Action) -> bool:

@@ -366,3 +366,19 @@ def test_a_stop_after_a_failed_start_begins_a_downtime_only_if_the_vm_still_ran(
     log.run(400, 401, "qmstop", "bo@pve")
     (down,) = log.case().guest_outages
     assert (down.interval.start.us, down.interval.fields["request"]) == (START.plus(down_at).us, purpose)
+
+
+@pytest.mark.parametrize(("status", "is_listed"), [("storage 'nas' is not online", True), ("OK", False)])
+def test_the_reboot_by_a_job_during_an_outage_is_listed_if_it_left_its_guest_down(log, status, is_listed):
+    for second in range(200, 3000, 10):
+        log.say(second, "pvestatd[900]: storage 'nas' is not online")
+    log.say(300, "CRON[91]: (root) CMD (qm reboot 100)")
+    log.run(301, 304, "qmreboot", "qm")
+    log.exit(303)
+    log.run(307, 308, "qmstart", "qm", status=status, caller=500)
+    files = {
+        f"{CONFIGS}/qemu-server/100.conf": f"{GUEST}scsi0: nas:100/vm-100-disk-0.raw\n",
+        "alpha/etc/pve/storage.cfg": "nfs: nas\n\tserver 192.0.2.9\n\texport /pve\n\tcontent images\n",
+    }
+    steps = leading_incident(log.case(files)).response
+    assert any(step.actor == CRON_JOB and "tried to reboot" in step.text for step in steps) is is_listed
