@@ -105,7 +105,7 @@ class BearingTest:
         """Return what an action has to do with the failures: during one of their disruptions, or else before them."""
         if action.resource in ([disruption.resource] if disruption else self.failed):
             return Bearing.DIRECT if self._bears_on_itself(action, disruption) else Bearing.NONE
-        if action.is_automatic or (disruption and _is_beside(disruption, action)) or self._cuts_others(action):
+        if not action.can_be_repair or (disruption and _is_beside(disruption, action)) or self._cuts_others(action):
             return Bearing.NONE
         can_be_needed = disruption is None or ServiceRole.REPORTS not in _roles_of_service(action)
         if can_be_needed and self._is_needed(action, disruption):

@@ -145,6 +145,12 @@ class Action(Struct, frozen=True):
         return self.is_scheduled or self.actor in AUTOMATIC_ACTORS
 
     @property
+    def can_be_repair(self) -> bool:
+        """Whether it can have been meant as a repair. Of the work of jobs, only enabling a storage counts."""
+        is_of_storage = self.resource is not None and self.resource.kind is ResourceKind.STORAGE
+        return not self.is_automatic or (self.actor in JOBS and is_of_storage and self.verb is Verb.ENABLE)
+
+    @property
     def is_of_system(self) -> bool:
         """Whether HA, systemd or a boot did it in response to something. A schedule is somebody's own."""
         return self.actor in AUTOMATIC_ACTORS and self.actor not in JOBS

@@ -187,9 +187,9 @@
 
 - id: cron-administration
   kind: cron.command
-  says: Cron started a command that manages guests or services. The line does not show its result.
+  says: Cron started a command that manages guests, storages or services. The line does not show its result.
   program: [cron, crond]
-  match: '^\(root\) CMD \((?:.*[ /])?(?:qm|pct|pvesh|pvenode|vzdump|ha-manager|systemctl) '
+  match: '^\(root\) CMD \((?:.*[ /])?(?:qm|pct|pvesh|pvenode|pvesm set|pvesm remove|vzdump|ha-manager|systemctl) '
   general: true
   routine: true
   versions: all
@@ -197,6 +197,8 @@
   severity: info
   samples:
     - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (/usr/sbin/qm start 100)'
+      fields: {}
+    - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (pvesm set nas --disable 0)'
       fields: {}
   not:
     - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (cd / && run-parts --report /etc/cron.hourly)'

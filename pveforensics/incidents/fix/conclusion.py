@@ -54,7 +54,7 @@ def conclude_fix(
 ) -> IncidentFix:
     """Return the fix of an incident whose steps have their final results."""
     prepared = [step for step in steps if step.result is ActionResult.PREPARED]
-    changes = [step for step in prepared if not step.action.is_automatic]
+    changes = [step for step in prepared if step.action.can_be_repair]
     if not changes:
         return IncidentFix(FixKind.RETURN if prepared else _kind_without_change(view, status, steps, comebacks))
     if status is Status.ONGOING:
