@@ -96,6 +96,9 @@ def _with_options(update: Action, options: str) -> Action:
     if not values:
         return replace(update, verb=Verb.REMOVE)
     value = values.get(keys[0], WITHHELD)
+    if keys == ["revert"] and WITHHELD not in value:
+        pending = _name_options(value.replace(",", " ").split())
+        return replace(update, verb=Verb.REMOVE, part=f"the pending change to {pending}")
     if len(keys) > 1 or WITHHELD in value or len(value) > _LONGEST_VALUE:
         return update
     return replace(update, verb=Verb.SET, detail=f"to {value}")

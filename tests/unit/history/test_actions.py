@@ -51,6 +51,16 @@ def test_commands_are_worded_by_their_effect_and_without_private_arguments():
     assert sentences(log) == [f"kim {effect}" for effect in commands.values() if effect]
 
 
+@pytest.mark.parametrize(
+    ("options", "effect"),
+    [("-revert cores", "the pending change to the cores option"), ("-delete cores", "the cores option")],
+)
+def test_a_revert_removes_only_the_pending_change(options, effect):
+    log = RepairLog()
+    log.update(100, 100, options)
+    assert sentences(log) == [f"ada@pve removed {effect} of VM 100"]
+
+
 def test_the_user_who_asked_ha_is_the_actor():
     log = RepairLog()
     log.task(100, "hastart", 100)
