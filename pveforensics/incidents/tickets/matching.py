@@ -53,6 +53,8 @@ class TicketMatch(Struct, frozen=True, eq=False):
     """The requested stops that were over a few minutes before it, and are long enough to be meant."""
     earlier: Sequence[OutageRow] = ()
     """The last outage of its subject before its time."""
+    since_earlier: Sequence[OutageRow] = ()
+    """The rows between that outage and its time, which are too short to be meant."""
 
     @property
     def start_us(self) -> int:
@@ -115,7 +117,10 @@ def _match_times(
         nearest = _select_nearest(match, failures, now_us, old)
         match = replace(match, verdict=TicketVerdict.SHORTER_FAILURE, measured=nearest)
     else:
-        match = replace(match, earlier=_find_earlier(match, [row for row in own if row.incident not in old], now_us))
+        earlier = _find_earlier(match, [row for row in own if row.incident not in old], now_us)
+        over_us = max((known_span_us(row, now_us)[1] for row in earlier), default=FOREVER_US)
+        since = [row for row in own if row not in earlier and over_us <= row.start_us < match.start_us]
+        match = replace(match, earlier=earlier, since_earlier=since)
     return _with_reported_rows(match, near, end_of_logs)
 
 

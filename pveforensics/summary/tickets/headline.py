@@ -53,7 +53,8 @@ def state_late_report(logs: LogContext, match: TicketMatch, times: TimePhrases) 
     opening = HeadlinePart(
         (Phrase(f"{label} was reported unavailable", strong=True), *when, Phrase(f", but {finding}."))
     )
-    earlier = (Phrase(" Its last outage was"), *_date_total(_longest_total(match), times), Phrase("."))
+    statement = " It had an outage" if match.since_earlier else " Its last outage was"
+    earlier = (Phrase(statement), *_date_total(_longest_total(match), times), Phrase("."))
     return opening + HeadlinePart(earlier, StatedFacts(guests=frozenset({match.ticket.guest})))
 
 

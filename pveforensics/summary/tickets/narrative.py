@@ -7,11 +7,13 @@ from msgspec.structs import replace
 from pveforensics.incidents.action_results import REACTION_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, is_skipped_at_boot
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets import signs
 from pveforensics.incidents.tickets.actions import find_earlier_changes
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
 from pveforensics.incidents.tickets.needs import nodes_of_subject
+from pveforensics.incidents.totals import sum_periods
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.rates import rate_words
 from pveforensics.metrics.samples import Quantity
@@ -248,12 +250,24 @@ def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[Narra
             question = _unknown(f"Whether this is why {label} was reported unavailable{_stated_period(match)}.")
             yield _tell_failed_start(index, incident, match) or question
         elif match.verdict is TicketVerdict.EARLIER_OUTAGE:
+            yield from _tell_last_downtime(label, match)
             yield from _tell_reported_time(index, match)
             yield _unknown(f"Whether {label} was unavailable again{_stated_period(match)}, or was only reported late.")
         elif match.verdict is TicketVerdict.SHORTER_FAILURE and _has_unexplained_time(match):
             yield _unknown(f"Why {label} was reported unavailable for longer,{_stated_period(match)}.")
     if incident.tickets and incident.rank == 1:
         yield from _tell_other_subjects(index, incident)
+
+
+def _tell_last_downtime(label: str, match: TicketMatch) -> Iterator[NarrativeSentence]:
+    """Yield the last time that the subject of a late ticket was out, if that was after the outage that leads."""
+    for row in match.since_earlier[-1:]:
+        if row.start:
+            length = describe_length([sum_periods([row])])
+            state = "stopped on request" if row.planned and row.effect == Effect.DOWN else "unavailable"
+            extent = f" for {length}" if length else ""
+            text = f"At {row.start.utc_words()}, {label} was {state}{extent}."
+            yield _fact(text, row.evidence)
 
 
 def _tell_reported_time(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
