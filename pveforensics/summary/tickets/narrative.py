@@ -31,7 +31,7 @@ from pveforensics.model.actions import Action, Verb
 from pveforensics.model.guest_logs import GuestLog
 from pveforensics.model.outages import Effect
 from pveforensics.model.subject_labels import label_subject, start_with_label
-from pveforensics.model.tickets import Ticket
+from pveforensics.model.tickets import LATE_US, Ticket
 from pveforensics.model.wording import guest_label, name_guests
 from pveforensics.summary.clauses import describe
 from pveforensics.summary.tickets.headline import label_ticket
@@ -254,7 +254,7 @@ def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[Narra
             yield from _tell_reported_time(index, match)
             yield _unknown(f"Whether {label} was unavailable again{_stated_period(match)}, or was only reported late.")
         elif match.verdict is TicketVerdict.SHORTER_FAILURE and _has_unexplained_time(match):
-            yield _unknown(f"Why {label} was reported unavailable for longer,{_stated_period(match)}.")
+            yield _ask_about_rest(label, match)
     if incident.tickets and incident.rank == 1:
         yield from _tell_other_subjects(index, incident)
 
@@ -281,10 +281,23 @@ def _tell_reported_time(index: CaseIndex, match: TicketMatch) -> Iterator[Narrat
 
 
 def _has_unexplained_time(match: TicketMatch) -> bool:
-    """Return whether a ticket has time beside its failure. One that was only noticed late can have begun with it."""
-    first = match.measured[0]
+    """Return whether a ticket has time beside its failure. One with an open edge can have lasted all of that time."""
+    first, last = match.measured[0], match.measured[-1]
     was_noticed_late = first.start_bound == "latest" and not first.start_close
-    return any(not (was_noticed_late and row.end_us <= first.start_us) for row in match.reported)
+    may_have_lasted = last.end_bound == "earliest" and not last.end_close
+    rest = (row for row in match.reported if not (was_noticed_late and row.end_us <= first.start_us))
+    return any(not (may_have_lasted and row.start_us >= last.end_us) for row in rest)
+
+
+def _ask_about_rest(label: str, match: TicketMatch) -> NarrativeSentence:
+    """Return what is open about the time that only a ticket states. People may notice a recovery late."""
+    end, over_us = match.ticket.end, match.measured[-1].end_us
+    is_only_afterward = all(row.start_us >= over_us for row in match.reported)
+    if end and is_only_afterward and end.us - over_us <= LATE_US:
+        return _unknown(
+            f"Whether {label} stayed unavailable until {end.utc_words()}, or its recovery was noticed late."
+        )
+    return _unknown(f"Why {label} was reported unavailable for longer,{_stated_period(match)}.")
 
 
 def _is_loss_of_node(row: OutageRow) -> bool:

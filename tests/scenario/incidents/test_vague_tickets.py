@@ -264,3 +264,18 @@ def test_a_nic_explains_no_ticket_for_what_is_known_to_use_another(tmp_path, sub
 def test_an_outage_is_not_called_the_last_if_a_short_stop_followed(tmp_path, stop, is_last):
     brief = brief_of(answer(with_stop(with_kill(quiet_node(), 30, 50), *stop), tmp_path, "erp", at=5 * HOUR))
     assert ("Its last outage" in brief, "stopped on request for" in brief) == (is_last, not is_last)
+
+
+@pytest.mark.parametrize(("at", "ended", "is_late"), [(30, 35, True), (30, 60, False), (20, 35, False)])
+def test_a_ticket_that_ends_soon_after_its_failure_may_have_missed_the_recovery(tmp_path, at, ended, is_late):
+    brief = brief_of(answer(with_kill(quiet_node(2), 30, 31), tmp_path, "erp", at=at, ended=ended))
+    assert ("noticed late" in brief, "for longer" in brief) == (is_late, not is_late)
+
+
+def test_a_failure_without_a_known_end_leaves_no_later_time_of_a_ticket_unexplained(tmp_path):
+    node = quiet_node(1).file("etc/pve/replication.cfg", "local: 103-0\n\ttarget beta\n\tsource alpha\n")
+    node.log(
+        50, "pvescheduler[700]: 103-0: got unexpected replication job error - No common base snapshot on volume(s)"
+    )
+    brief = brief_of(answer(node, tmp_path, "replication:103-0", at=51, ended=54))
+    assert missing_from(brief, "(reported)", "noticed late", "for longer") == ["noticed late", "for longer"]
