@@ -51,7 +51,11 @@ def select_rows(
 
 def _sum_by_intent(rows: Sequence[OutageRow]) -> list[SubjectTotal]:
     """Return the total of each subject. A requested stop is never added to the downtime that a failure caused."""
-    by_intent = group_by_key(((row.subject, row.planned), row) for row in rows)
+    # The headline states a measured length, so the time that only a ticket states must not be added to it.
+    timed = {row.subject for row in rows if not (row.is_reported or row.planned) and row.duration_s is not None}
+    by_intent = group_by_key(
+        ((row.subject, row.planned, row.is_reported and row.subject in timed), row) for row in rows
+    )
     return [total for own in by_intent.values() for total in sum_by_subject(_join_reported(own))]
 
 

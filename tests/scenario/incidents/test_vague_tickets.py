@@ -279,3 +279,9 @@ def test_a_failure_without_a_known_end_leaves_no_later_time_of_a_ticket_unexplai
     )
     brief = brief_of(answer(node, tmp_path, "replication:103-0", at=51, ended=54))
     assert missing_from(brief, "(reported)", "noticed late", "for longer") == ["noticed late", "for longer"]
+
+
+@pytest.mark.parametrize(("ended", "is_reported"), [(45, True), (33, False)])
+def test_the_time_of_a_ticket_is_not_added_to_a_measured_downtime(tmp_path, ended, is_reported):
+    brief = brief_of(answer(with_kill(quiet_node(2), 30, 33), tmp_path, "erp", at=30, ended=ended))
+    assert ("Unavailable (reported)" in brief, "then unavailable" in brief) == (is_reported, False)

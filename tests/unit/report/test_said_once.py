@@ -123,8 +123,8 @@ def test_a_bar_shows_how_well_its_edges_are_known(fields, look):
 
 def test_the_reported_rest_of_an_outage_has_a_bar_of_its_own():
     measured = outage("vm:100", at("02:00"), at("02:10"), effect="down")
-    (row,), _ = select_rows([measured, outage("vm:100", at("02:10"), at("02:50"), basis="reported")])
-    assert [bar.certainty for bar in select_bars(row, None)] == ["measured", "reported"]
+    rows, _ = select_rows([measured, outage("vm:100", at("02:10"), at("02:50"), basis="reported")])
+    assert [[bar.certainty for bar in select_bars(row, None)] for row in rows] == [["measured"], ["reported"]]
 
 
 @pytest.mark.parametrize(
