@@ -23,7 +23,7 @@ from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, 
 from pveforensics.incidents.tickets.needs import RelatedIncident, find_related_incidents, guest_behind
 from pveforensics.model import AtEnd, Case, Finding, OutageRow, Status
 from pveforensics.model.incidents import AFTERWARD
-from pveforensics.model.tickets import Ticket, TicketOutcome
+from pveforensics.model.tickets import LATE_US, Ticket, TicketOutcome
 from pveforensics.timebase import FOREVER_US
 
 WordTickets = Callable[[CaseIndex, Sequence[TicketMatch]], Sequence[Finding]]
@@ -82,11 +82,21 @@ class _Answers:
         related = list(find_related_incidents(self._index, match, list(self._incidents.values()), self._table.rows))
         if news := [each for each in related if not each.incident.is_old]:
             return _answer_with(match, news[0])
+        if _is_late(match) and self._was_just_skipped(match):
+            match = replace(match, verdict=TicketVerdict.CONFIRMED, measured=match.earlier, reported=())
+            return match, self._find_owner(match)
         if _is_late(match):
             later = [replace(row, condition=AFTERWARD) for row in match.reported]
             match = replace(match, verdict=TicketVerdict.EARLIER_OUTAGE, measured=match.earlier, reported=later)
             return match, self._find_owner(match)
         return _answer_with(match, related[0]) if related else (match, "")
+
+    def _was_just_skipped(self, match: TicketMatch) -> bool:
+        """Return whether a boot had just left its guest out. Nobody asked for that, so it is reported like a failure."""
+        last = match.earlier[-1]
+        incident = self._incidents.get(last.incident or "")
+        is_recent = match.start_us - last.end_us <= LATE_US
+        return is_recent and incident is not None and is_skipped_at_boot(incident.view.head)
 
     def _find_owner(self, match: TicketMatch) -> str:
         """Return the ID of the incident of the measured rows of a ticket, and add one if they have none."""

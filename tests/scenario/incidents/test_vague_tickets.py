@@ -285,3 +285,14 @@ def test_a_failure_without_a_known_end_leaves_no_later_time_of_a_ticket_unexplai
 def test_the_time_of_a_ticket_is_not_added_to_a_measured_downtime(tmp_path, ended, is_reported):
     brief = brief_of(answer(with_kill(quiet_node(2), 30, 33), tmp_path, "erp", at=30, ended=ended))
     assert ("Unavailable (reported)" in brief, "then unavailable" in brief) == (is_reported, False)
+
+
+@pytest.mark.parametrize(("at", "is_confirmed"), [(52, True), (100, False)])
+def test_a_guest_that_a_boot_skipped_may_be_reported_as_late_as_a_failure(tmp_path, at, is_confirmed):
+    node = quiet_node(2).file("etc/pve/nodes/alpha/qemu-server/103.conf", "name: erp\nonboot: 0\n")
+    node.log(30, "systemd-logind[90]: System is rebooting.")
+    node.task(30.1, "vm:0", "stopall").task(30.2, VM, "qmshutdown")
+    node.log(31, "systemd-journald[58]: Journal stopped")
+    node.log(32, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP")
+    case = answer(node.task(33, "vm:0", "startall").task(50, VM, "qmstart"), tmp_path, "erp", at=at)
+    assert (case.reported[0].confirmed, "Start at boot" in case.summary.headline) == (is_confirmed, is_confirmed)
