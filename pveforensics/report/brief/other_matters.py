@@ -27,7 +27,9 @@ def describe_other_matter(report: ReportContent, incident: schema.IncidentSummar
         return f"Another problem has not been resolved: {line}"
     for margin_us, when in ((0, "at the same time"), (HOUR, "within an hour of this one")):
         nearby = report.simultaneous.during(incident, margin_us)
-        outages = [other for other in nearby if _noticeable_rows(report, other)]
+        # Any outage at the time of an unexplained ticket is a lead, even one that no user can have noticed.
+        is_lead = margin_us == 0 and report.is_only_reported(incident.incident)
+        outages = [other for other in nearby if is_lead or _noticeable_rows(report, other)]
         if outages:
             first, *rest = outages
             line = describe_incident(clock, first, describe_duration(report, first))

@@ -296,3 +296,13 @@ def test_a_guest_that_a_boot_skipped_may_be_reported_as_late_as_a_failure(tmp_pa
     node.log(32, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP")
     case = answer(node.task(33, "vm:0", "startall").task(50, VM, "qmstart"), tmp_path, "erp", at=at)
     assert (case.reported[0].confirmed, "Start at boot" in case.summary.headline) == (is_confirmed, is_confirmed)
+
+
+@pytest.mark.parametrize(("at", "is_told"), [(31, True), (50, False)], ids=["at that time", "later"])
+def test_an_unexplained_ticket_does_not_hide_the_outage_of_a_storage_at_its_time(tmp_path, at, is_told):
+    node = quiet_node(2).file("etc/pve/storage.cfg", "nfs: nas\n\texport /nas\n\tserver 192.0.2.20\n\tcontent images\n")
+    node.file("etc/pve/nodes/alpha/qemu-server/103.conf", "name: erp\nscsi0: nas:103/vm-103-disk-0.qcow2\n")
+    for step in range(30):
+        node.log(30 + step / 6, "pvestatd[1100]: storage 'nas' is not online")
+    case = answer(node, tmp_path, "wiki", at=at, ended=at + 3)
+    assert (measured_subjects(case), "Storage nas" in brief_of(case)) == (set(), is_told)
