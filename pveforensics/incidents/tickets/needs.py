@@ -89,6 +89,14 @@ def _find_related_rows(
     return group_by_key((row.incident, row) for row in simultaneous if is_related(row))
 
 
+def find_planned_losses(index: CaseIndex, match: TicketMatch) -> list[OutageRow]:
+    """Return the rows of planned work that took away what the subject of a ticket needs, then or shortly before."""
+    planned = (row for row in index.case.outages if row.planned and row.incident and row.end)
+    until_us = min(match.end_us, _last_onset_us(match))
+    near = (row for row in planned if row.start_us <= until_us and match.start_us - LATE_US <= row.end_us)
+    return [row for row in near if _is_needed(index, match, row)]
+
+
 def _last_onset_us(match: TicketMatch) -> int:
     """Return until when something else must have failed to explain a ticket. Most of its time must remain."""
     middle_us = (match.start_us + match.end_us) // 2 if match.ticket.end else 0

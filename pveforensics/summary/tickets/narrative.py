@@ -12,7 +12,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets import signs
 from pveforensics.incidents.tickets.actions import find_earlier_changes
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
-from pveforensics.incidents.tickets.needs import nodes_of_subject
+from pveforensics.incidents.tickets.needs import find_planned_losses, nodes_of_subject
 from pveforensics.incidents.totals import sum_periods
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.rates import rate_words
@@ -53,7 +53,8 @@ def tell_report(
     if is_outside_logs(index, matches[0]):
         return (*_tell_last_outage(index, matches[0]), *_tell_extent_of_logs(index, matches[0]))
     changes = sorted({action for match in matches for action in find_earlier_changes(index, match)}, key=_order)
-    sentences = [*_tell_last_outage(index, matches[0]), *_tell_changes(changes[-_MOST_CHANGES:])]
+    sentences = [*_tell_last_outage(index, matches[0]), *_tell_planned_losses(index, matches[0])]
+    sentences += _tell_changes(changes[-_MOST_CHANGES:])
     for match in matches:
         sentences += _tell_guest(index, match, view) if match.ticket.guest else _tell_other(index, match)
     if defect := matches[0].ticket.defect:
@@ -97,6 +98,15 @@ def _tell_last_outage(index: CaseIndex, match: TicketMatch) -> Iterator[Narrativ
         period = f"at {start.utc_words()}" if is_short else f"from {start.utc_words()} to {end.utc_words()}"
         outage = "a short earlier outage" if is_short else "an earlier outage"
         yield _fact(f"{label} had {outage} {period}.", failures[0].evidence)
+
+
+def _tell_planned_losses(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+    """Yield what planned work took away from the subject. It confirms nothing, but may be what was noticed."""
+    for row in find_planned_losses(index, match)[-_MOST_STOPS:]:
+        if row.start and (length := describe_length([sum_periods([row])])):
+            label = label_subject(row.subject, row.name)
+            text = f"At {row.start.utc_words()}, {label} became unavailable for {length} because of planned work."
+            yield _fact(text, row.evidence)
 
 
 def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:

@@ -306,3 +306,16 @@ def test_an_unexplained_ticket_does_not_hide_the_outage_of_a_storage_at_its_time
         node.log(30 + step / 6, "pvestatd[1100]: storage 'nas' is not online")
     case = answer(node, tmp_path, "wiki", at=at, ended=at + 3)
     assert (measured_subjects(case), "Storage nas" in brief_of(case)) == (set(), is_told)
+
+
+@pytest.mark.parametrize(("subject", "at", "is_told"), [("web", 33, True), ("web", 60, False), ("wiki", 33, False)])
+def test_a_ticket_does_not_hide_the_planned_loss_of_what_its_subject_needs(tmp_path, subject, at, is_told):
+    node = quiet_node(2)
+    node.log(30, "systemd[1]: Stopping corosync.service - Corosync Cluster Engine...")
+    node.log(30, "corosync[900]: [MAIN  ] Node was shut down by a signal")
+    node.log(30.02, "corosync[900]: [MAIN  ] Corosync Cluster Engine exiting normally")
+    node.log(30.02, "systemd[1]: Stopped corosync.service - Corosync Cluster Engine.")
+    node.log(30.02, "pmxcfs[1305]: [status] notice: node lost quorum")
+    node.log(31, "systemd[1]: Started corosync.service - Corosync Cluster Engine.")
+    node.log(31.1, "pmxcfs[1305]: [status] notice: node has quorum")
+    assert ("because of planned work" in brief_of(answer(node, tmp_path, subject, at=at))) is is_told
