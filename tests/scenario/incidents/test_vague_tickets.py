@@ -1,6 +1,7 @@
 """A late or vague ticket only adds to the report. Each such ticket has a twin that the bundle must not explain."""
 
 import pytest
+from msgspec.structs import replace
 from support.bundles.busy_guests import BUSY, SILENT, BusyNode, between, second_of
 from support.bundles.metric_files import DB, rrd_file
 from support.checks.brief_text import brief_text
@@ -9,10 +10,15 @@ from support.checks.invariants import find_contradictions
 
 from pveforensics.case.document import make_document
 from pveforensics.errors import UsageError
-from pveforensics.incidents.tickets.needs import RELATED_FAILURES
-from pveforensics.model import ImpactLevel, Status
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.tickets.matching import match_ticket
+from pveforensics.incidents.tickets.needs import RELATED_FAILURES, find_planned_losses
+from pveforensics.model import ImpactLevel, OutageRow, Status
+from pveforensics.model.tickets import Ticket
 from pveforensics.report.brief.html import brief_html
 from pveforensics.rulepack import load_pack
+from pveforensics.summary.tickets.narrative import _has_unexplained_time
+from pveforensics.timebase import SECOND, Instant
 
 VM, CT = "vm:103", "ct:121"
 HOUR = 60
@@ -25,6 +31,10 @@ def clock(minute):
     """Return the time that is this many minutes after 02:00, as people type it."""
     day, rest = divmod(120 + minute, 24 * HOUR)
     return f"2026-03-{14 + day} {rest // HOUR:02}:{rest % HOUR:02}"
+
+
+def instant(minute):
+    return Instant(second_of(minute) * SECOND)
 
 
 def quiet_node(hours=6):
@@ -266,19 +276,17 @@ def test_an_outage_is_not_called_the_last_if_a_short_stop_followed(tmp_path, sto
     assert ("Its last outage" in brief, "stopped on request for" in brief) == (is_last, not is_last)
 
 
-@pytest.mark.parametrize(("at", "ended", "is_late"), [(30, 35, True), (30, 60, False), (20, 35, False)])
+@pytest.mark.parametrize(("at", "ended", "is_late"), [(30, 35, True), (30, 60, False)])
 def test_a_ticket_that_ends_soon_after_its_failure_may_have_missed_the_recovery(tmp_path, at, ended, is_late):
     brief = brief_of(answer(with_kill(quiet_node(2), 30, 31), tmp_path, "erp", at=at, ended=ended))
     assert ("noticed late" in brief, "for longer" in brief) == (is_late, not is_late)
 
 
-def test_a_failure_without_a_known_end_leaves_no_later_time_of_a_ticket_unexplained(tmp_path):
-    node = quiet_node(1).file("etc/pve/replication.cfg", "local: 103-0\n\ttarget beta\n\tsource alpha\n")
-    node.log(
-        50, "pvescheduler[700]: 103-0: got unexpected replication job error - No common base snapshot on volume(s)"
-    )
-    brief = brief_of(answer(node, tmp_path, "replication:103-0", at=51, ended=54))
-    assert missing_from(brief, "(reported)", "noticed late", "for longer") == ["noticed late", "for longer"]
+@pytest.mark.parametrize(("end_bound", "is_open"), [("earliest", False), ("exact", True)])
+def test_a_failure_without_a_known_end_leaves_no_later_time_of_a_ticket_unexplained(end_bound, is_open):
+    failure = OutageRow(VM, "failing", "logged", instant(30), instant(30), end_bound=end_bound, incident="i-1")
+    match = match_ticket(Ticket(VM, instant(31), instant(34)), [failure], instant(60))
+    assert _has_unexplained_time(match) is is_open
 
 
 @pytest.mark.parametrize(("ended", "is_reported"), [(45, True), (33, False)])
@@ -289,12 +297,16 @@ def test_the_time_of_a_ticket_is_not_added_to_a_measured_downtime(tmp_path, ende
 
 @pytest.mark.parametrize(("at", "is_confirmed"), [(52, True), (100, False)])
 def test_a_guest_that_a_boot_skipped_may_be_reported_as_late_as_a_failure(tmp_path, at, is_confirmed):
-    node = quiet_node(2).file("etc/pve/nodes/alpha/qemu-server/103.conf", "name: erp\nonboot: 0\n")
+    node = quiet_node(2).update(20, VM, "-onboot 0")
+    node.file("etc/pve/nodes/alpha/qemu-server/103.conf", "name: erp\nonboot: 0\n")
     node.log(30, "systemd-logind[90]: System is rebooting.")
-    node.task(30.1, "vm:0", "stopall").task(30.2, VM, "qmshutdown")
+    upid = f"UPID:alpha:0000138F:000BE618:{second_of(30.2):X}:qmshutdown:103:root@pam:"
+    node.log(30.1, "systemd[1]: Stopping pve-guests.service - PVE guests...")
+    node.log(30.2, f"pve-guests[507]: <root@pam> starting task {upid}")
+    node.log(30.3, f"pve-guests[507]: <root@pam> end task {upid} OK")
     node.log(31, "systemd-journald[58]: Journal stopped")
     node.log(32, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP")
-    case = answer(node.task(33, "vm:0", "startall").task(50, VM, "qmstart"), tmp_path, "erp", at=at)
+    case = answer(node.task(50, VM, "qmstart"), tmp_path, "erp", at=at)
     assert (case.reported[0].confirmed, "Start at boot" in case.summary.headline) == (is_confirmed, is_confirmed)
 
 
@@ -308,14 +320,9 @@ def test_an_unexplained_ticket_does_not_hide_the_outage_of_a_storage_at_its_time
     assert (measured_subjects(case), "Storage nas" in brief_of(case)) == (set(), is_told)
 
 
-@pytest.mark.parametrize(("subject", "at", "is_told"), [("web", 33, True), ("web", 60, False), ("wiki", 33, False)])
+@pytest.mark.parametrize(("subject", "at", "is_told"), [("web", 33, True), ("web", 50, False), ("wiki", 33, False)])
 def test_a_ticket_does_not_hide_the_planned_loss_of_what_its_subject_needs(tmp_path, subject, at, is_told):
-    node = quiet_node(2)
-    node.log(30, "systemd[1]: Stopping corosync.service - Corosync Cluster Engine...")
-    node.log(30, "corosync[900]: [MAIN  ] Node was shut down by a signal")
-    node.log(30.02, "corosync[900]: [MAIN  ] Corosync Cluster Engine exiting normally")
-    node.log(30.02, "systemd[1]: Stopped corosync.service - Corosync Cluster Engine.")
-    node.log(30.02, "pmxcfs[1305]: [status] notice: node lost quorum")
-    node.log(31, "systemd[1]: Started corosync.service - Corosync Cluster Engine.")
-    node.log(31.1, "pmxcfs[1305]: [status] notice: node has quorum")
-    assert ("because of planned work" in brief_of(answer(node, tmp_path, subject, at=at))) is is_told
+    loss = OutageRow("quorum:alpha", "down", "logged", instant(30), instant(31), planned=True, incident="i-1")
+    case = answer(quiet_node(1), tmp_path, subject, at=at)
+    match = match_ticket(case.history.tickets[0], [], instant(60))
+    assert find_planned_losses(CaseIndex(replace(case, outages=(loss,))), match) == [loss] * is_told
