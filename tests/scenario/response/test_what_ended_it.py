@@ -129,3 +129,21 @@ def test_the_page_does_not_fold_a_single_step(surplus, is_folded):
     step = report.lead.response[0]
     report.lead.response[:] = [replace(step, text=f"Step {number}.") for number in range(FIRST_SCREEN_STEPS + surplus)]
     assert (f"<summary>{surplus} more action" in report_html(report)) == is_folded
+
+
+def step_at(log, second):
+    steps = leading_incident(log.analyze()).response
+    return next((step for step in steps if step.at.seconds_since(START) == second), None)
+
+
+@pytest.mark.parametrize(
+    ("options", "deed"),
+    [
+        ("-revert ostype", "removed the pending change to the ostype option of VM 100"),
+        ("-ostype other", "set the ostype option of VM 100 to other"),
+    ],
+)
+def test_a_revert_is_no_option(options, deed):
+    log = failed_start()
+    log.update(500, 100, options)
+    assert step_at(log, 500).text == f"ada@pve {deed}."
