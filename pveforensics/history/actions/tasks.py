@@ -4,11 +4,13 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from pveforensics.common.marks import WITHHELD
 from pveforensics.history.actions.resources import actor_of, guest_resource, resource_on
 from pveforensics.history.cluster.quorum import inquorate_spans
 from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.storages import guest_in_backup
@@ -49,13 +51,29 @@ def find_tasks(view: TimelineIndex) -> Iterator[Action]:
 
 
 def with_refusal(view: TimelineIndex, action: Action) -> Action:
-    """Return a command as failed if it always starts a task, and a log that has the tasks of its node shows none."""
+    """Return a command as failed if it met a lock, or if it always starts a task and the log of its node shows none."""
+    if _is_edit_under_lock(view, action):
+        return replace(action, has_succeeded=False)
     is_bare_command = action.end is None and action.command.startswith(_COMMANDS_WITH_TASKS)
     if not is_bare_command or requests_between(view, action.guest, action.at.us - SECOND, action.at.us + _LAUNCH_US):
         return action
     is_observed = view.times_of(action.node, "task.start").any_between(action.at.us - DAY, action.at.us + DAY)
     is_covered = view.covered(action.node, action.at, action.at.plus(_LAUNCH_US / SECOND))
     return replace(action, has_succeeded=False) if is_observed and is_covered else action
+
+
+def _is_edit_under_lock(view: TimelineIndex, action: Action) -> bool:
+    """Return whether an edit left no trace but its command, and the same lock refused the tasks before and after it."""
+    is_bare_edit = action.command.startswith(("qm set ", "pct set ")) and action.end is None and action.change is None
+    may_override_lock = "lock" in action.command or WITHHELD in action.command
+    if not is_bare_edit or may_override_lock:
+        return False
+    before = requests_between(view, action.guest, action.at.us - DAY, action.at.us)[-1:]
+    after = requests_between(view, action.guest, action.at.us + 1, action.at.us + DAY)[:1]
+    if not (before and after):
+        return False
+    lock = lock_in_error(before[0].status)
+    return lock not in ("", LOCK_FILE) and lock == lock_in_error(after[0].status)
 
 
 def find_refused_requests(view: TimelineIndex) -> Iterator[Action]:

@@ -147,3 +147,19 @@ def test_a_revert_is_no_option(options, deed):
     log = failed_start()
     log.update(500, 100, options)
     assert step_at(log, 500).text == f"ada@pve {deed}."
+
+
+@pytest.mark.parametrize(
+    ("command", "next_status", "is_refused"),
+    [
+        ("pct set 302 --memory 224", "CT is locked (backup)", True),
+        ("pct set 302 --memory 224", "OK", False),
+        ("pct set 302 --lock backup", "CT is locked (backup)", False),
+    ],
+)
+def test_an_edit_between_two_refusals_by_a_lock_was_refused_too(command, next_status, is_refused):
+    log = RepairLog()
+    log.task(200, "vzstart", 302, status="CT is locked (backup)")
+    log.sudo(300, command)
+    log.task(320, "vzstart", 302, status=next_status)
+    assert ("tried to" in step_at(log, 300).text) is is_refused
