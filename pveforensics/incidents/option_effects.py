@@ -64,6 +64,13 @@ def fit_of_options(options: Sequence[str], failures: Sequence[Finding], outage: 
     return _fit_of_groups(options, groups)
 
 
+def is_beside_failure(options: Sequence[str], failures: Sequence[Finding], outage: Disruption) -> bool:
+    """Return whether it is known which options can matter to the outage of a guest, and these are others."""
+    own = [failure for failure in failures if outage.guest in failure.guests and not failure.is_node_end]
+    groups = _groups_of(own, outage.aspect)
+    return bool(options and groups) and _fit_of_groups(options, groups) is EditFit.NONE
+
+
 def is_against_error(
     options: Sequence[str], changes: Sequence[Change], failures: Sequence[Finding], guest: str
 ) -> bool:

@@ -7,7 +7,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.incidents.action_index import ActionIndex
-from pveforensics.incidents.action_results import JudgedAction, grade_actions
+from pveforensics.incidents.action_results import JudgedAction, grade_actions, tries_again
 from pveforensics.incidents.alerts import find_notification
 from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
@@ -20,6 +20,7 @@ from pveforensics.incidents.fix.evident_repairs import name_repair_of_path, with
 from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.listed_actions import ActionSelection, has_begun_downtime, is_first_failure
+from pveforensics.incidents.option_effects import is_beside_failure
 from pveforensics.model import Finding, OutageRow, Status
 from pveforensics.model.actions import (
     Action,
@@ -97,7 +98,8 @@ def find_response(
     graded = with_evident_repairs(index, failures, graded)
     comebacks = find_comebacks(index, failures, disruptions, graded, rows)
     actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, comebacks, test)))
-    actions = [name_repair_of_path(index, failures, step) for step in _without_other_edits(actions, test)]
+    actions = _without_chores(_without_other_edits(actions, test), test)
+    actions = [name_repair_of_path(index, failures, step) for step in actions]
     notification = find_notification(index, failures, first_sign)
     return IncidentResponse(
         milestones=_find_milestones(index.actions, first_sign, notification, actions),
@@ -174,6 +176,26 @@ def _without_other_edits(steps: Sequence[JudgedAction], test: BearingTest) -> li
     saved = {step.action for step in steps if _is_only_saved_file(step)}
     unrelated = {edit for edit in untried | saved if not test.addresses_error(edit)}
     return [step for step in steps if step.action not in unrelated]
+
+
+def _without_chores(steps: Sequence[JudgedAction], test: BearingTest) -> list[JudgedAction]:
+    """Return the steps without the edits that cannot bear on the failure, unless somebody tried whether they helped."""
+    taken_back = {step.action for pair in pairwise(steps) if _is_taken_back(*pair) for step in pair}
+    chores = set()
+    for position, step in enumerate(steps):
+        if not _is_unrelated_edit(step, test):
+            continue
+        was_tried = any(tries_again(later.action, step.disruption) for later in steps[position + 1 :])
+        if step.action in taken_back or not was_tried:
+            chores.add(step.action)
+    return [step for step in steps if step.action not in chores]
+
+
+def _is_unrelated_edit(step: JudgedAction, test: BearingTest) -> bool:
+    edit = step.action
+    if step.result is not ActionResult.UNKNOWN or edit.resource != step.disruption.resource:
+        return False
+    return is_beside_failure(edit.options, test.failures, step.disruption) and not test.addresses_error(edit)
 
 
 def _is_fix_of_option(step: JudgedAction) -> bool:

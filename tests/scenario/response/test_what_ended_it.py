@@ -163,3 +163,17 @@ def test_an_edit_between_two_refusals_by_a_lock_was_refused_too(command, next_st
     log.sudo(300, command)
     log.task(320, "vzstart", 302, status=next_status)
     assert ("tried to" in step_at(log, 300).text) is is_refused
+
+
+@pytest.mark.parametrize(
+    ("options", "is_tried", "is_listed"),
+    [("-ostype other", False, False), ("-ostype other", True, True), ("-ide2 none,media=cdrom", False, True)],
+)
+def test_an_untried_edit_that_cannot_bear_on_the_error_is_no_step(options, is_tried, is_listed):
+    error = "volume 'local:iso/tools.iso' does not exist"
+    log = RepairLog()
+    log.task(200, "qmstart", 100, status=error)
+    log.update(300, 100, options)
+    if is_tried:
+        log.task(320, "qmstart", 100, status=error)
+    assert (step_at(log, 300) is not None) is is_listed
