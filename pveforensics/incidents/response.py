@@ -15,7 +15,7 @@ from pveforensics.incidents.comebacks import Comeback, find_comebacks, find_ende
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption, find_disruptions
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.fix.conclusion import IncidentFix, conclude_fix
-from pveforensics.incidents.fix.credit import mark_fixes
+from pveforensics.incidents.fix.credit import mark_fixes, with_return_of_link
 from pveforensics.incidents.fix.evident_repairs import name_repair_of_path, with_evident_repairs
 from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
 from pveforensics.incidents.incident_view import IncidentView
@@ -103,7 +103,7 @@ def find_response(
     notification = find_notification(index, failures, first_sign)
     return IncidentResponse(
         milestones=_find_milestones(index.actions, first_sign, notification, actions),
-        actions=actions,
+        actions=list(map(with_return_of_link, actions)),
         disruptions=disruptions,
         revealing_request=_find_revealing_request(index.actions, disruptions, first_sign),
         notification=notification,

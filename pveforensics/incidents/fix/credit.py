@@ -27,6 +27,14 @@ def mark_fixes(
     return list(_with_restarts_judged(marked, comebacks))
 
 
+def with_return_of_link(step: JudgedAction) -> JudgedAction:
+    """Return a fix as the end of its outage if the edit itself reconnected a running guest."""
+    edit, outage = step.action, step.disruption
+    is_certain_fix = step.result is ActionResult.PREPARED and not step.is_likely_fix
+    is_return = outage.is_cut_off and edit.resource == outage.resource and edit.at.us == outage.end_us
+    return replace(step, result=ActionResult.ENDED) if is_certain_fix and is_return and edit.options else step
+
+
 def _with_credit(step: JudgedAction, found: Sequence[Credit]) -> JudgedAction:
     repaired = tuple(dict.fromkeys(credit.subject for credit in found))
     is_likely = all(credit.fit is EditFit.OPEN for credit in found)

@@ -177,3 +177,17 @@ def test_an_untried_edit_that_cannot_bear_on_the_error_is_no_step(options, is_tr
     if is_tried:
         log.task(320, "qmstart", 100, status=error)
     assert (step_at(log, 300) is not None) is is_listed
+
+
+def test_the_edit_that_reconnects_a_guest_ends_its_outage():
+    nic = "virtio=BC:24:11:00:00:01,bridge=vmbr0"
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.update(1000, 100, f"-net0 {nic},link_down=1")
+    log.update(2000, 100, f"-net0 {nic}")
+    config = {"alpha/etc/pve/nodes/alpha/qemu-server/100.conf": f"net0: {nic}\nonboot: 1\n"}
+    assert [step.result for step in leading_incident(case(log.files() | config, rules=True)).response] == ["ended"]
+
+
+def test_an_edit_that_needs_a_start_only_prepares_the_recovery():
+    assert step_at(failed_start(), 900).result == "prepared"
