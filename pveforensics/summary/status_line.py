@@ -136,8 +136,8 @@ def _describe_guests_of_absent_nodes(index: CaseIndex, status: Status) -> Iterat
     if unseen:
         guests = list_guests((record.guest for record in unseen), _MOST_UNSEEN_GUESTS)
         nodes = list_nodes({record.configured_on for record in unseen})
-        # Guests keep running on a node that has only stopped corosync.
-        yield f"It is unknown whether {guests} on {nodes} {'is' if len(unseen) == 1 else 'are'} running."
+        # These guests may have been shut down, or may keep running on a node that has only stopped corosync.
+        yield f"{guests} on {nodes} {'is' if len(unseen) == 1 else 'are'} not known to be running."
 
 
 def _find_undecided_stops(impact: Sequence[ImpactRow]) -> list[ImpactRow]:
