@@ -101,6 +101,11 @@ def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -
     if not were_guests_out or report.may_be_mistake(incident.incident):
         return f"for {length}"
     guests = list_guests((guest.first.subject for guest in totals), 1)
-    return (
-        f"unavailable for {length}" if incident.title.startswith(f"{guests} ") else f"{guests} unavailable for {length}"
-    )
+    return _describe_unavailable(incident.title, guests, length)
+
+
+def _describe_unavailable(title: str, guests: str, length: str) -> str:
+    """Return for how long guests were out. They are named unless the title begins with them."""
+    if title.startswith(f"{guests} "):
+        return f"unavailable for {length}"
+    return f"{guests} unavailable for {length}"

@@ -314,9 +314,12 @@ def _end_of_failover(response: IncidentResponse) -> Instant | None:
     if restored is None or last is None or not last.is_downtime or restored.us - last.end_us <= _TOGETHER_US:
         return None
     is_awaiting_node = any(abs(restored.us - one.end_us) <= _TOGETHER_US for one in outages)
+    return last.end if is_awaiting_node and _was_ended_by_ha(response, last) else None
+
+
+def _was_ended_by_ha(response: IncidentResponse, disruption: Disruption) -> bool:
     returns = (judged for judged in response.actions if judged.result is ActionResult.ENDED)
-    is_started_by_ha = any(judged.disruption is last and judged.action.actor == HA for judged in returns)
-    return last.end if is_awaiting_node and is_started_by_ha else None
+    return any(judged.disruption is disruption and judged.action.actor == HA for judged in returns)
 
 
 def _is_start_of_full_sync(response: IncidentResponse, restored: Instant) -> bool:

@@ -181,14 +181,19 @@ def _has_started(view: TimelineIndex, request: GuestRequest) -> bool:
     return any(request.at.us <= at.us <= until.us for at, _ in ends)
 
 
+def _signs_by_guest(changes: Sequence[GuestChange]) -> Iterator[tuple[str, Sequence[GuestChange]]]:
+    """Yield each guest with the changes that show whether its process runs."""
+    signs = ((change.guest, change) for change in changes if change.what in _SIGNS_OF_PROCESS)
+    yield from group_by_key(signs).items()
+
+
 def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
     """Yield an end for each unit of a guest that ended, if a shutdown, start or listing shows that it stayed off.
 
     The line alone proves little, because the unit of a container also ends when it is rebooted from inside.
     """
     stopped = {listing.guest: listing for listing in listed_as_stopped(view)}
-    by_guest = group_by_key((change.guest, change) for change in changes if change.what in _SIGNS_OF_PROCESS)
-    for guest, signs in by_guest.items():
+    for guest, signs in _signs_by_guest(changes):
         for end, following in _unstated_ends(signs):
             if following is not None and following.what is not GuestChangeKind.STARTED:
                 if _was_off_before_stop(view, end, following):

@@ -117,11 +117,16 @@ def _match_times(
         nearest = _select_nearest(match, failures, now_us, old)
         match = replace(match, verdict=TicketVerdict.SHORTER_FAILURE, measured=nearest)
     else:
-        earlier = _find_earlier(match, [row for row in own if row.incident not in old], now_us)
-        over_us = max((known_span_us(row, now_us)[1] for row in earlier), default=FOREVER_US)
-        since = [row for row in own if row not in earlier and over_us <= row.start_us < match.start_us]
-        match = replace(match, earlier=earlier, since_earlier=since)
+        match = _with_earlier(match, own, old, now_us)
     return _with_reported_rows(match, near, end_of_logs)
+
+
+def _with_earlier(match: TicketMatch, own: Sequence[OutageRow], old: Container[str | None], now_us: int) -> TicketMatch:
+    """Return a match with the last outage before its ticket, and with the stops between the two."""
+    earlier = _find_earlier(match, [row for row in own if row.incident not in old], now_us)
+    over_us = max((known_span_us(row, now_us)[1] for row in earlier), default=FOREVER_US)
+    since = [row for row in own if row not in earlier and over_us <= row.start_us < match.start_us]
+    return replace(match, earlier=earlier, since_earlier=since)
 
 
 def as_missed(row: OutageRow, end_of_logs: Instant | None) -> OutageRow:
