@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from pveforensics.history.cluster.blocked_pmxcfs import HEALED, blocked_pmxcfs
+from pveforensics.history.cluster.blocked_pmxcfs import HEALED, PMXCFS, blocked_pmxcfs
 from pveforensics.history.episodes import is_due_to_shutdown
-from pveforensics.history.nodes.daemon_stops import LONGEST_RESTART_S
+from pveforensics.history.nodes.daemon_stops import LONGEST_RESTART_S, STARTED, DatedEvent, lines_of_daemons
 from pveforensics.index.by_node import boot_end_after, for_every_node
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.row_times import row_time
@@ -49,8 +49,19 @@ def _logged_stop(view: TimelineIndex, node: str, at: Instant, event: Event) -> I
     if not refusals:
         return None
     restart = starts[0][1].evidence[:1] if starts else ()
+    if closed_by is ClosedBy.STARTED:
+        end, ready = _completion_of_start(view, node, starts[0])
+        restart = ready.evidence[:1]
     lines = distinct_lines(*event.evidence[:1], *refusals[0].evidence[:1], *refusals[-1].evidence[-1:], *restart)
     return Interval(f"service:pve-cluster@{node}", "stopped", at, end, {"closed_by": closed_by}, lines)
+
+
+def _completion_of_start(view: TimelineIndex, node: str, first_line: DatedEvent) -> DatedEvent:
+    """Return systemd's report of a start, or else the first line of pmxcfs, which precedes its first reply to a client."""
+    began, _ = first_line
+    of_unit = lines_of_daemons(view, node, began.us, began.plus(LONGEST_RESTART_S).us)[PMXCFS]
+    # Any other line of the unit belongs to a later start, as after pmxcfs was run manually.
+    return of_unit[0] if of_unit and of_unit[0][1].kind == STARTED else first_line
 
 
 def _refusals_between(view: TimelineIndex, node: str, first: Instant, last: Instant) -> list[Interval]:
