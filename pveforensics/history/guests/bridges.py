@@ -52,6 +52,14 @@ def last_port_message(view: TimelineIndex, node: str, port: str) -> Event | None
     return messages.last_until(FOREVER_US) if messages else None
 
 
+def first_forwarding(view: TimelineIndex, node: str, vmid: str, first_us: int, last_us: int) -> Event | None:
+    """Return the first line of a period in which a port of a guest began to forward traffic."""
+    ports = _port_messages(view, node).get(vmid, {}).values()
+    messages = (message for of_port in ports for message in of_port.between(first_us, last_us))
+    forwarding = (message for message in messages if message.fields.get("state") == "forwarding")
+    return min(forwarding, key=lambda message: message.at.us if message.at else 0, default=None)
+
+
 def logged_bridges(view: TimelineIndex, node: str, vmid: str, at: Instant) -> set[str]:
     """Return the bridges on which the ports of a guest were forwarding at a time."""
     last = (messages.last_until(at.us) for messages in _port_messages(view, node).get(vmid, {}).values())

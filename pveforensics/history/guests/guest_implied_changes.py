@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import is_stopping
+from pveforensics.history.guests.bridges import first_forwarding
 from pveforensics.history.guests.container_restarts import START_TAKES_US, restarts_of, task_under_way
 from pveforensics.history.guests.guest_changes import (
     ORDER_HOLDS_US,
@@ -29,7 +30,7 @@ from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import BootManner, Event
+from pveforensics.model import BootManner, Event, Evidence
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import FOREVER_US, HOUR, SECOND, Instant, Meaning
 
@@ -140,14 +141,9 @@ def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Itera
         on_same_node = starts.get(f"{request.guest}@{request.node}")
         is_logged = on_same_node is not None and on_same_node.any_between(request.at.us, until_us)
         if not is_logged and _has_started(view, request):
-            yield GuestChange(
-                _time_of_start(request),
-                request.guest,
-                GuestChangeKind.STARTED,
-                request.node,
-                to="boot" if request.is_start_at_boot else "user",
-                evidence=request.evidence,
-            )
+            at, lines = _completion_of_start(view, request, until_us)
+            starter = "boot" if request.is_start_at_boot else "user"
+            yield GuestChange(at, request.guest, GuestChangeKind.STARTED, request.node, to=starter, evidence=lines)
 
 
 def _restarts_of_containers(view: TimelineIndex, logged: Sequence[GuestChange]) -> Iterator[GuestChange]:
@@ -160,11 +156,29 @@ def _restarts_of_containers(view: TimelineIndex, logged: Sequence[GuestChange]) 
                 yield GuestChange(restart.at, guest, GuestChangeKind.STARTED, node, evidence=restart.evidence)
 
 
-def _time_of_start(request: GuestRequest) -> Instant:
-    """Return the end of a start task, unless that is unknown or its task list is on another clock than the log."""
+def _completion_of_start(
+    view: TimelineIndex, request: GuestRequest, until_us: int
+) -> tuple[Instant, tuple[Evidence, ...]]:
+    """Return the end of a start task with its lines, unless its task list is on another clock than the log.
+
+    Without that end, the port of a container shows when it ran. The beginning of the task is the last resort.
+    """
     if request.end is not None and 0 <= request.end.us - request.at.us <= START_TAKES_US:
-        return request.end
-    return request.at
+        return request.end, request.evidence
+    port = _port_of_start(view, request, until_us)
+    if port is not None and port.at is not None:
+        return port.at, (*port.evidence[:1], *request.evidence)
+    return request.at, request.evidence
+
+
+def _port_of_start(view: TimelineIndex, request: GuestRequest, until_us: int) -> Event | None:
+    """Return the line in which a starting container got its network. A VM has its port before its process runs."""
+    if request.type != "vzstart":
+        return None
+    # The task `startall` waits for each start, so a port that comes up after its end has another reason.
+    ends = view.events_with(request.node, "type", "startall", "task.end")
+    over_us = min((at.us for at, _ in ends if request.at.us <= at.us <= until_us), default=until_us)
+    return first_forwarding(view, request.node, request.guest.partition(":")[2], request.at.us, over_us)
 
 
 def _next_boot(view: TimelineIndex, node: str, at: Instant) -> Instant | None:
