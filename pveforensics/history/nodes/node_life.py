@@ -293,6 +293,8 @@ def _last_line(view: TimelineIndex, life: NodeLife, ending: BootEnd) -> Instant 
         return end
     if view.times_of(life.node, *FINAL_EVENTS).any_between(end.us - 10 * SECOND, next_boot.us - 1):
         return end
+    if _reset_after_last_line(view, life, ending):
+        return end.meant_as(Meaning.LAST_LINE)  # The watchdog was not yet due, so the last lines are likely lost.
     is_end_near = ending.expired or is_lost_soon_after(view, life.node, end)
     return end.meant_as(Meaning.LAST_LINE_BEFORE_LOSS if is_end_near else Meaning.LAST_LINE)
 

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.history.operations.logged_tasks import automatic_channel_of
 from pveforensics.history.operations.record import Channel
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.model import Finding, GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
+from pveforensics.model import GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
 from pveforensics.model.wording import list_nodes
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
@@ -92,7 +92,7 @@ def _with_start_of(index: CaseIndex, row: ImpactRow, first: GuestOutage) -> Impa
         return replace(row, start=start, unplanned_from=first.unplanned_from)
     if row.ongoing and first.presumed:
         return _with_presumed_start(index, row, first.interval)
-    return _with_start(index.look_up(first.ended_by), row, first)
+    return _with_start(index, row, first)
 
 
 def has_dated_stop(down: Interval) -> bool:
@@ -193,7 +193,7 @@ def _with_presumed_start(index: CaseIndex, row: ImpactRow, down: Interval) -> Im
     return replace(row, start=latest, start_bound="latest") if latest.us < index.end.us else row
 
 
-def _with_start(findings: Sequence[Finding], row: ImpactRow, outage: GuestOutage) -> ImpactRow:
+def _with_start(index: CaseIndex, row: ImpactRow, outage: GuestOutage) -> ImpactRow:
     """Return the impact row with the start of the downtime, and with the `start_bound` that follows from its meaning.
 
     `lag_s` is how much longer the guest may have kept running.
@@ -212,8 +212,13 @@ def _with_start(findings: Sequence[Finding], row: ImpactRow, outage: GuestOutage
         return replace(row, start=start.plus(lag_s).meant_as(Meaning.DETECTED), start_bound="latest")
     if row.ongoing:
         return replace(row, start=start, start_bound="earliest" if start.meaning is Meaning.LAST_LINE else "about")
-    is_fenced = any(finding.class_ == "fencing" for finding in findings)
-    return _with_node_end(row, start, is_fenced=is_fenced, is_presumed=is_presumed)
+    return _with_node_end(row, start, is_fenced=_is_fenced_at_once(index, outage, start), is_presumed=is_presumed)
+
+
+def _is_fenced_at_once(index: CaseIndex, outage: GuestOutage, last_sign: Instant) -> bool:
+    """Return whether a fence ended the node of a guest, and its log does not break off before the watchdog was due."""
+    is_fenced = any(finding.class_ == "fencing" for finding in index.look_up(outage.ended_by))
+    return is_fenced and not index.series(f"node:{outage.node_before}", "watchdog_due").spans.around(last_sign)
 
 
 def _with_node_end(row: ImpactRow, start: Instant, *, is_fenced: bool, is_presumed: bool) -> ImpactRow:

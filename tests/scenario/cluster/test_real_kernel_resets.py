@@ -36,3 +36,19 @@ def test_the_peers_date_a_crash_whose_last_minute_of_logs_is_lost(name, died_at)
     (row,) = (row for row in leading_rows(recording_case(name)) if row.subject == "vm:101")
     measured = datetime.fromisoformat(f"2027-01-03T{died_at}Z")
     assert row.start_us / SECOND == pytest.approx(measured.timestamp(), abs=5)
+
+
+@pytest.mark.parametrize(
+    ("name", "ran_at"),
+    [("softdog-lines-lost", "06:48:07"), ("member-panics", "06:46:56"), ("member-loses-power", "06:51:40")],
+)
+def test_a_slow_start_at_boot_ends_a_downtime_when_the_container_runs(name, ran_at):
+    (row,) = (row for row in leading_rows(recording_case(name)) if row.subject == "ct:102")
+    measured = datetime.fromisoformat(f"2027-01-03T{ran_at}Z")
+    assert row.end_us / SECOND == pytest.approx(measured.timestamp(), abs=2)
+
+
+@pytest.mark.parametrize(("name", "is_close"), [("softdog-lines-lost", False), ("softdog-after-lost-link", True)])
+def test_a_log_that_ends_before_the_watchdog_was_due_does_not_date_the_reset(name, is_close):
+    (row,) = (row for row in leading_rows(recording_case(name)) if row.subject == "node:pve3")
+    assert (row.start_bound, row.start_close) == ("earliest", is_close)

@@ -142,6 +142,14 @@ def test_the_lost_link_of_a_nic_is_the_first_fault_of_a_fence(tmp_path, pack, po
     assert ("vmbr4" in story) is is_cut_off
 
 
+@pytest.mark.parametrize(("last_lines", "bound"), [((), "earliest"), ((EXPIRY,), "about")])
+def test_a_guest_outlives_a_log_that_ends_before_the_watchdog_was_due(tmp_path, pack, last_lines, bound):
+    started = "14 01:50:00 pvedaemon[800]: VM 105 started with PID 4000."
+    restarted = "14 02:18:00 pvedaemon[800]: VM 105 started with PID 2000."
+    case = case_of(tmp_path, pack, {"alpha/journal.txt": journal(started, *ISOLATION, *last_lines, BOOT, restarted)})
+    assert [row.start_bound for row in case.outages if row.subject == "vm:105"] == [bound]
+
+
 def test_without_a_logged_expiry_the_cause_of_a_reset_is_hedged(tmp_path, pack):
     case = case_of(tmp_path, pack, {"alpha/journal.txt": journal(*ISOLATION, BOOT)})
     assert LIKELY <= leading_incident(case).cause.confidence < CONFIRMED
