@@ -182,7 +182,8 @@ def tell_holdup(logs: LogContext, incident: AssessedIncident, described: Collect
         reason = f" because {in_mid_sentence(describe([obstacle], logs), logs.nodes)}"
     else:
         reason = stated_reason(obstacle)
-    wait = f"{list_guests(holdup.guests)} stayed down until {holdup.until.utc_words()}"
+    # The guests return one by one, and some time after the obstacle is gone, so only their rows date that.
+    wait = f"{list_guests(holdup.guests)} stayed down"
     text = f"Although {holdup.node} had booted {sentence_time(holdup.booted)}, {wait}{reason}."
     lines = lines_of([obstacle])
     yield Statement(NarrativeRole.MECHANISM, text, lines, "stayed down", holdup.until, topic=NarrativeTopic.EXPLANATION)
