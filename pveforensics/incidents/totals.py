@@ -235,7 +235,7 @@ def _bound_of_period(rows: Sequence[OutageRow]) -> str:
 def _find_end(rows: Sequence[OutageRow], main_end: Instant | None) -> Instant | None:
     """Return the end of the main failure, unless that is unknown or something vital came back after it."""
     awaited = [row for row in rows if row.kind == "guest" or (row.during_repair and row.kind == "node")]
-    awaited += filter(_is_loss_of_management, rows) if main_end else ()
+    awaited += filter(_is_vital_and_back, rows) if main_end else ()
     if main_end and all(row.end is None or row.end.us <= main_end.us for row in awaited):
         return _as_dated_by_rows(main_end, rows)
     # The return from a reboot does not show that the failure itself was over.
@@ -257,7 +257,10 @@ def _as_dated_by_rows(moment: Instant, rows: Sequence[OutageRow]) -> Instant:
     return min(same, key=lambda end: (end.meaning.is_latest, -end.us), default=moment)
 
 
-def _is_loss_of_management(row: OutageRow) -> bool:
+def _is_vital_and_back(row: OutageRow) -> bool:
+    """Return whether a row dates the return of a failed node, of its quorum or of its management."""
+    if row.kind in ("node", "quorum"):
+        return not row.planned and _return_of(row) is not None
     is_of_management = row.kind == "web" or row.subject.startswith("service:pve-cluster@")
     return is_of_management and row.end is not None and row.end_bound == "exact"
 

@@ -59,13 +59,16 @@ def add_response(
         first_sign = totals.start
     # The time of a collection is not a time of recovery.
     restored = totals.end if totals.end and totals.end.meaning is not Meaning.OUTPUT else None
-    response = replace(response, milestones=replace(response.milestones, first_sign=first_sign, restored=restored))
+    failover_end = _end_of_failover(response, restored)
+    milestones = replace(response.milestones, first_sign=first_sign, restored=failover_end or restored)
+    response = replace(response, milestones=milestones)
+    is_over = summary.status is Status.RECOVERED
     return replace(
         summary,
         response=_write_steps(response, fix),
         milestones=response.milestones,
         detection=_describe_detection(response),
-        resolution=_describe_resolution(response, is_over=summary.status is Status.RECOVERED),
+        resolution=_describe_resolution(response, is_over=is_over, is_failover=failover_end is not None),
     )
 
 
@@ -283,12 +286,12 @@ def _describe_detection(response: IncidentResponse) -> str:
     return " ".join(sentences)
 
 
-def _describe_resolution(response: IncidentResponse, *, is_over: bool) -> str:
+def _describe_resolution(response: IncidentResponse, *, is_over: bool, is_failover: bool) -> str:
     """Return with what the outage ended, and how long it all took."""
     subject = "The outage"
-    if failover_end := _end_of_failover(response):
+    if is_failover:
         subject = "The guest outage"
-        response = replace(response, milestones=replace(response.milestones, restored=failover_end), comebacks=())
+        response = replace(response, comebacks=())
     sentences = [_describe_ending(response, subject)]
     if is_over and not response.fix.is_known:
         sentences.append(UNKNOWN_FIX)
@@ -305,9 +308,8 @@ def _describe_resolution(response: IncidentResponse, *, is_over: bool) -> str:
     return " ".join(filter(None, sentences))
 
 
-def _end_of_failover(response: IncidentResponse) -> Instant | None:
+def _end_of_failover(response: IncidentResponse, restored: Instant | None) -> Instant | None:
     """Return when HA had started the last guest, if only the failed node was still away after that."""
-    restored = response.milestones.restored
     outages = [one for one in response.disruptions if not (one.is_of_job or one.is_side_effect)]
     of_service = (one for one in outages if one.aspect is not Aspect.ONLINE)
     last = max(of_service, key=lambda one: one.end_us, default=None)

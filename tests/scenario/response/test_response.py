@@ -6,7 +6,7 @@ import random
 import pytest
 from support.bundles.pve import case as case_of_files
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
-from support.checks.case_facts import fields_of, leading_incident, main_failure, missing_from
+from support.checks.case_facts import fields_of, leading_incident, leading_rows, main_failure, missing_from
 from support.command_line import run
 from support.recordings.repaired_recordings import recorded_case
 from support.simulations.cluster_simulation import Simulation, write_tree
@@ -14,6 +14,7 @@ from support.simulations.random_histories import log_task
 
 from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
+from pveforensics.report.content import ReportContent
 from pveforensics.summary.response import UNKNOWN_FIX
 
 
@@ -192,8 +193,15 @@ def test_the_boot_of_a_node_does_not_end_an_outage_that_ha_had_ended(has_guest_w
         log_task(simulation, "gamma", back + 5, "qmstart", 106)
     simulation.quiet(back, back + 900)
     files = {path: data.decode() for path, data in simulation.tree().items()}
-    resolution = leading_incident(case_of_files(files)).resolution
-    assert resolution.startswith("The guest outage ended when HA started VM 105") is not has_guest_without_ha
+    case = case_of_files(files)
+    incident = leading_incident(case)
+    assert incident.resolution.startswith("The guest outage ended when HA started VM 105") is not has_guest_without_ha
+    ends = {row.subject: row.end for row in leading_rows(case)}
+    last_guest = "vm:106" if has_guest_without_ha else "vm:105"
+    assert incident.milestones.restored == ends[last_guest]
+    # The status speaks of the whole incident, which is not over while its node is down.
+    report = ReportContent(make_document(case))
+    assert report.recovery_of(report.lead).seconds_since(max(ends.values())) == pytest.approx(0, abs=0.001)
 
 
 def test_a_repair_without_a_trace_is_not_invented():
