@@ -14,6 +14,7 @@ from pveforensics.model.wording import guest_label, list_guests, list_nodes, sor
 from pveforensics.rulepack.reasons import is_bare_timeout
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
 from pveforensics.summary.stories.general import stated_reason, time_of_last
+from pveforensics.summary.stories.preludes import is_failed_reboot_after
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import SECOND, Instant, Meaning
@@ -128,10 +129,9 @@ class GuestPart:
 
     def _find_refused_starts(self, rows: _Rows) -> list[tuple[Finding, _Rows]]:
         """Return the first few failed starts that have a reason and are not yet shown, with the guests they left down."""
-        # The loss of a node does not explain a refused start. Any other fault has that reason in its own story.
-        if not self._incident.view.head.is_node_end or self._incident.later_fault is not None:
+        if self._incident.later_fault is not None:
             return []
-        waiting = {row.guest: row for row in rows if row.end is None}
+        waiting = {row.guest: row for row in rows if row.end is None and self._is_start_unexplained(row)}
         failures = [each for each in _list_failed_starts(self._incident) if stated_reason(each) or quoted_reason(each)]
         refusals: list[tuple[Finding, _Rows]] = []
         for failure in sorted(failures, key=lambda each: (each.id not in self._covered, not stated_reason(each))):
@@ -140,6 +140,17 @@ class GuestPart:
             if refused and failure.id not in self._covered:
                 refusals.append((failure, refused))
         return refusals[:_MOST_NAMES]
+
+    def _is_start_unexplained(self, row: ImpactRow) -> bool:
+        """Return whether the story of the main failure leaves open why a guest did not start.
+
+        The loss of a node does not explain that, and neither does a fault that a guest outlasted until its reboot.
+        """
+        head = self._incident.view.head
+        if head.is_node_end:
+            return True
+        stop = self._outages.get(row.guest)
+        return stop is not None and is_failed_reboot_after(stop, failure_time(head))
 
     def _why_still_down(self, row: ImpactRow) -> tuple[str, str] | None:
         if not row.ongoing or row.presumed:

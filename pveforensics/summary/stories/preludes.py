@@ -9,7 +9,13 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.openings import find_opening_action, find_repetitions
-from pveforensics.incidents.failures import failure_time, has_held_up_guest, is_failed_start, is_reboot
+from pveforensics.incidents.failures import (
+    failure_time,
+    has_held_up_guest,
+    is_failed_start,
+    is_reboot,
+    is_skipped_at_boot,
+)
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, GuestOutage, NarrativeRole, NarrativeTopic, join_names
 from pveforensics.model.action_wording import describe_deed
@@ -109,7 +115,8 @@ def tell_opening_shutdowns(
     index: CaseIndex, incident: AssessedIncident, covered: Collection[str]
 ) -> Iterator[Statement]:
     """Yield the reboots from which guests did not return. Their rows begin then, which is before the failure."""
-    restarts = (down for down in incident.guests if down.is_failed_restart)
+    restarts = [down for down in incident.guests if down.is_failed_restart]
+    restarts += _stops_before_skipped_starts(index, incident)
     ends = index.look_up(dict.fromkeys(key for down in restarts for key in down.ended_by[:1] if key not in covered))
     shutdowns = sorted((end for end in ends if end.rule == "orderly-shutdown"), key=time_order)
     by_deed = group_by_key(("rebooted" if is_reboot(shutdown) else "shut down", shutdown) for shutdown in shutdowns)
@@ -119,6 +126,13 @@ def tell_opening_shutdowns(
             continue
         text = _describe_shutdowns({shutdown.nodes[0] for shutdown in alike}, deed, times)
         yield Statement(NarrativeRole.MECHANISM, text, lines_of(alike), deed, times[0], topic=NarrativeTopic.PRELUDE)
+
+
+def _stops_before_skipped_starts(index: CaseIndex, incident: AssessedIncident) -> Iterator[GuestOutage]:
+    """Yield the downtimes of the guests that a boot left off. These count as planned, so no failure has them."""
+    for skipped in filter(is_skipped_at_boot, incident.view.group):
+        downtimes = (down for guest in skipped.guests for down in index.outages_of(guest))
+        yield from (down for down in downtimes if down.down_from == skipped.start)
 
 
 def _describe_shutdowns(nodes: Collection[str], deed: str, times: Sequence[Instant]) -> str:
@@ -142,7 +156,18 @@ def _stops_before_failed_returns(incident: AssessedIncident) -> list[GuestOutage
     # A late power-off tells its own stop, which came long after the request.
     refused = {guest for failure in attempts if failure.rule != "guest-powered-off-late" for guest in failure.guests}
     stops = (down for down in incident.guests if down.guest in refused and not down.is_repair)
-    return [stop for stop in stops if failed_at and stop.down_from and stop.down_from <= failed_at]
+    return [stop for stop in stops if _precedes(stop, failed_at) or is_failed_reboot_after(stop, failed_at)]
+
+
+def _precedes(stop: GuestOutage, failed_at: Instant | None) -> bool:
+    return failed_at is not None and stop.down_from is not None and stop.down_from <= failed_at
+
+
+def is_failed_reboot_after(stop: GuestOutage, failed_at: Instant | None) -> bool:
+    """Return whether a guest outlasted a failure until its own reboot, from which it did not return as planned."""
+    if failed_at is None or stop.down_from is None or stop.planned or stop.is_repair:
+        return False
+    return stop.kind_of_stop == "reboot" and failed_at < stop.down_from
 
 
 def _stops_without_quorum(incident: AssessedIncident) -> list[GuestOutage]:
