@@ -81,7 +81,7 @@ def _name_each_on_its_node(actions: Sequence[Action]) -> str:
 
 
 def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str) -> str:
-    """Return what was asked for, or an empty string if the logs show what came of it."""
+    """Return what was asked for, or an empty string if the logs show that it was carried out or failed."""
     first = actions[0]
     if first.is_unconfirmed_migration:
         return f"The migration of {thing}{ending}"
@@ -89,6 +89,8 @@ def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str
         return f"A reboot of {thing}"
     if all(action.is_overdue_shutdown for action in actions):
         return f"A shutdown of {thing}"
+    if first.is_idle_stop:
+        return f"A stop of {thing}"
     if first.is_unconfirmed_start:
         return f"A start of {thing} through HA"
     return ""

@@ -138,6 +138,8 @@ class Action(Struct, frozen=True):
     """The words for an edit that a sentence has instead of its verb, part and detail."""
     lacked_quorum: bool = False
     """Whether it is a request that was refused, without a logged reason, while its node had no quorum."""
+    is_idle_stop: bool = False
+    """Whether it is the stop of a guest that was already down. Proxmox VE ends such a task with OK."""
 
     @property
     def is_automatic(self) -> bool:

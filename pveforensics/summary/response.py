@@ -140,7 +140,7 @@ def _wording_key(judged: JudgedAction) -> Hashable:
     action = judged.action
     origin = action.login.address if action.login else None
     has_failed = action.has_succeeded is False
-    outcome = (has_failed, action.is_unconfirmed_migration, action.is_unconfirmed_start)
+    outcome = (has_failed, action.is_unconfirmed_migration, action.is_unconfirmed_start, action.is_idle_stop)
     return judged.result, key_of_deed(action), origin, outcome
 
 
@@ -221,18 +221,24 @@ def _what_followed(group: _Group) -> str:
         return "It failed with a different error."
     if first.action.has_succeeded is False:
         return _describe_failure(group)
+    if first.action.is_idle_stop:
+        return "The guest was already down."
     if first.action.is_unconfirmed_reboot and first.result is ActionResult.UNKNOWN:
         return "The log ends before the shutdown was complete, so the node may have been reset."
     if _is_harmful(group):
         return "This made the outage worse."
     if first.result is ActionResult.NO_EFFECT:
-        # A daemon that hangs logs no errors, and neither does a node that has halted.
-        is_silent = first.disruption.aspect in (Aspect.WORK, Aspect.WEB, Aspect.PRESENT) and first.disruption.is_lasting
-        return "The outage continued." if is_silent else "The errors continued."
+        return _describe_continuation(first.disruption)
     if first.is_likely_fix:
         return "This was likely the fix."
     end = max((judged.disruption.end for judged in group if judged.disruption.end), default=None)
     return _describe_recovery(group, end) if end and first.result is ActionResult.ENDED else ""
+
+
+def _describe_continuation(disruption: Disruption) -> str:
+    # A daemon that hangs logs no errors, and neither does a node that has halted.
+    is_silent = disruption.aspect in (Aspect.WORK, Aspect.WEB, Aspect.PRESENT) and disruption.is_lasting
+    return "The outage continued." if is_silent else "The errors continued."
 
 
 def _describe_failure(group: _Group) -> str:
