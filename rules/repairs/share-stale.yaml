@@ -3,6 +3,9 @@ stage: storage
 restores: "storage:{storage}@{node}"
 goal: Mount the share {storage}[[ on {node}]] again.
 goal_many: Mount the {subjects:share|shares} {subjects} again.
+goal_when:
+  - text: Check that the file server still exports the {every_storage:share|shares} {every_storage} to {every_node}. Then remount {every_storage:the|each} share if its mount is stale.
+    when: may_be_hung
 table: {Storage: storage, Node: node, Mount point: mount}
 tested:
   extent: repair
@@ -31,6 +34,12 @@ steps:
     command: "timeout -k 5 20 stat -f {mount} && timeout -k 5 20 stat {mount}"
     expect: "`Stale file handle`."
     otherwise: Stop, and do not unmount it. If the command times out, restore the file service on the server or the network path to it, including its MTU. The mount then resumes. If access is denied, correct the permissions of the share.
+    when: may_be_hung
+  # A share that is no longer exported is also reported as stale.
+  - role: check
+    text: Check on the file server that it still exports the share {storage}[[ to {node}]].
+    expect: The share is exported.
+    otherwise: Restore the export and repeat the previous check, because the mount may then resume.
     when: may_be_hung
   - {include: guard-directories, when: has_no_disks}
   - {include: release-mount, unless: has_no_disks}
@@ -86,7 +95,7 @@ examples:
         Mar 14 02:14:37 alpha pvestatd[1820]: unable to activate storage 'vault' - directory '/mnt/pve/vault' does not exist or is unreachable
     files:
       alpha/etc/pve/storage.cfg: "cifs: vault\n\tserver 10.0.0.5\n\tshare vms\n\tpath /mnt/pve/vault\n\tcontent images\n"
-    expect: {commands: [stat -f /mnt/pve/vault, umount /mnt/pve/vault], never: [umount -f], says: [stale or hung]}
+    expect: {commands: [stat -f /mnt/pve/vault, umount /mnt/pve/vault], never: [umount -f], says: [stale or hung, still exports]}
   - name: the server stays offline after another one has changed its file IDs
     lines:
       alpha: |

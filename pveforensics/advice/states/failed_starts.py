@@ -6,6 +6,7 @@ from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
 from pveforensics.advice.states.guests_down import awaits_backup
+from pveforensics.advice.states.storage_facts import open_faults
 from pveforensics.incidents.failures import is_current_failed_start, quoted_reason
 from pveforensics.model import Finding
 
@@ -16,7 +17,7 @@ def find_failed_starts(context: StateContext) -> Iterator[Need]:
     """Yield the need to fix a known error, or else to repeat the start so that it shows its error."""
     for failure in context.open_findings("guest-start-failed"):
         incident = context.incident_of(failure)
-        if incident is None or incident.view.causes_of.get(failure.id):
+        if incident is None or incident.view.causes_of.get(failure.id) or _needs_only_storage(context, failure):
             continue
         for guest in failure.guests:
             unstarted = context.index.record_of(guest).unstarted
@@ -25,6 +26,14 @@ def find_failed_starts(context: StateContext) -> Iterator[Need]:
             facts = context.guest_facts(guest)
             if not facts["is_ha"] and not unstarted.fields["cleared"] and not awaits_backup(context, guest):
                 yield _need(failure, guest, {**facts, "node": unstarted.node, "hooks": _own_hooks(context, guest)})
+
+
+def _needs_only_storage(context: StateContext, failure: Finding) -> bool:
+    """Return whether a start failed with the mount error of a storage that is still offline, and has its own repair."""
+    reason = failure.facts[-1].first.fields.get("reason", "") if failure.facts else ""
+    outages = (outage for outage, _ in open_faults(context, "storage-offline"))
+    errors = (outage.fields.get("mount_error") for outage in outages if outage.node in failure.nodes)
+    return any(error and error in reason for error in errors)
 
 
 def _own_hooks(context: StateContext, sid: str) -> list[str]:

@@ -4,9 +4,10 @@ from datetime import UTC, datetime
 
 import pytest
 from support.bundles.metric_files import JOURNAL, journal_line
-from support.checks.case_facts import leading_impact, time_of_day
+from support.checks.case_facts import leading_impact, leading_incident, time_of_day
 from support.checks.invariants import find_contradictions
 from support.recordings.repaired_recordings import recorded_case
+from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.incidents.totals import sum_rows
@@ -183,3 +184,51 @@ def test_an_all_clear_gives_no_length_for_a_stop_of_a_moment(case_of):
     headline = case_of(rebooted_container("OK", 604.9)).summary.headline
     assert "was briefly down at" in headline
     assert "at least" not in headline
+
+
+NOT_MOUNTED = "unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable"
+
+
+def cited_by(statements):
+    return " ".join(line.text for statement in statements for line in statement.evidence)
+
+
+def test_the_story_has_the_reboot_that_left_a_guest_off():
+    incident = leading_incident(recording_case("start-at-boot-disabled"))
+    assert "System is rebooting" in cited_by(sentence for sentence in incident.narrative if sentence.topic == "prelude")
+
+
+def test_a_guest_that_somebody_stopped_after_a_reboot_is_not_put_down_to_it(case_of):
+    stop = [*task(900, 905, "vzshutdown"), (905, UNIT_ENDED), *task(1200, 1202, "vzstart"), (1300, CRON)]
+    case = case_of([(0, BOOT), *shutdown(610), (660, BOOT), *task(678, 680, "vzstart", program="pve-guests"), *stop])
+    assert any(finding.rule == "guest-started-again" for finding in case.findings)
+    assert not [line for incident in case.summary.incidents for line in incident.narrative if line.topic == "prelude"]
+
+
+def test_the_story_has_the_reboot_of_a_guest_that_outlasted_its_storage():
+    case = recording_case("export-removed-before-reboot")
+    told = cited_by(sentence for sentence in leading_incident(case).narrative if sentence.topic == "explanation")
+    assert ":qmreboot:601:" in told
+    assert ":qmstart:601:" in told
+    procedures = [repair.procedure for repair in case.repairs]
+    assert procedures[0] == "share-stale"
+    assert "guest-start-error" not in procedures
+    assert "qm start 601" in [step.command for repair in case.repairs for step in repair.steps]
+
+
+@pytest.mark.parametrize(("error", "needs_own_fix"), [(NOT_MOUNTED, False), (NO_DEVICE, True)])
+def test_only_a_start_with_the_error_of_the_offline_storage_needs_no_fix_of_its_own(case_of, error, needs_own_fix):
+    polls = [(second, f"pvestatd[158]: {NOT_MOUNTED}") for second in range(100, 400, 10)]
+    restart = [*task(200, 205, "vzshutdown"), (205, UNIT_ENDED), *task(210, 212, "vzstart", error)]
+    case = case_of([(0, BOOT), *task(20, 22, "vzstart"), *polls, *restart])
+    procedures = {repair.procedure for repair in case.repairs}
+    assert procedures.isdisjoint({"guest-start-error", "guest-start-unexplained"}) is not needs_own_fix
+
+
+@pytest.mark.parametrize(
+    ("recording", "task_type", "is_idle"),
+    [("export-removed-before-reboot", ":qmstop:601:", True), ("shutdown-holds-lock-after", ":qmstop:100:", False)],
+)
+def test_only_the_stop_of_a_running_guest_is_shown_to_have_stopped_it(recording, task_type, is_idle):
+    stops = [step for step in leading_incident(recording_case(recording)).response if task_type in cited_by([step])]
+    assert ("already down" in stops[-1].text) is is_idle
