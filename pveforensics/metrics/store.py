@@ -141,6 +141,13 @@ class MetricStore:
         """Return the samples in the copies of `/etc/pve/.rrd` in order. Only these have an uptime."""
         return sorted(self._status_samples(subject, range(END_OF_TIME_S)), key=lambda sample: sample.at.us)
 
+    def bytes_read(self, sample: MetricSample) -> float | None:
+        """Return the disk read counter in a sample from `/etc/pve/.rrd`, or None if pvestatd did not get one."""
+        for series, _, path in self._recorded.get(sample.subject, ()):
+            if isinstance(series, StatusLine) and (path, series.line) == (sample.path, sample.line):
+                return decode_row(sample.subject.kind, series.row).get(Quantity.DISK_READ)
+        return None
+
     def may_reach_disk_usage(self, subject: MetricSubject, percent: float) -> bool:
         """Return whether the disk of a guest can have stayed this full for some samples. It decodes next to nothing."""
         return any(

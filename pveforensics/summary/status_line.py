@@ -19,6 +19,7 @@ from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same
 from pveforensics.incidents.repeats import find_recurrence
 from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.incidents.status import find_missing_nodes, rests_on_partial_export
+from pveforensics.incidents.unanswered_commands import find_unanswered_commands
 from pveforensics.model import (
     AtEnd,
     Course,
@@ -254,6 +255,8 @@ def _describe_totals(
     is_misleading = any(map(_may_impair_running_guests, index.look_up(at_end.ongoing)))
     # So would a count that includes a guest whose reported outage has no end.
     is_misleading |= any(ticket.end is None and not ticket.confirmed for ticket in index.case.reported)
+    # A VM that hangs is listed as running too.
+    is_misleading |= bool(find_unanswered_commands(index))
     states = {guest.guest: guest.state for guest in index.case.at_end.guests}
     explained = {guest for guest, state in states.items() if state is GuestState.DOWN}
     explained.update(guest for guest in stated.guests if states.get(guest) is GuestState.STOPPED)

@@ -13,13 +13,18 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.change_search import find_network_work
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.length_words import joint_duration
-from pveforensics.incidents.network_restarts import find_network_restart, has_just_restarted_network
+from pveforensics.incidents.network_restarts import (
+    find_network_restart,
+    find_unconfirmed_guests,
+    has_just_restarted_network,
+)
 from pveforensics.incidents.notable import find_doubtful_web_edit, find_stop_before_removal, last_round
 from pveforensics.incidents.rank import first_ranked, sort_known_problems
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.selection import is_new_at_requested_time
 from pveforensics.incidents.standing import is_dispensable, is_mere_message
 from pveforensics.incidents.status import find_missing_nodes, is_anything_checked
+from pveforensics.incidents.unanswered_commands import UnansweredCommand, find_unanswered_commands
 from pveforensics.model import (
     Case,
     Course,
@@ -86,6 +91,8 @@ _SHORTEST_WAIT_S = 60
 _LONGEST_WAIT_S = 900
 """A CRM that waits longer without any other sign of trouble is most likely idle."""
 
+_MOST_NAMED_GUESTS = 2
+
 _NO_FAILURE = Phrase("No failure was found", strong=True)
 _NOTHING_FAILED = Phrase("No failure was found in these logs")
 _NO_OTHER_FAILURE = Phrase("Apart from accepted findings, no failure was found", strong=True)
@@ -132,8 +139,7 @@ def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequen
 def _most_notable(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
     return (
         _failed_check(index)
-        or _network_restart(index, times)
-        or _unconfirmed_uplink(index)
+        or _unconfirmed_availability(index, times)
         or _unconfirmed_web_interface(index, times)
         or _worst_risk(index, times, incidents)
         or _unrecognized_error(index, times, index.case.unresolved_errors)
@@ -150,7 +156,7 @@ def open_with_known_problem(
     index: CaseIndex, times: TimePhrases, problem: AssessedIncident, incidents: Sequence[AssessedIncident]
 ) -> Opening:
     """Return that nothing new has failed, if that is so, with the newest known problem."""
-    doubt = _network_restart(index, times) or _unconfirmed_uplink(index) or _unconfirmed_web_interface(index, times)
+    doubt = _unconfirmed_availability(index, times) or _unconfirmed_web_interface(index, times)
     if doubt := doubt or (None if problem.absent_nodes else _unreachable_nodes(index)):
         return doubt
     statements = list(state_known_problem(index, problem))
@@ -305,6 +311,15 @@ def _failed_check(index: CaseIndex) -> Opening | None:
     return None
 
 
+def _unconfirmed_availability(index: CaseIndex, times: TimePhrases) -> Opening | None:
+    """Return a headline about guests or a node that may be out without logging any further error."""
+    return _network_restart(index, times) or _unanswered_command(index, times) or _unconfirmed_uplink(index)
+
+
+def _check_now(check: Remedy) -> AdvisedStep:
+    return AdvisedStep(check, "doubtful", (), immediate=True, purpose=Purpose.NOW)
+
+
 def _unconfirmed_uplink(index: CaseIndex) -> Opening | None:
     """Return a headline about a node that may have been plugged into another network, where it would log no error."""
     uplink = index.case.history.scope.quiet_uplink
@@ -321,7 +336,7 @@ def _unconfirmed_uplink(index: CaseIndex) -> Opening | None:
     goal = f"Check that the gateway responds to {uplink.node}, and that its subnet has not changed"
     command = f"ping -c 3 {uplink.gateway}"
     check = Remedy(goal, "look", command, node=uplink.node, expect=expect)
-    step = AdvisedStep(check, "doubtful", (), immediate=True, purpose=Purpose.NOW)
+    step = _check_now(check)
     return Opening(
         (clause, Phrase(reason)),
         Status.UNKNOWN,
@@ -341,7 +356,7 @@ def _unconfirmed_web_interface(index: CaseIndex, times: TimePhrases) -> Opening 
     restarts = Phrase(f", and pveproxy was then restarted {times_words(len(edit.restarts))}.")
     test = f"Open the web interface of {node} in a private browser window"
     check = Remedy(f"{test}. If the page stays blank, undo the edit of {edit.path}", "look", expect="the login dialog.")
-    step = AdvisedStep(check, "doubtful", (), immediate=True, purpose=Purpose.NOW)
+    step = _check_now(check)
     events = [(edit.action, f"{clause}."), *((restart, "pveproxy was restarted.") for restart in edit.restarts)]
     rows = (StoryRow(action.at, "", "", text, (node,), evidence=action.evidence[:1]) for action, text in events)
     risk = Phrase(" An error in this script would leave the page blank.")
@@ -355,10 +370,39 @@ def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
     if restart is None:
         return None
     clause = f"The network was restarted on {restart.node}"
-    effect = f", with {count_words(len(restart.guests), 'guest')} running. This can detach guests, so check their connectivity."
     row = StoryRow(restart.at, "", "", f"{clause}.", (restart.node,), evidence=restart.evidence)
+    effect = f", which {restart.confidence} cut off {count_words(len(restart.guests), 'running guest')}."
     headline = (Phrase(clause, strong=True), *times.at("at", restart.at), Phrase(effect))
-    return Opening(headline, Status.UNKNOWN, timeline=(row,))
+    unconfirmed = find_unconfirmed_guests(index, restart)
+    if not unconfirmed:
+        return Opening(headline, Status.UNKNOWN, timeline=(row,))
+    guests = list_guests(unconfirmed, _MOST_NAMED_GUESTS)
+    doubt = Phrase(f" It is unknown whether {guests} {'is' if len(unconfirmed) == 1 else 'are'} connected again.")
+    goal = f"Check that {guests} can be reached over the network"
+    expect = "a port of each running guest on its `vmbr` bridge. A reboot through Proxmox VE attaches a missing one."
+    step = _check_now(Remedy(goal, "look", "bridge link show", node=restart.node, expect=expect))
+    return Opening((*headline, doubt), Status.UNKNOWN, timeline=(row,), steps=(step,))
+
+
+def _unanswered_command(index: CaseIndex, times: TimePhrases) -> Opening | None:
+    """Return a headline about the last QMP timeout after which nothing shows that its VM responded again."""
+    timeouts = find_unanswered_commands(index)
+    if not timeouts or index.case.options.until:
+        return None
+    guest, at, error = timeouts[-1]
+    label = guest_label(guest)
+    clause = f"{guest_label(guest, index.name_of_guest(guest))} did not respond to a QMP command"
+    row = StoryRow(at, "", "", f"{clause}.", (error.node,), evidence=error.evidence[-1:])
+    doubt = Phrase(f". It is unknown whether {label} was only busy or is still hung.")
+    headline = (Phrase(clause, strong=True), *times.at("at", at), doubt)
+    return Opening(headline, Status.UNKNOWN, timeline=(row,), steps=tuple(map(_check_of_vm, timeouts)))
+
+
+def _check_of_vm(timeout: UnansweredCommand) -> AdvisedStep:
+    goal = f"Check that {guest_label(timeout.guest)} responds, and that its console works"
+    command = f"qm status {timeout.event.fields['vmid']} --verbose"
+    expect = "a `running-qemu` line. Without it, QEMU did not respond, even if the status is `running`."
+    return _check_now(Remedy(goal, "look", command, node=timeout.event.node, expect=expect))
 
 
 def mention_removed_guest(index: CaseIndex, times: TimePhrases, headline: HeadlinePart) -> HeadlinePart:
@@ -513,7 +557,7 @@ def _work_beside_known_problem(
     worst = _find_worst_known(incidents)
     if work is None or not is_orderly_shutdown(work.view.head) or worst is None or _has_new_error(index):
         return None
-    if doubt := _network_restart(index, times) or _unconfirmed_uplink(index):
+    if doubt := _unconfirmed_availability(index, times):
         return doubt
     stops = work.view.group
     preface = NOTHING_NEW if _is_surely_nothing_new(index, incidents) else HeadlinePart()

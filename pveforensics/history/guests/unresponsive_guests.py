@@ -45,7 +45,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     guest if it was being backed up at its first timeout.
     """
     events = view.dated_events(node, "guest.qmp_timeout", "guest.qmp_error")
-    timeouts = [(at, event) for at, event in events if _is_qmp_timeout(event)]
+    timeouts = [(at, event) for at, event in events if is_qmp_timeout(event)]
     commands = _without_copies(timeouts)
     node_times = sorted(us for _, event in commands for us in _line_times(event))
     least = _least_timeouts(view, node)
@@ -152,16 +152,16 @@ def find_timed_out(view: TimelineIndex, node: str, first: Instant, last: Instant
     errors = view.events_between(
         node, first.us, last.us if last else FOREVER_US, "guest.qmp_timeout", "guest.qmp_error"
     )
-    return {event.fields["vmid"] for _, event in errors if _is_qmp_timeout(event)}
+    return {event.fields["vmid"] for _, event in errors if is_qmp_timeout(event)}
 
 
 def timeouts_of_vm(view: TimelineIndex, node: str, vmid: str) -> list[_Timeout]:
     """Return the commands that the QEMU process of a VM left unanswered, even if they are too few for an outage."""
     errors = view.events_with(node, "vmid", vmid, "guest.qmp_timeout", "guest.qmp_error")
-    return [(at, event) for at, event in errors if _is_qmp_timeout(event)]
+    return [(at, event) for at, event in errors if is_qmp_timeout(event)]
 
 
-def _is_qmp_timeout(event: Event) -> bool:
+def is_qmp_timeout(event: Event) -> bool:
     """Return whether QEMU itself did not respond. A silent guest agent or an error reply does not show that."""
     is_for_agent = event.fields.get("sock") == "qga" or event.fields.get("cmd", "").startswith("guest-")
     has_timed_out = event.kind == "guest.qmp_timeout" or bool(_TIMEOUT.search(event.fields.get("reason", "")))

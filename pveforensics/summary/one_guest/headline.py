@@ -14,8 +14,10 @@ from pveforensics.incidents.impact.guest_outages import has_ended_boot
 from pveforensics.incidents.impact.guest_surroundings import has_failed_to_start
 from pveforensics.incidents.impact.impact_rows import are_operations
 from pveforensics.incidents.length_words import joint_duration
+from pveforensics.incidents.network_restarts import find_network_restart
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US
+from pveforensics.incidents.unanswered_commands import find_unanswered_commands
 from pveforensics.model import Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
 from pveforensics.model.wording import count_words, guest_label, name_guests
 from pveforensics.summary.clauses import Tense, as_sentence, in_mid_sentence, title_of, write_clause
@@ -332,7 +334,18 @@ class GuestHeadline:
         """Return why the logs cannot rule out a downtime, as the end of a sentence, or nothing if they can."""
         if not self._node:
             return (Phrase(", but the bundle does not show which node it runs on"),)
-        return self.end_of_node() or self._lack_of_logs()
+        return self.end_of_node() or self._lack_of_logs() or self._silent_fault()
+
+    def _silent_fault(self) -> Sentence:
+        """Return the doubt that a QMP timeout or a restart of the network raises. Neither stops the guest."""
+        for timeout in find_unanswered_commands(self._index):
+            if timeout.guest == self._guest:
+                return (Phrase(", but it did not respond to a QMP command"), *self._times.at("at", timeout.at))
+        restart = find_network_restart(self._index)
+        if restart is None or self._guest not in restart.guests:
+            return ()
+        cause = Phrase(f", but it was {restart.confidence} cut off by a restart of the network")
+        return (cause, *self._times.at("at", restart.at))
 
     def end_of_node(self) -> Sentence:
         """Return the doubt that the worst end or loss of a node raises, if the guest was on that node at the time."""

@@ -8,6 +8,7 @@ from pveforensics.incidents.action_results import REACTION_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, is_skipped_at_boot
 from pveforensics.incidents.length_words import describe_length
+from pveforensics.incidents.network_restarts import as_network_restart, guests_running_through
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets import signs
 from pveforensics.incidents.tickets.actions import find_earlier_changes
@@ -55,6 +56,7 @@ def tell_report(
     changes = sorted({action for match in matches for action in find_earlier_changes(index, match)}, key=_order)
     sentences = [*_tell_last_outage(index, matches[0]), *_tell_planned_losses(index, matches[0])]
     sentences += _tell_changes(changes[-_MOST_CHANGES:])
+    sentences += _tell_detached_guest(index, matches[0], changes[-_MOST_CHANGES:])
     for match in matches:
         sentences += _tell_guest(index, match, view) if match.ticket.guest else _tell_other(index, match)
     if defect := matches[0].ticket.defect:
@@ -136,6 +138,18 @@ def _tell_changes(changes: Sequence[Action]) -> Iterator[NarrativeSentence]:
         # Being logged in does not make somebody the author of a change that is merely close in time.
         deed = describe_deed(_without_login(action))
         yield _fact(f"At {action.at.utc_words()}, {deed}.", action.evidence)
+
+
+def _tell_detached_guest(
+    index: CaseIndex, match: TicketMatch, changes: Sequence[Action]
+) -> Iterator[NarrativeSentence]:
+    """Yield the known effect of a restart of the network on the guest of a ticket, unless a start has undone it."""
+    guest = match.ticket.guest
+    for restart in filter(None, (as_network_restart(index, action) for action in changes)):
+        exposed = guests_running_through(index, restart.node, restart.at, match.start or restart.at)
+        if restart.is_stop_logged and guest in exposed:
+            effect = "A restart of the network detaches running guests from their bridges"
+            yield _fact(f"{effect}, so {guest_label(guest)} was likely cut off.", restart.evidence)
 
 
 def _without_login(action: Action) -> Action:
