@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.history.cluster import (
     crm,
+    departed_guests,
     failed_joins,
     ha_daemons,
     ha_dumps,
@@ -176,6 +177,7 @@ _FIELD_FINDERS = (
     services.find_sdn_users,
     lost_votes.find_failed_qdevice_clients,
     backup_runs.find_guests_of_failed_jobs,
+    departed_guests.find_stopped_guests,
 )
 """Each yields the positions of intervals with further fields for them."""
 

@@ -9,6 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import agreed_fields, matches_of
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import end_us
+from pveforensics.history.guests.records import GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_only_ticket
 from pveforensics.incidents.health import has_recovered
@@ -134,6 +135,23 @@ def _describe_guests_of_absent_nodes(index: CaseIndex, status: Status) -> Iterat
         return
     hosted = (record for record in index.guests.values() if record.configured_on in absent and not record.is_template)
     unseen = [record for record in hosted if find_state_of_guest(index, record.guest).state is not GuestState.RUNNING]
+    by_shutdown = group_by_key((_was_shut_down_by_node(index, record), record) for record in unseen)
+    yield from _describe_stopped_guests(by_shutdown[True])
+    yield from _describe_unseen_guests(by_shutdown[False])
+
+
+def _was_shut_down_by_node(index: CaseIndex, record: GuestRecord) -> bool:
+    last_entries = index.intervals(f"node:{record.configured_on}", "last_word")
+    return any(record.guest in entry.fields.get("stopped_guests", "").split() for entry in last_entries)
+
+
+def _describe_stopped_guests(stopped: Sequence[GuestRecord]) -> Iterator[str]:
+    for node, own in group_by_key((record.configured_on, record.guest) for record in stopped).items():
+        verb = "was" if len(own) == 1 else "were"
+        yield f"{list_guests(own, _MOST_UNSEEN_GUESTS)} {verb} shut down before {node} left."
+
+
+def _describe_unseen_guests(unseen: Sequence[GuestRecord]) -> Iterator[str]:
     if unseen:
         guests = list_guests((record.guest for record in unseen), _MOST_UNSEEN_GUESTS)
         nodes = list_nodes({record.configured_on for record in unseen})

@@ -1,8 +1,12 @@
 """A guest is not blamed for the loss of its node, and the report says why HA left it alone."""
 
+import json
+
 import pytest
 from support.bundles.metric_files import JOURNAL, journal_line
-from support.checks.case_facts import leading_incident
+from support.bundles.pve import EPOCH
+from support.bundles.pve import case as case_of_files
+from support.checks.case_facts import fields_of, leading_incident
 from support.shared_cases import recording_case
 from support.simulations.cluster_simulation import write_tree
 from support.simulations.simulations_split import CUT, start_with_guests
@@ -124,3 +128,38 @@ def test_a_log_that_the_reset_cut_off_leaves_no_such_doubt(cluster, tmp_path, pe
 def test_an_all_clear_names_only_the_guests_of_the_node_that_is_off():
     status = read_report(make_document(recording_case("second-node-off"))).status_text
     assert [vmid for vmid in ("100", "101", "201", "202") if vmid in status] == ["101", "202"]
+
+
+def test_the_cluster_log_shows_the_guests_that_a_node_without_logs_shut_down():
+    assert stopped_guests(recording_case("second-node-off")) == ["ct:202 vm:101"]
+
+
+@pytest.mark.parametrize(
+    ("result", "later_task", "lock", "expected"),
+    [
+        ("OK", "", "", ["vm:101"]),
+        ("OK", "qmstart", "", []),
+        ("interrupted", "", "", []),
+        ("OK", "", "lock: backup\n", []),
+    ],
+)
+def test_a_bulk_shutdown_counts_only_if_it_ended_well_and_nothing_followed(result, later_task, lock, expected):
+    upid = f"UPID:beta:0000029E:00001C4B:{EPOCH:08X}"
+    messages = [f"starting task {upid}:qmshutdown:101:root@pam:", f"end task {upid}:stopall::root@pam: {result}"]
+    if later_task:
+        messages.append(f"starting task {upid}:{later_task}:101:root@pam:")
+    sender = {"pri": 6, "tag": "pve-guests", "pid": 668, "node": "beta", "user": "root@pam"}
+    entries = [
+        {"uid": number, "time": EPOCH + number, **sender, "msg": message} for number, message in enumerate(messages, 1)
+    ]
+    rows = ",\n".join(map(json.dumps, entries))
+    files = {
+        "alpha/syslog": "2026-03-14T01:01:00+00:00 alpha CRON[900]: (root) CMD (true)\n",
+        "alpha/etc/pve/.clusterlog": f'{{\n"data": [\n{rows}\n]\n}}\n',
+        "alpha/etc/pve/nodes/beta/qemu-server/101.conf": f"memory: 512\n{lock}",
+    }
+    assert stopped_guests(case_of_files(files)) == expected
+
+
+def stopped_guests(case):
+    return [fields["stopped_guests"] for fields in fields_of(case, "last_word") if "stopped_guests" in fields]
