@@ -1,7 +1,9 @@
 id: guest-without-disk
 stage: guests
-goal: "Start {guest} on [[{home}, ]]the node that has its disks."
-goal_many: "Start {subjects} on the nodes that have their disks."
+goal: "Check that {home} has the disks of {guest}. Then [[take {ha_guest} out of HA to clear any error state, ]]move its configuration back from {node} to {home}, and start it there."
+goal_many: "Find the nodes that have the current disks of {subjects}. Then take each guest out of HA, move its configuration to that node, and start it there."
+goal_when:
+  - {text: "Find the current disks of {every_guest} before any further start.", unless: home}
 table: {Guest: guest, Configuration on: node, Disks on: home}
 cautions:
   - "Do not create a new disk for {guest} or restore a backup over it until you have checked for its data[[ on {home}]]."
@@ -70,6 +72,7 @@ examples:
         Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service vm:100
     expect:
       commands: [qm status 100, "ha-manager remove vm:100", mv /etc/pve/nodes/beta/qemu-server/100.conf /etc/pve/nodes/alpha/qemu-server/, qm start 100]
+      says: [out of HA, back from beta to alpha]
   - name: the node with the disk is unknown
     lines:
       beta: |

@@ -104,6 +104,7 @@ class _HaGuests:
             **context.guest_facts(guest),
             **self._removal_facts(guest),
             "home": home,
+            "ha_guest": guest if self._may_be_managed(guest) else "",
             "may_be_ha": self._may_be_managed(guest),
             "storages": sorted(storages),
             "volumes": [disk.name for disk in disks],
