@@ -18,7 +18,7 @@ _MOST_NAMED_GUESTS = 3
 _FIX_OF_START_ERROR = "guest-start-error"
 """This procedure applies the fixes that its findings have for their errors, so its own goal names none."""
 _OFFLINE_STORAGE = "storage-offline"
-_START_OF_SERVICES = "services-down"
+_REPAIRS_BEFORE_STARTS = ("services-down", "requirement-mount")
 _START_IF_WANTED = "guest-left-stopped"
 
 
@@ -112,7 +112,7 @@ def _left_to_do(
     """Yield the repairs in their order, and last what can wait. A step that somebody might take at once keeps its caution."""
     leftovers = [repair for repair in repairs if repair.stage == RepairStage.LEFTOVERS]
     for repair in _without_implied_starts(repair for repair in repairs if repair not in leftovers):
-        for goal in (*_goals_of(report, repair), *_starts_after_services(repair)):
+        for goal in (*_goals_of(report, repair), *_final_starts(repair)):
             yield FollowUp(goal, is_change=True, is_repair=True, protects_data=repair.stage == RepairStage.DATA)
     for action in actions:
         if action.purpose == Purpose.NOW and _stands_alone(action):
@@ -143,9 +143,9 @@ def _goals_of(report: ReportContent, repair: schema.Repair) -> list[str]:
     return [_describe_fixes(failure, repair) or goal for failure in failures] or [goal]
 
 
-def _starts_after_services(repair: schema.Repair) -> list[str]:
-    """Return the start of the guests that ends a repair of services. Its goal alone would leave them down."""
-    if repair.procedure != _START_OF_SERVICES:
+def _final_starts(repair: schema.Repair) -> list[str]:
+    """Return the start of the guests that ends a repair of services or of a mount. Its goal alone would leave them down."""
+    if repair.procedure not in _REPAIRS_BEFORE_STARTS:
         return []
     commands = {step.command for step in repair.steps}
     guests = [guest for guest in repair.guests if _start_command(guest) in commands]

@@ -153,3 +153,8 @@ def test_the_journal_is_asked_for_if_only_an_excerpt_was_given(tmp_path):
         "Mar 14 02:16:12 alpha watchdog-mux[815]: Watchdog driver 'Software Watchdog', version 0\n"
     )
     assert readings_of_journal(analyze([excerpt], load_pack(examples=False)))
+
+
+def test_the_brief_starts_the_guests_after_the_repair_of_their_mount():
+    _, start, *_ = follow_ups(recording_case("damaged-superblock"))
+    assert re.findall(r"VM (\d+)", start) == ["100", "101", "102"]
