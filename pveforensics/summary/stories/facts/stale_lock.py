@@ -1,11 +1,16 @@
 """The facts about a guest lock that no task holds."""
 
+from pveforensics.history.actions.resources import guest_resource
 from pveforensics.model import StepMatch
+from pveforensics.model.actions import Verb
+from pveforensics.sources.task_types import NO_RESULT, noun_of_task
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.timebase import FOREVER_US
 
 FACTS = {
     "start_refused": "The time of the first start that failed because of the lock.",
     "holder_failed": "The time at which the task failed that left the lock behind.",
+    "interrupted": "The kind of task whose process died and left the lock behind, with the time at which it ended.",
 }
 
 
@@ -16,7 +21,22 @@ def find_facts(context: StoryContext) -> StoryFacts:
         return {}
     if locks[0].fields.get("why") == "failed":
         return {"holder_failed": _find_failed_holder(context, locks[0])}
-    return {"start_refused": _find_refused_start(context, locks[0])} if "tool" in locks[0].fields else {}
+    if "tool" not in locks[0].fields:
+        return {}
+    return {
+        "start_refused": _find_refused_start(context, locks[0]),
+        "interrupted": _find_dead_holder(context, locks[0]),
+    }
+
+
+def _find_dead_holder(context: StoryContext, lock: StepMatch) -> StoryFact | None:
+    """Return the task that died with the lock, unless somebody has removed or set a lock since."""
+    if lock.start is None or lock.fields["reason"] != "task_ended" or not lock.fields["status"].endswith(NO_RESULT):
+        return None
+    later = context.index.actions.on_resource(guest_resource(lock.fields["guest"]), lock.start.us, FOREVER_US)
+    if any(action.verb is Verb.UNLOCK or "lock" in action.options for action in later):
+        return None
+    return StoryFact(noun_of_task(lock.fields["task"]), lock.evidence, lock.start)
 
 
 def _find_failed_holder(context: StoryContext, lock: StepMatch) -> StoryFact | None:
