@@ -47,6 +47,8 @@ class JudgedAction(Struct, frozen=True):
     """Everything whose recovery it prepared."""
     is_likely_fix: bool = False
     """Whether it is `prepared` only as the last edit that can bear on the failure."""
+    is_workaround: bool = False
+    """Whether it gave up what a guest had been refused, instead of supplying that."""
     is_harmful: bool = False
     """Whether it caused a worse failure than the one during which it was taken."""
     has_new_error: bool = False

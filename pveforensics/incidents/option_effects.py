@@ -10,6 +10,7 @@ from msgspec import Struct, convert
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.failures import is_failed_start, is_only_observed
 from pveforensics.model import Change, Finding
+from pveforensics.model.actions import Action
 from pveforensics.model.outages import Aspect
 from pveforensics.resources import read_table
 from pveforensics.rulepack.errors import look_up_error
@@ -71,6 +72,11 @@ def is_beside_failure(options: Sequence[str], failures: Sequence[Finding], outag
     return bool(options and groups) and _fit_of_groups(options, groups) is EditFit.NONE
 
 
+def is_made_by(change: Change, edit: Action) -> bool:
+    """Return whether an edit set the new value of a change. Its further lines show the old one."""
+    return change == edit.change or any(line in edit.evidence for line in change.evidence[:1])
+
+
 def is_against_error(
     options: Sequence[str], changes: Sequence[Change], failures: Sequence[Finding], guest: str
 ) -> bool:
@@ -125,6 +131,11 @@ def errors_of(failures: Sequence[Finding]) -> list[str]:
     return sorted(texts.union(failure.headline.detail for failure in failures))
 
 
+def ids_of_errors(failures: Sequence[Finding]) -> set[str]:
+    """Return the IDs that the errors of the failures have in rules/errors.yaml."""
+    return {known.meaning.id for known in map(look_up_error, errors_of(failures)) if known}
+
+
 def find_in_errors(failures: Sequence[Finding], error: str, field: str) -> list[str]:
     """Return the values that a field has in the errors of one kind."""
     known = filter(None, map(look_up_error, errors_of(failures)))
@@ -133,7 +144,7 @@ def find_in_errors(failures: Sequence[Finding], error: str, field: str) -> list[
 
 def _groups_of(failures: Sequence[Finding], aspect: Aspect) -> list[OptionGroup]:
     """Return the groups of options that these failures, or the loss of a function, point to."""
-    errors = {known.meaning.id for known in map(look_up_error, errors_of(failures)) if known}
+    errors = ids_of_errors(failures)
     rules = {failure.rule for failure in failures}
     return [
         group

@@ -6,6 +6,7 @@ from itertools import pairwise
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.action_results import STOPS, JudgedAction, grade_actions, tries_again
 from pveforensics.incidents.alerts import find_notification
@@ -17,6 +18,7 @@ from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.fix.conclusion import IncidentFix, conclude_fix
 from pveforensics.incidents.fix.credit import mark_fixes, with_return_of_link
 from pveforensics.incidents.fix.evident_repairs import name_repair_of_path, with_evident_repairs
+from pveforensics.incidents.fix.workarounds import mark_workaround
 from pveforensics.incidents.impact.downtime import has_dated_stop
 from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
 from pveforensics.incidents.incident_view import IncidentView
@@ -33,6 +35,7 @@ from pveforensics.model.actions import (
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Outage
 from pveforensics.model.response import ActionResult, ResponseMilestones
+from pveforensics.sources.task_types import look_up_task
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 _POLLING_US = 15 * SECOND
@@ -101,6 +104,8 @@ def find_response(
     actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, comebacks, test)))
     actions = _without_chores(_without_other_edits(actions, test), test)
     actions = [_mark_idle_stop(index, name_repair_of_path(index, failures, step)) for step in actions]
+    actions = [mark_workaround(index, failures, step) for step in actions]
+    actions = [_apart_from_later_lock(view.head, step) for step in actions]
     notification = find_notification(index, failures, first_sign)
     return IncidentResponse(
         milestones=_find_milestones(index.actions, first_sign, notification, actions),
@@ -160,6 +165,18 @@ def _is_response_of_person(known: ActionIndex, judged: JudgedAction) -> bool:
     nearby = known.on_resource(None, at_us - _LONGEST_UPGRADE_US, at_us + _LONGEST_UPGRADE_US)
     is_upgrade = any(action.resource and action.resource.kind is ResourceKind.PACKAGE for action in nearby)
     return judged.is_by_person and not is_upgrade
+
+
+def _apart_from_later_lock(head: Finding, step: JudgedAction) -> JudgedAction:
+    """Return the task that left a stale lock, or the removal of a lock before that task, as other work."""
+    action = step.action
+    if head.rule != "lock-without-task" or head.start is None or action.guest not in head.guests:
+        return step
+    has_ended_then = action.has_succeeded is False and abs(action.last_us - head.start.us) <= ROUNDING_US
+    verbs_of_setters = {look_up_task(lock.fields["task"]).verb for lock in matches_of([head], "lock")}
+    is_setter = has_ended_then and action.verb in verbs_of_setters
+    is_earlier_unlock = action.verb is Verb.UNLOCK and action.at.us < head.start.us
+    return replace(step, bearing=Bearing.NONE) if is_setter or is_earlier_unlock else step
 
 
 def _is_worth_listing(judged: JudgedAction) -> bool:

@@ -12,6 +12,8 @@ from pveforensics.model import NO_FIELDS, Evidence, join_names
 from pveforensics.timebase import Instant
 
 _BRIDGE = LazyPattern(r"(?:^|,)bridge=(?P<bridge>[\w.-]+)")
+FIRST_MAPPED_ID = 100_000
+"""The host ID of root in an unprivileged container without an ID map of its own."""
 ALWAYS_SHARED = frozenset({"nfs", "cifs", "rbd", "cephfs", "iscsi", "iscsidirect", "zfs", "drbd", "pbs", "glusterfs"})
 """The storage types that are always shared between nodes (pve-storage:src/PVE/Storage/*Plugin.pm)."""
 

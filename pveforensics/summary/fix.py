@@ -34,7 +34,8 @@ def word_fix(incident: AssessedIncident) -> FixWords:
     if fix.kind is FixKind.AFTERMATH:
         return FixWords(_describe_return(fix.changes, deeds))
     likely = "likely " if fix.is_likely else ""
-    return FixWords(f"The fault was {likely}fixed when {deeds}.", [change.action for change in fix.changes])
+    result = "worked around" if fix.is_workaround else "fixed"
+    return FixWords(f"The fault was {likely}{result} when {deeds}.", [change.action for change in fix.changes])
 
 
 def _describe_changes(changes: Sequence[JudgedAction]) -> str:

@@ -277,6 +277,21 @@ def _find_detachment(incident: AssessedIncident) -> Action | None:
     return next((removal for removal in removals if OPTION_GROUPS["volumes"].has_any(removal.options)), None)
 
 
+def _emulated_guests(context: StateContext) -> Iterator[_Override]:
+    """Yield the VMs whose KVM was disabled so that they could start. KVM cannot run one of another architecture."""
+    # The refusal dates each override, because an incident without downtime can end long before the edit.
+    refused_at = {
+        step.action.guest: incident.view.start
+        for incident in context.incidents
+        for step in (incident.response.actions if incident.response else ())
+        if step.is_workaround
+    }
+    for sid, at in refused_at.items():
+        guest = context.configuration.guests.get(sid)
+        if guest and guest.options.get("kvm") == "0" and "arch" not in guest.options:
+            yield _Override("leftover-emulation", sid, at, context.guest_facts(sid), [sid])
+
+
 def _stopped_services(context: StateContext) -> Iterator[_Override]:
     for unit, action in _last_actions(context, ResourceKind.SERVICE, Verb.STOP, Verb.DISABLE):
         state = listing_of(context.view, action.node, "unit_properties", "unit").rows.get(f"{unit}.service")
@@ -325,6 +340,7 @@ _FINDERS = (
     _ha_modes,
     _moved_guests,
     _removed_disks,
+    _emulated_guests,
     _guests_outside_ha,
     _disabled_autostarts,
 )

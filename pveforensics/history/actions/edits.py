@@ -9,6 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.marks import WITHHELD
 from pveforensics.common.span_index import SpanIndex, span_of_times
+from pveforensics.history.actions.id_maps import find_removed_id_map
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
 from pveforensics.history.changes.edits import LABEL_KEYS
 from pveforensics.history.guests.guest_requests import requests_between
@@ -156,11 +157,17 @@ def find_saved_guest_files(view: TimelineIndex) -> Iterator[Action]:
             is_original = manifest.at is not None and at.us < manifest.at.us
             if guest.kind is not ResourceKind.GUEST or not is_original or backups.around(at, SECOND):
                 continue
-            if not _was_moved_then(view, guest.name, at) and not _was_cleaned_up_then(view, guest.name, at):
-                lines = lines_of_rows(manifest, row)
-                yield Action(
-                    at, "", Verb.CHANGE, guest, ActionTrace.FILE_TIME, lines, part=CONFIGURATION, is_inferred=True
-                )
+            lines = lines_of_rows(manifest, row)
+            save = Action(at, "", Verb.CHANGE, guest, ActionTrace.FILE_TIME, lines, part=CONFIGURATION)
+            yield from _edit_behind(view, replace(save, is_inferred=True))
+
+
+def _edit_behind(view: TimelineIndex, save: Action) -> Iterator[Action]:
+    """Yield the edit that the content of a saved file proves, or else the save unless a program can have made it."""
+    if removal := find_removed_id_map(view, save):
+        yield removal
+    elif not _was_moved_then(view, save.guest, save.at) and not _was_cleaned_up_then(view, save.guest, save.at):
+        yield save
 
 
 def _backup_jobs(view: TimelineIndex) -> SpanIndex[NodeTask]:

@@ -48,6 +48,11 @@ class IncidentFix(Struct, frozen=True):
         """Whether only their place in the order of events points to all the changes."""
         return all(change.is_likely_fix for change in self.changes)
 
+    @property
+    def is_workaround(self) -> bool:
+        """Whether one of the changes left the fault in place."""
+        return any(change.is_workaround for change in self.changes)
+
 
 def conclude_fix(
     view: IncidentView, status: Status, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback]

@@ -21,7 +21,7 @@ from pveforensics.incidents.causes.prerequisites import PARTS
 from pveforensics.incidents.comebacks import Comeback, ComebackKind
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.failures import runs_twice
-from pveforensics.incidents.option_effects import EditFit, fit_of_options, is_against_error
+from pveforensics.incidents.option_effects import EditFit, fit_of_options, is_against_error, is_made_by
 from pveforensics.model import Change
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
@@ -106,7 +106,7 @@ class CreditSearch:
 
     def _settings_changed_by(self, edit: Action) -> list[Change]:
         own = (change for change in self._index.case.history.changes if change.guest == edit.guest and change.key)
-        return [change for change in own if change == edit.change or _is_made_by(change, edit)]
+        return [change for change in own if is_made_by(change, edit)]
 
     def _undoes_edit(self, change: Action, subject: Disruption) -> bool:
         """Return whether a file was put back whose last edit before an outage can still have been untested.
@@ -269,11 +269,6 @@ class CreditSearch:
 def _can_have_enabled(edit: Action, success: Action) -> bool:
     """Return whether a service or a storage can owe its return to an edit. A boot and forced quorum need none."""
     return not edit.guest and edit.at <= success.at and success.verb not in (Verb.BOOT, Verb.FORCE)
-
-
-def _is_made_by(change: Change, edit: Action) -> bool:
-    """Return whether an edit set the new value of a change. Its further lines show the old one."""
-    return any(line in edit.evidence for line in change.evidence[:1])
 
 
 def _is_start_of_unit(action: Action) -> bool:

@@ -23,7 +23,7 @@ from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dependencies.guest_networks import network_requirements
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of
 from pveforensics.setup.dependencies.storage import content_defect
-from pveforensics.setup.parts import Guest, is_set
+from pveforensics.setup.parts import FIRST_MAPPED_ID, Guest, is_set
 from pveforensics.setup.references import GuestReference, option_references, parse_properties, references_of
 
 _FLAGS_OF_CPU_TYPE = {
@@ -35,7 +35,6 @@ _FLAGS_OF_CPU_TYPE = {
 """The flags that distinguish the generic CPU types (qemu-server:src/PVE/QemuServer/CPUConfig.pm)."""
 
 _ID_MAP = LazyPattern(r"(?a)([ug])\s+(\d{1,10})\s+(\d{1,10})\s+(\d{1,10})")
-_DEFAULT_FIRST_ID = 100_000
 _DEFAULT_ID_COUNT = 65_536
 _KVM = "/dev/kvm"
 
@@ -207,7 +206,7 @@ def _id_mappings(guest: Guest) -> list[_IdMapping]:
         return mappings
     line = guest.lines.get("unprivileged")
     return [
-        _IdMapping(file, 0, _DEFAULT_FIRST_ID, _DEFAULT_ID_COUNT, "unprivileged", line) for file in ("subuid", "subgid")
+        _IdMapping(file, 0, FIRST_MAPPED_ID, _DEFAULT_ID_COUNT, "unprivileged", line) for file in ("subuid", "subgid")
     ]
 
 
