@@ -14,7 +14,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.actions.network_edits import is_network_edit
 from pveforensics.history.actions.resources import CONFIGURATION, vmids_in
-from pveforensics.incidents.causes.filtered_traffic import filters_other_traffic
+from pveforensics.incidents.causes.filtered_traffic import FilterMatch, match_filter_rule
 from pveforensics.incidents.causes.prerequisites import (
     PARTS,
     ConfiguredPart,
@@ -80,7 +80,7 @@ class Bearing(IntEnum):
 
     NONE = 0
     POSSIBLE = 1
-    """It is a command with an unknown effect, or the restart of a daemon that shows the failure. It is never credited."""
+    """It is a command or a filter rule with an unknown effect, or the restart of a daemon. It is never credited."""
     NEEDED = 2
     """It concerns something that the resource needs, or that the failure names."""
     DIRECT = 3
@@ -109,7 +109,8 @@ class BearingTest:
             return Bearing.NONE
         can_be_needed = disruption is None or ServiceRole.REPORTS not in _roles_of_service(action)
         if can_be_needed and self._is_needed(action, disruption):
-            return Bearing.NEEDED
+            is_unproven_cause = disruption is None and self._match_filter(action) is FilterMatch.UNKNOWN
+            return Bearing.POSSIBLE if is_unproven_cause else Bearing.NEEDED
         return Bearing.POSSIBLE if action.node in self.nodes and self._may_bear(action, disruption) else Bearing.NONE
 
     def _cuts_others(self, action: Action) -> bool:
@@ -119,10 +120,15 @@ class BearingTest:
             return False
         if resource.kind is ResourceKind.NIC and action.verb is Verb.STOP:
             return resource in self._history.dependencies and self._use_other_nics(resource)
-        if resource.kind is not ResourceKind.FIREWALL:
-            return False
+        return self._match_filter(action) is FilterMatch.NO
+
+    def _match_filter(self, action: Action) -> FilterMatch | None:
+        """Return whether a command for the packet filter matches a failed connection, or None for other actions."""
+        if action.resource is None or action.resource.kind is not ResourceKind.FIREWALL:
+            return None
         cluster = self._history.cluster_at(action.at)
-        return all(filters_other_traffic(action.command, needs, cluster) for needs in self._prerequisites)
+        matches = (match_filter_rule(action.command, needs, cluster) for needs in self._prerequisites)
+        return max(matches, default=FilterMatch.NO)
 
     def _use_other_nics(self, nic: Resource) -> bool:
         """Return whether the interfaces below each failure are known, and this is none of them."""

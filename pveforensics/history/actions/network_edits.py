@@ -15,6 +15,7 @@ _OF_HOST = LazyPattern(
     r"|^sed .*s\W+(?:address|gateway|\d+\\?\.\d+)\b"
 )
 _ONLY_ADMITS = LazyPattern(r"(?i)(?: -[AI] | add | insert | create ).*\baccept\b")
+_DELETES_BLOCK = LazyPattern(r"ip6?tables (?:.* )?-D .*-j (?:DROP|REJECT)\b")
 
 
 def is_network_edit(action: Action) -> bool:
@@ -38,6 +39,11 @@ def acts_at_once(action: Action) -> bool:
     if resource.kind is ResourceKind.FILE:
         return action.verb is Verb.CHANGE and resource.name.endswith(_HOST_FIREWALLS)
     return _CHANGES_PATH.match(action.command) is not None
+
+
+def lifts_block(action: Action) -> bool:
+    """Return whether a command deleted a rule that dropped packets, which cannot cut a connection."""
+    return _DELETES_BLOCK.match(action.command) is not None
 
 
 def edits_interfaces(action: Action) -> bool:

@@ -12,6 +12,7 @@ from pveforensics.history.actions.network_edits import (
     acts_at_once,
     edits_interfaces,
     is_network_edit,
+    lifts_block,
     reads_interfaces,
 )
 from pveforensics.incidents.bearing import Bearing, belongs_to
@@ -85,9 +86,9 @@ class ChangeSearch:
     def find_applied_network_edits(self, since_us: int) -> Iterator[Action]:
         """Yield the last network edit of each node that took effect after a time, if the scope needs that network."""
         for actions in group_by_key((action.node, action) for action in self._actions).values():
-            for edit in _list_applied_edits(actions, since_us)[-1:]:
-                if self._scope.bearing_of(edit) >= Bearing.NEEDED:
-                    yield edit
+            edits = (edit for edit in _list_applied_edits(actions, since_us) if not lifts_block(edit))
+            needed = [edit for edit in edits if self._scope.bearing_of(edit) >= Bearing.NEEDED]
+            yield from needed[-1:]
 
 
 def _list_applied_edits(actions: Sequence[Action], since_us: int) -> list[Action]:

@@ -1,49 +1,98 @@
-"""Decides whether a command for the packet filter concerns only other traffic than that which a failure lacked."""
+"""Decides whether a command for the packet filter matches the traffic that a failure lacked."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator
+from enum import IntEnum
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.marks import WITHHELD
 from pveforensics.incidents.causes.prerequisites import PARTS, Prerequisites
 from pveforensics.model import Cluster
-from pveforensics.setup.collected.interfaces import parse_ip, parse_network
+from pveforensics.setup.collected.interfaces import Subnet, parse_ip, parse_network
 
-_PORTS = LazyPattern(r"[ -][sd]ports? (\d{1,5}(?:,\d{1,5})*)(?!\S)")
-"""Single ports. A range can also have those that clients pick at random."""
+_PORTS = LazyPattern(r"[ -][sd]ports? (\d{1,5}(?:[:,-]\d{1,5})*)(?!\S)")
+_PORT_RANGE = LazyPattern(r"(\d+)(?:[:-](\d+))?")
+_RANDOM_PORTS = (32768, 60999)
+"""Linux picks the port of a client from this range."""
+_ADDS_RULE = LazyPattern(r"ip6?tables (?:.* )?-[AI] |nft (?:add|insert) ")
 _FORWARDS = LazyPattern(r" -[ADIP] FORWARD\b|^nft .* forward ")
+_ICMP = LazyPattern(r" -p icmp(?!\S)")
 _REMOTE_END = LazyPattern(r"(?i) (?:input\b.* (?:-s|--source|saddr)|output\b.* (?:-d|--destination|daddr)) (\S+)")
+_NEGATED = LazyPattern(r"! -\S+ \S+")
 
 
-def filters_other_traffic(command: str, needs: Prerequisites, cluster: Cluster) -> bool:
-    """Return whether a rule is limited to a chain, ports or hosts that a failure is known not to have used."""
+class FilterMatch(IntEnum):
+    """Whether a rule applies to the connections of a failure."""
+
+    NO = 0
+    UNKNOWN = 1
+    """It is limited to some hosts or ports, and the bundle does not show that the failure used these."""
+    YES = 2
+
+
+def match_filter_rule(command: str, needs: Prerequisites, cluster: Cluster) -> FilterMatch:
+    """Return whether the chain, protocol, ports and hosts of a rule are those of a failure."""
+    rule = _NEGATED.sub("", command)  # A negated condition matches everything else.
+    by_hosts = _match_hosts(rule, needs, cluster)
+    if by_hosts is FilterMatch.NO:
+        return FilterMatch.NO
     is_of_own_connection = any(part.ports for part in needs.parts)
-    if is_of_own_connection and _FORWARDS.search(command):
-        return True
-    if "!" in command:
-        return False  # A negated condition matches everything else.
-    return _has_other_ports(command, needs) or _has_other_hosts(command, _remote_hosts(needs, cluster))
+    if not is_of_own_connection:
+        return FilterMatch.YES
+    if _FORWARDS.search(rule) or _ICMP.search(rule):
+        return FilterMatch.NO
+    ports = (ports for listed in _PORTS.findall(rule) for ports in _PORT_RANGE.findall(listed))
+    by_ports = (_match_ports(int(first), int(last or first), needs) for first, last in ports)
+    # A rule for the very port that failed points to the failure, even if its host is not recorded.
+    return max(by_ports, default=by_hosts)
 
 
-def _has_other_ports(command: str, needs: Prerequisites) -> bool:
-    used = [ports for part in needs.parts for ports in part.ports]
-    named = [int(port) for ports in _PORTS.findall(command) for port in ports.split(",")]
-    return bool(used and named) and not any(first <= port <= last for first, last in used for port in named)
+def _match_ports(first: int, last: int, needs: Prerequisites) -> FilterMatch:
+    """Return whether a failure used any port of a range."""
+
+    def overlaps(ranges: Iterable[tuple[int, int]]) -> bool:
+        return any(low <= last and first <= high for low, high in ranges)
+
+    if any(overlaps(part.ports) for part in needs.parts):
+        return FilterMatch.YES
+    is_possible = overlaps([_RANDOM_PORTS]) or any(overlaps(part.possible_ports) for part in needs.parts)
+    return FilterMatch.UNKNOWN if is_possible else FilterMatch.NO
 
 
-def _has_other_hosts(command: str, hosts: Sequence[str]) -> bool:
-    remote_end = _REMOTE_END.search(command)
-    network = parse_network(remote_end[1]) if remote_end else None
-    if network is None or not hosts:
+def _match_hosts(rule: str, needs: Prerequisites, cluster: Cluster) -> FilterMatch:
+    """Return whether a failure lacked one of the remote hosts of a rule."""
+    network = _remote_network(rule)
+    if network is None:
+        has_hidden_conditions = WITHHELD in rule and _ADDS_RULE.match(rule) is not None
+        return FilterMatch.UNKNOWN if has_hidden_conditions else FilterMatch.YES
+    hosts = list(map(parse_ip, _remote_hosts(needs, cluster)))
+    known = filter(None, (*hosts, *map(parse_ip, needs.terms)))
+    if any(address in network for address in known):
+        return FilterMatch.YES
+    are_all_known = bool(hosts) and all(hosts) and _has_only_recorded_hosts(needs, cluster)
+    return FilterMatch.NO if are_all_known else FilterMatch.UNKNOWN
+
+
+def _remote_network(rule: str) -> Subnet | None:
+    """Return the network of the other hosts to which a rule is limited, if it shows one."""
+    remote_end = _REMOTE_END.search(rule)
+    if remote_end and remote_end[1] != "0.0.0.0/0":
+        return parse_network(remote_end[1])
+    return parse_network("::/0") if rule.startswith("ip6tables ") else None
+
+
+def _remote_hosts(needs: Prerequisites, cluster: Cluster) -> Iterator[str]:
+    """Yield the recorded hosts that a failure can have lacked."""
+    yield from (thing.removeprefix("server:") for thing in needs.things if thing.startswith("server:"))
+    if PARTS["cluster_traffic"] in needs.parts or _is_of_ceph(needs):
+        yield from (address for member in cluster.members for address in member.addresses)
+
+
+def _has_only_recorded_hosts(needs: Prerequisites, cluster: Cluster) -> bool:
+    """Return whether all hosts of a failure are recorded. Those of a QDevice and of Ceph's OSDs are not."""
+    if _is_of_ceph(needs):
         return False
-    return all(address is not None and address not in network for address in map(parse_ip, hosts))
+    return PARTS["cluster_traffic"] not in needs.parts or (cluster.is_from_corosync_conf and not cluster.qdevice)
 
 
-def _remote_hosts(needs: Prerequisites, cluster: Cluster) -> list[str]:
-    """Return all hosts that a failure can have lacked. Those of a QDevice and of Ceph's OSDs are not recorded."""
-    if PARTS["ceph"] in needs.parts or PARTS["ceph_monitors"] in needs.parts:
-        return []
-    servers = [thing.removeprefix("server:") for thing in needs.things if thing.startswith("server:")]
-    if PARTS["cluster_traffic"] not in needs.parts:
-        return servers
-    if cluster.qdevice or not cluster.is_from_corosync_conf:
-        return []
-    return [*servers, *(address for member in cluster.members for address in member.addresses)]
+def _is_of_ceph(needs: Prerequisites) -> bool:
+    return PARTS["ceph"] in needs.parts or PARTS["ceph_monitors"] in needs.parts

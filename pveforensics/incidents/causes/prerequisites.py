@@ -47,6 +47,7 @@ class ConfiguredPart(Struct, frozen=True, forbid_unknown_fields=True):
     software_errors: str = ""
     spans_cluster: bool = False
     ports: tuple[tuple[int, int], ...] = ()
+    possible_ports: tuple[tuple[int, int], ...] = ()
 
 
 PARTS = convert(read_table(__file__, "configured_parts.toml"), dict[str, ConfiguredPart])

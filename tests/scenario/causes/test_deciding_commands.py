@@ -102,6 +102,17 @@ CLUSTER = STORAGES | {"alpha/etc/pve/corosync.conf": f"nodelist {{\n{RING}}}\nto
         ("nft add rule inet filter input tcp dport 23 drop", ()),
         ("iptables -I INPUT -s 203.0.113.7 -j DROP", ()),
         ("iptables -I FORWARD -i vmbr1 -j DROP", ()),
+        ("iptables -I INPUT -p icmp -j DROP", ()),
+        ("iptables -I INPUT -p tcp --dport 22 -j DROP", ()),
+        ("iptables -I INPUT -p tcp --dport ssh -j DROP", ()),
+        ("iptables -I INPUT -p tcp --dport 5900:5999 -j DROP", ()),
+        ("nft add rule inet filter input tcp dport { 23, 25 } drop", ()),
+        ("iptables -I INPUT ! -s 192.0.2.0/24 -p tcp --dport 8006 -j DROP", ()),
+        ("iptables -I INPUT -m set --match-set scanners src -j DROP", ()),
+        ("iptables -I DOCKER-USER -s 203.0.113.7 -j DROP", ()),
+        ("ip6tables -I INPUT -j DROP", ()),
+        ("iptables -D INPUT -s 192.0.2.2 -j DROP", ()),
+        ("iptables -I INPUT -p udp --dport 5000:5999 -j DROP", (lose_quorum,)),
         ("iptables -I INPUT -p udp --dport 5406 -j DROP", (lose_quorum,)),
         ("iptables -I INPUT -s 192.0.2.2 -j DROP", (lose_quorum,)),
         ("iptables -I OUTPUT -p tcp --dport 2049 -j DROP", (lose_share,)),
@@ -114,6 +125,23 @@ CLUSTER = STORAGES | {"alpha/etc/pve/corosync.conf": f"nodelist {{\n{RING}}}\nto
 def test_a_rule_for_other_ports_or_hosts_is_no_trigger(failure, rule, cuts):
     report = analyze(failure, {395: rule}, CLUSTER)
     assert causes(report) == ([395] if failure in cuts else [])
+
+
+@pytest.mark.parametrize(
+    ("rule", "expected"),
+    [
+        ("iptables -I INPUT -s 203.0.113.7 -j DROP", []),
+        ("iptables -I INPUT -s 203.0.113.7 -p udp --dport 5405 -j DROP", [395]),
+        ("iptables -I INPUT -s 0.0.0.0/0 -j DROP", [395]),
+    ],
+)
+def test_a_rule_for_one_host_is_no_trigger_while_the_peers_are_unknown(rule, expected):
+    assert causes(analyze(lose_quorum, {395: rule})) == expected
+
+
+def test_a_rule_for_other_traffic_does_not_hide_the_trigger_before_it():
+    rules = {390: "iptables -I INPUT -s 192.0.2.2 -j DROP", 395: "iptables -I INPUT -p tcp --dport 23 -j DROP"}
+    assert causes(analyze(lose_quorum, rules, CLUSTER)) == [390]
 
 
 @pytest.mark.parametrize(("interface", "expected"), [("eno1", [395]), ("vmbr0", [395]), ("eno2", [])])
