@@ -5,12 +5,14 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from pveforensics.common.marks import WITHHELD
+from pveforensics.history.actions.commands import logged_commands
 from pveforensics.history.actions.resources import actor_of, guest_resource, resource_on
 from pveforensics.history.cluster.quorum import inquorate_spans
 from pveforensics.history.episodes import is_due_to_shutdown
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
+from pveforensics.history.jobs.lock_refusals import may_have_been_locked_again
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.storages import guest_in_backup
@@ -20,7 +22,7 @@ from pveforensics.model import Evidence
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.sources.task_types import ABORTED, look_up_task, noun_of_task
-from pveforensics.timebase import DAY, SECOND, Instant
+from pveforensics.timebase import DAY, FOREVER_US, SECOND, Instant
 
 _ABORT_TAKES_US = 30 * SECOND
 _COMMANDS_WITH_TASKS = tuple(
@@ -65,15 +67,23 @@ def with_refusal(view: TimelineIndex, action: Action) -> Action:
 def _is_edit_under_lock(view: TimelineIndex, action: Action) -> bool:
     """Return whether an edit left no trace but its command, and the same lock refused the tasks before and after it."""
     is_bare_edit = action.command.startswith(("qm set ", "pct set ")) and action.end is None and action.change is None
-    may_override_lock = "lock" in action.command or WITHHELD in action.command
-    if not is_bare_edit or may_override_lock:
+    if not is_bare_edit:
         return False
-    before = requests_between(view, action.guest, action.at.us - DAY, action.at.us)[-1:]
-    after = requests_between(view, action.guest, action.at.us + 1, action.at.us + DAY)[:1]
-    if not (before and after):
+    before = requests_between(view, action.guest, 0, action.at.us)[-1:]
+    after = requests_between(view, action.guest, action.at.us + 1, FOREVER_US)[:1]
+    return bool(before and after) and _have_met_same_lock(view, before[0], after[0])
+
+
+def _have_met_same_lock(view: TimelineIndex, first: GuestRequest, second: GuestRequest) -> bool:
+    """Return whether a lock refused two tasks, and nothing between them can have skipped it or set it again."""
+    lock = lock_in_error(first.status)
+    if lock in ("", LOCK_FILE) or lock != lock_in_error(second.status) or first.node != second.node:
         return False
-    lock = lock_in_error(before[0].status)
-    return lock not in ("", LOCK_FILE) and lock == lock_in_error(after[0].status)
+    between = (each for each in logged_commands(view) if each.guest == first.guest and first.at <= each.at <= second.at)
+    if any(word in each.command for each in between for word in ("lock", "-skip", WITHHELD)):
+        return False
+    vmid = first.guest.partition(":")[2]
+    return not may_have_been_locked_again(view, first.node, vmid, lock, first.end or first.at, second.at)
 
 
 def find_refused_requests(view: TimelineIndex) -> Iterator[Action]:
@@ -90,9 +100,9 @@ def find_refused_requests(view: TimelineIndex) -> Iterator[Action]:
 
 
 def _lacked_quorum(view: TimelineIndex, node: str, at: Instant) -> bool:
-    """Return whether a node is known to have lost quorum before a time, and had not regained it."""
+    """Return whether a node is known to have lost quorum before a time, and its log shows no return until then."""
     window = inquorate_spans(view, node).at(at.us) if node in view.nodes else None
-    return window is not None and window.start is not None
+    return window is not None and window.start is not None and view.covered(node, window.start, at)
 
 
 def find_aborts(view: TimelineIndex) -> Iterator[Action]:

@@ -58,6 +58,15 @@ def blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
     return episodes.close()
 
 
+def may_have_been_locked_again(
+    view: TimelineIndex, node: str, vmid: str, lock: str, first: Instant, last: Instant
+) -> bool:
+    """Return whether a guest can have got a kind of lock anew in a period, as it does with every backup."""
+    if lock in _LOCKS_OF_COMMANDS or not view.covered(node, first, last):
+        return True
+    return any(first.us < since_us < last.us for since_us, _ in _task_spans(view, node, vmid, lock))
+
+
 def _unlocked_guest(step: Event) -> str:
     """Return the guest that the start or the end of a task shows to have no lock, or an empty string."""
     fields = step.fields

@@ -51,6 +51,20 @@ def test_a_refused_request_names_a_lack_of_quorum_only_at_its_time(regained, lac
     assert any("failed while alpha had no quorum" in step for step in steps) == lacked_quorum
 
 
+@pytest.mark.parametrize(("second", "lacked_quorum"), [(2900, True), (9000, False)])
+def test_a_lack_of_quorum_is_not_presumed_beyond_the_end_of_the_log(second, lacked_quorum):
+    log = failed_start()
+    log.say(2800, "pmxcfs[900]: [status] notice: node lost quorum")
+    request = {"user": "ada@pve", "method": "POST", "path": "nodes/alpha/qemu/100/status/start", "status": 500}
+    output = query_output("alpha", "web_changes", [{"time": START.us // 10**6 + second, **request}])
+    later = f"{START.plus(9500).iso()} beta pvestatd[900]: status update time (5.100 seconds)\n"
+    report = case({**log.files(), "alpha/commands/web-changes.txt": output, "beta/var/log/syslog": later})
+    assert (report.history.actions[-1].has_succeeded, report.history.actions[-1].lacked_quorum) == (
+        False,
+        lacked_quorum,
+    )
+
+
 def test_a_refused_start_is_the_first_action():
     assert time_of_day(leading_incident(recording_case(POWER_CUT)).milestones.first_action) == "23:06:37"
 

@@ -191,3 +191,20 @@ def test_the_edit_that_reconnects_a_guest_ends_its_outage():
 
 def test_an_edit_that_needs_a_start_only_prepares_the_recovery():
     assert step_at(failed_start(), 900).result == "prepared"
+
+
+@pytest.mark.parametrize(
+    "lock_again",
+    [
+        lambda log: log.say(1900, "pvescheduler[950]: INFO: Starting Backup of VM 302 (lxc)"),
+        lambda log: log.sudo(1900, "pct set 302 --lock backup"),
+    ],
+    ids=["next backup", "command"],
+)
+def test_an_edit_between_two_locks_of_one_kind_is_not_known_to_have_failed(lock_again):
+    log = RepairLog()
+    log.task(200, "vzstart", 302, status="CT is locked (backup)")
+    log.sudo(300, "pct set 302 --memory 224")
+    lock_again(log)
+    log.task(2000, "vzstart", 302, status="CT is locked (backup)")
+    assert [action.has_succeeded for action in log.analyze().history.actions if "memory" in action.command] == [None]
