@@ -38,13 +38,16 @@ from pveforensics.model import (
     Incident,
     Interval,
 )
+from pveforensics.model.actions import Action
 from pveforensics.model.outages import Aspect, Capability
+from pveforensics.sources.task_types import TASK_TYPES
 from pveforensics.timebase import MINUTE, SECOND
 
 _OWN_ENDS = ("killed", "crashed", "ended", "stopped")
 """The states of a downtime that began with a line about the guest's process, so that its node was still running."""
 
 _SHUTDOWNS = frozenset({"planned_shutdown"})
+_LOCKING_VERBS = frozenset(task.verb for task in TASK_TYPES.values() if task.locks)
 _OUT_OF_MEMORY = "resource_exhaustion"
 _SAME_END_S = 60.0
 _SAME_END_US = round(_SAME_END_S * SECOND)
@@ -212,7 +215,9 @@ class _OutageFinder:
         if cause is None and not outage.planned:
             cause = self._quorum_loss_before_fence(outage) or _failure_in_effect(outage, naming)
         during = naming.touching(*open_span(outage.down_from, outage.down_to))
-        incident = self._incident_of(cause or _failure_in_effect(outage, naming) or _kept_down_by(outage, during))
+        incident = self._incident_of(
+            cause or _failure_in_effect(outage, naming) or _kept_down_by(self._index, outage, during)
+        )
         of_incident = self._ends_by_incident[incident.id] if incident else []
         during += (end for end in of_incident if _is_on_node(end, outage))
         return replace(
@@ -320,18 +325,34 @@ def _is_collected_before_reset(index: CaseIndex, outage: GuestOutage) -> bool:
     return output is not None and output.start is not None and 0 <= since.seconds_since(output.start) <= WATCHDOG_S
 
 
-def _kept_down_by(outage: GuestOutage, during: Sequence[Finding]) -> Finding | None:
+def _kept_down_by(index: CaseIndex, outage: GuestOutage, during: Sequence[Finding]) -> Finding | None:
     """Return the failed start that reports an unplanned downtime. Its incident owns one whose cause is not logged."""
-    starts = filter(has_failed_to_start, during)
-    reports = (start for start in starts if start.impact.effect == "down" or _is_locked_restart(start, outage))
-    return None if outage.planned else next(reports, None)
+    if outage.planned:
+        return None
+    has_stuck_lock = any(failure.class_ == "stuck_lock" for failure in during)
+    for start in filter(has_failed_to_start, during):
+        if start.impact.effect == "down" or (has_stuck_lock and _is_locked_restart(index, start, outage)):
+            return start
+    return None
 
 
-def _is_locked_restart(start: Finding, outage: GuestOutage) -> bool:
-    """Return whether a lock refused the start of a guest that had just gone down. One that was off was not missed."""
-    if start.start is None or outage.down_from is None:
+def _is_locked_restart(index: CaseIndex, start: Finding, outage: GuestOutage) -> bool:
+    """Return whether a lock refused the restart of a guest, and would have refused any earlier one too.
+
+    A guest that had long been off was not missed.
+    """
+    if start.start is None or outage.down_from is None or not is_refused_by_lock(start):
         return False
-    return is_refused_by_lock(start) and 0 <= start.start.us - outage.down_from.us <= RESTART_US
+    down_us, refused_us = outage.down_from.us, start.start.us
+    if not 0 <= refused_us - down_us <= RESTART_US:
+        return False
+    # The index of actions leaves out routine work such as snapshots.
+    own = (action for action in index.case.history.actions if action.guest == outage.guest)
+    return not any(down_us < action.at.us < refused_us for action in filter(_can_set_lock, own))
+
+
+def _can_set_lock(action: Action) -> bool:
+    return action.verb in _LOCKING_VERBS or "lock" in action.options
 
 
 def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:

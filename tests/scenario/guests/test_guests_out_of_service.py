@@ -177,3 +177,24 @@ def test_a_lock_owns_the_downtime_of_a_guest_whose_restart_it_refused(tmp_path, 
     case = analyzed(tmp_path, [*killed, ended, *refused, *task(500, "qmstart")], files)
     rows = {row.subject: row for row in case.outages}
     assert (rows["vm:100"].incident == rows["lock:vm:100"].incident) is is_of_lock
+
+
+@pytest.mark.parametrize(
+    ("lock", "holder"),
+    [
+        ("snapshot", task(200, "qmsnapshot", "unexpected status")),
+        (
+            "backup",
+            [
+                (200, "pvescheduler[950]: INFO: Starting Backup of VM 100 (qemu)"),
+                (330, "pvescheduler[950]: INFO: Finished Backup of VM 100 (00:02:10)"),
+            ],
+        ),
+    ],
+)
+def test_a_lock_that_is_younger_than_a_downtime_does_not_own_it(tmp_path, lock, holder):
+    ended = (-400, "systemd[1]: 100.scope: Deactivated successfully.")
+    refused = task(300, "qmstart", f"VM is locked ({lock})")
+    files = {"oak/etc/pve/nodes/oak/qemu-server/100.conf": CONFIGURATION.replace("onboot: 1\n", "")}
+    case = analyzed(tmp_path, [ended, *holder, *refused, *task(800, "qmstart")], files)
+    assert [row.incident for row in case.outages if row.subject == "vm:100"] == [None]
