@@ -1,6 +1,7 @@
 """The one writer of the table of an incident. The full report passes each period, and the brief the sum of each subject."""
 
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from functools import partial
 from itertools import groupby
 from typing import NamedTuple
 
@@ -90,9 +91,14 @@ class UnavailableCells(NamedTuple):
         return " ".join((f"{self.what}: {as_sentence(effect)}", *parts))
 
 
-def write_rows(totals: Iterable[SubjectTotal], *, is_planned_work: bool) -> list[UnavailableCells]:
-    """Return a row for the totals that are alike, with the guests first."""
-    intent = "planned" if is_planned_work else "requested"
+def write_rows(
+    totals: Iterable[SubjectTotal], *, is_planned_work: bool = True, may_be_mistake: bool = False
+) -> list[UnavailableCells]:
+    """Return a row for the totals that are alike, with the guests first.
+
+    `may_be_mistake` is the released keyword for the opposite of `is_planned_work`.
+    """
+    intent = "planned" if is_planned_work and not may_be_mistake else "requested"
     by_kind = group_by_key((total.first.kind, total) for total in totals)
     rows = []
     are_worse_unnamed = False
@@ -105,9 +111,14 @@ def write_rows(totals: Iterable[SubjectTotal], *, is_planned_work: bool) -> list
 
 
 def list_unavailable(
-    outages: Sequence[schema.OutageRow], impact: Sequence[schema.ImpactRow] = (), *, is_planned_work: bool = True
+    outages: Sequence[schema.OutageRow],
+    impact: Sequence[schema.ImpactRow] = (),
+    *,
+    is_planned_work: bool = True,
+    may_be_mistake: bool = False,
 ) -> list[UnavailableCells]:
     """Return the table of the full report: the periods of each guest in `impact`, the worst first, and then all others."""
+    write = partial(write_rows, is_planned_work=is_planned_work, may_be_mistake=may_be_mistake)
     periods = _without_lost_quorum(join_restarts(restore_rows(outages)))
     # The planned stops stay with the others, so that those of one reboot share a row.
     failures = group_by_key(
@@ -118,9 +129,9 @@ def list_unavailable(
         own = failures.pop((guest.incident, guest.guest), [])
         if not own and guest.observed == "service_down" and periods:
             continue  # The row of its service says more.
-        rows += _add_impact(write_rows(_keep_periods(own), is_planned_work=is_planned_work), guest)
+        rows += _add_impact(write(_keep_periods(own)), guest)
     others = [period for period in periods if period.planned or (period.incident or "", period.subject) in failures]
-    rows += write_rows(_keep_periods(others), is_planned_work=is_planned_work)
+    rows += write(_keep_periods(others))
     if not any(" min" in row.duration + row.data_loss for row in rows):
         return rows
     return [row._replace(duration=with_minutes(row.duration), data_loss=with_minutes(row.data_loss)) for row in rows]

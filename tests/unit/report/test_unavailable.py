@@ -3,7 +3,7 @@
 import pytest
 
 from pveforensics.case import schema
-from pveforensics.report.unavailable import list_unavailable
+from pveforensics.report.unavailable import list_unavailable, write_rows
 
 
 def outage(subject, first, last, **fields):
@@ -95,3 +95,10 @@ def test_the_planned_stops_before_an_outage_share_a_row():
         (guests[1:], False),
         (guests, True),
     ]
+
+
+def test_the_released_keyword_for_a_doubtful_stop_still_works():
+    stops = [outage("vm:100", "10:00", "11:00", effect="down", planned=True)]
+    (row,) = list_unavailable(stops, may_be_mistake=True)
+    assert row.effect == list_unavailable(stops, is_planned_work=False)[0].effect != list_unavailable(stops)[0].effect
+    assert write_rows(row.totals, may_be_mistake=True)[0].effect == row.effect
