@@ -2,7 +2,7 @@
 
 import re
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import zip_longest
 
 from msgspec.structs import replace
@@ -195,10 +195,9 @@ def _has_started(view: TimelineIndex, request: GuestRequest) -> bool:
     return any(request.at.us <= at.us <= until.us for at, _ in ends)
 
 
-def _signs_by_guest(changes: Sequence[GuestChange]) -> Iterator[tuple[str, Sequence[GuestChange]]]:
-    """Yield each guest with the changes that show whether its process runs."""
-    signs = ((change.guest, change) for change in changes if change.what in _SIGNS_OF_PROCESS)
-    yield from group_by_key(signs).items()
+def _signs_by_guest(changes: Sequence[GuestChange]) -> Mapping[str, Sequence[GuestChange]]:
+    """Return the changes that show whether the process of each guest runs."""
+    return group_by_key((change.guest, change) for change in changes if change.what in _SIGNS_OF_PROCESS)
 
 
 def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
@@ -207,7 +206,7 @@ def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Itera
     The line alone proves little, because the unit of a container also ends when it is rebooted from inside.
     """
     stopped = {listing.guest: listing for listing in listed_as_stopped(view)}
-    for guest, signs in _signs_by_guest(changes):
+    for guest, signs in _signs_by_guest(changes).items():
         for end, following in _unstated_ends(signs):
             if following is not None and following.what is not GuestChangeKind.STARTED:
                 if _was_off_before_stop(view, end, following):
