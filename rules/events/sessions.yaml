@@ -137,6 +137,42 @@
   not:
     - 'Mar 14 00:00:04 alpha systemd[1]: Started logrotate.timer - Daily rotation of log files.'
 
+- id: unit-run
+  kind: unit.run
+  says: The start of a service began, or a service that runs once has finished.
+  program: [systemd]
+  pid: '1'
+  match: '^(?P<phase>Starting|Finished) (?P<name>[\w.-]+)\.service\b'
+  general: true
+  routine: true
+  versions: systemd 249 and later
+  source: 'systemd/systemd:src/core/job.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:00:04 alpha systemd[1]: Starting start-lab.service - Start the lab guests...'
+      fields: {phase: Starting, name: start-lab}
+    - line: 'Mar 14 02:00:09 alpha systemd[1]: Finished start-lab.service.'
+      fields: {phase: Finished, name: start-lab}
+  not:
+    - 'Mar 14 02:00:04 alpha systemd[1]: Starting user@0.service - User Manager for UID 0...'
+
+- id: timer-started
+  kind: timer.started
+  says: A timer was activated. It starts its service when that is due.
+  program: [systemd]
+  pid: '1'
+  match: '^Started (?P<name>[\w.-]+)\.timer\b'
+  general: true
+  routine: true
+  versions: systemd 249 and later
+  source: 'systemd/systemd:src/core/job.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 01:00:04 alpha systemd[1]: Started start-lab.timer - Start the lab guests every morning.'
+      fields: {name: start-lab}
+  not:
+    - 'Mar 14 01:00:04 alpha systemd[1]: Started session-12.scope - Session 12 of User root.'
+
 - id: transient-guest-command
   kind: transient.command
   says: A command that manages a guest was started through systemd-run. The line does not show its result.

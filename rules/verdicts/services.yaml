@@ -28,7 +28,7 @@
 - kinds: [ssh_root_refused]
   verdict: depends
   when: It is harmless unless the address belongs to another node, which logs in as root for migration and replication.
-- kinds: [session.closed, notification.sent, mail.sent, timer.run]
+- kinds: [session.closed, notification.sent, mail.sent, timer.run, timer.started, unit.run]
   verdict: harmless
 - kinds: [session.opened]
   verdict: depends

@@ -14,14 +14,16 @@ from pveforensics.history.actions.resources import CONFIGURATION, guest_resource
 from pveforensics.history.changes.edits import LABEL_KEYS
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
-from pveforensics.history.operations.record import ROOT
+from pveforensics.history.operations.logged_tasks import CHANNELS
+from pveforensics.history.operations.record import ROOT, Channel
+from pveforensics.history.operations.site_units import requester_by_units
 from pveforensics.history.operations.tools import origin_of_tool
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import refused_requests, web_requests
-from pveforensics.model import Change, join_names
+from pveforensics.model import Change, Event, join_names
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.change_wording import word_edit
 from pveforensics.model.changes import REWRITTEN_FILES, SECTION_KEY
@@ -58,10 +60,19 @@ def find_guest_updates(view: TimelineIndex) -> Iterator[Action]:
         identity = (at.us // SECOND, guest, event.fields["options"])
         if identity not in seen:
             seen.add(identity)
-            user = event.fields["user"]
-            origin = origin_of_tool(view, event.node, guest.name, at) if user == ROOT else ""
-            update = Action(at, event.node, Verb.CHANGE, guest, ActionTrace.TASK, event.evidence[:1], origin or user)
+            actor = _requester_of_update(view, at, event, guest.name)
+            update = Action(at, event.node, Verb.CHANGE, guest, ActionTrace.TASK, event.evidence[:1], actor)
             yield _with_options(with_answer(view, update, event.program), event.fields["options"])
+
+
+def _requester_of_update(view: TimelineIndex, at: Instant, update: Event, guest: str) -> str:
+    user = update.fields["user"]
+    if user != ROOT:
+        return user
+    if origin := origin_of_tool(view, update.node, guest, at):
+        return origin
+    is_of_tool = CHANNELS.get(update.program) is Channel.TOOL
+    return requester_by_units(view, update.node, at, at) if is_of_tool else user
 
 
 def with_answer(view: TimelineIndex, update: Action, program: str) -> Action:

@@ -11,6 +11,7 @@ from pveforensics.history.operations.hooks import find_hook_owner
 from pveforensics.history.operations.logged_tasks import read_tasks
 from pveforensics.history.operations.parents import find_forking_parent, find_parent_of_tool
 from pveforensics.history.operations.record import LAUNCH_US, Channel, GuestRequest
+from pveforensics.history.operations.site_units import requester_by_units
 from pveforensics.history.operations.tools import find_command, origin_of_tool
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
@@ -92,4 +93,7 @@ def _requester_by_channel(view: TimelineIndex, task: GuestRequest) -> str:
     is_logged = bool(task.program) or view.covered(task.node, task.at, task.at)
     if not is_logged and (task.definition.verb in _OFTEN_AUTOMATIC or not task.guest):
         return ""
-    return origin_of_tool(view, task.node, task.guest, task.at) or task.account
+    if origin := origin_of_tool(view, task.node, task.guest, task.at):
+        return origin
+    is_of_tool = task.channel is Channel.TOOL
+    return requester_by_units(view, task.node, task.at, task.end) if is_of_tool else task.account

@@ -8,6 +8,7 @@ from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.operations.earlier_tasks import EarlierTasks
 from pveforensics.history.operations.parents import is_same_boot
 from pveforensics.history.operations.record import LAUNCH_US, GuestRequest
+from pveforensics.history.operations.site_units import has_timer
 from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
@@ -85,10 +86,4 @@ def origin_of_tool(view: TimelineIndex, node: str, guest: str, started: Instant)
 def _name_job(view: TimelineIndex, node: str, unit: str) -> str:
     if unit in ("cron.service", "anacron.service"):
         return CRON_JOB
-    return TIMER if unit.replace(".service", ".timer") in _custom_units(view, node) else SCHEDULER
-
-
-@remembered
-def _custom_units(view: TimelineIndex, node: str) -> frozenset[str]:
-    listings = view.snapshots_of(node, "custom_units", "changed_files")
-    return frozenset(row["path"].rpartition("/")[2] for listing in listings for row in listing.rows)
+    return TIMER if has_timer(view, node, unit.removesuffix(".service")) else SCHEDULER

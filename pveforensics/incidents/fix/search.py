@@ -20,10 +20,10 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.prerequisites import PARTS
 from pveforensics.incidents.comebacks import Comeback, ComebackKind
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
-from pveforensics.incidents.failures import runs_twice
+from pveforensics.incidents.failures import is_failed_start, runs_twice
 from pveforensics.incidents.option_effects import EditFit, fit_of_options, is_against_error, is_made_by
 from pveforensics.model import Change
-from pveforensics.model.actions import Action, Verb
+from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.response import ActionResult
@@ -194,8 +194,13 @@ class CreditSearch:
 
     def _was_due_anyway(self, ending: JudgedAction, edit: Action) -> bool:
         """Return whether HA or a boot brought something back at the first try, and no reboot had applied the edit."""
-        is_first_try = not self._last_refusal_us(ending.disruption)
+        is_first_try = not (self._last_refusal_us(ending.disruption) or self._repeats_failed_start(ending.action))
         return is_first_try and not ending.is_by_person and self._applied_by(edit).verb is not Verb.REBOOT
+
+    def _repeats_failed_start(self, start: Action) -> bool:
+        """Return whether a job or a tool started a guest whose failure is a refused start, which is not a step itself."""
+        refused = {guest for failure in filter(is_failed_start, self._failures) for guest in failure.guests}
+        return start.guest in refused and start.trace is ActionTrace.TASK and not start.is_of_system
 
     def _is_explained_otherwise(self, edit: Action, subject: Disruption) -> bool:
         """Return whether another recovery accounts for the end of an outage."""

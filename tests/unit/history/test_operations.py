@@ -8,7 +8,7 @@ from support.bundles.repair_logs import GUEST, START, RepairLog
 from support.checks.case_facts import leading_incident
 from support.checks.laws_of_operations import a_downtime_and_its_step_have_the_same_requester
 
-from pveforensics.model.actions import CRON_JOB, HA, HOOK_SCRIPT, SCHEDULER
+from pveforensics.model.actions import CRON_JOB, HA, HOOK_SCRIPT, SCHEDULER, TIMER
 from pveforensics.sources.task_types import TASK_TYPES
 
 ROOT = "root@pam"
@@ -382,3 +382,52 @@ def test_the_reboot_by_a_job_during_an_outage_is_listed_if_it_left_its_guest_dow
     }
     steps = leading_incident(log.case(files)).response
     assert any(step.actor == CRON_JOB and "tried to reboot" in step.text for step in steps) is is_listed
+
+
+def _start_beside_unit(log, *, unit="start-lab", began=399, ended=403, has_timer=True):
+    """Log a stop of VM 100, its start with `qm` from 400 to 403, and the run of a unit."""
+    log.run(200, 202, "qmstop")
+    log.exit(201)
+    if has_timer:
+        log.say(300, f"systemd[1]: Started {unit}.timer.")
+    log.say(began, f"systemd[1]: Starting {unit}.service - A job...")
+    log.run(400, 403, "qmstart", "qm")
+    log.say(ended, f"systemd[1]: Finished {unit}.service - A job.")
+
+
+@pytest.mark.parametrize(
+    ("unit", "is_logged_in", "requester"),
+    [
+        pytest.param({}, False, TIMER, id="the unit of a timer waited for the tool"),
+        pytest.param({"has_timer": False}, False, "", id="no timer is known"),
+        pytest.param({}, True, "root", id="an open shell leaves only the inference from its login"),
+        pytest.param({"began": 310, "ended": 700}, False, "", id="a long job was running"),
+        pytest.param({"began": 310, "ended": 700}, True, ROOT, id="a shell was open during a long job"),
+        pytest.param({"began": 380, "ended": 390}, False, ROOT, id="the job was over"),
+        pytest.param({"unit": "fstrim"}, False, ROOT, id="the unit is a standard one"),
+    ],
+)
+def test_a_tool_belongs_to_a_timer_only_if_its_unit_began_and_ended_with_it(log, unit, is_logged_in, requester):
+    _start_beside_unit(log, **unit)
+    if is_logged_in:
+        log.login(350, 900)
+    _, steps = log.facts()
+    assert steps[-1] == ("start", requester)
+
+
+def test_a_request_to_the_api_during_the_unit_of_a_timer_keeps_its_account(log):
+    log.say(100, "systemd[1]: Started stop-lab.timer.")
+    log.say(199, "systemd[1]: Starting stop-lab.service...")
+    log.run(200, 202, "qmstop", ROOT)
+    log.exit(201)
+    log.say(202, "systemd[1]: Finished stop-lab.service.")
+    assert log.facts() == ([("stop", ROOT)], [("stop", ROOT)])
+
+
+def test_an_edit_by_the_unit_of_a_timer_belongs_to_that_timer(log):
+    log.say(100, "systemd[1]: Started resize.timer.")
+    log.say(199, "systemd[1]: Starting resize.service...")
+    log.say(200, "qm[900]: <root@pam> update VM 100: -cores 4")
+    log.say(200, "systemd[1]: Finished resize.service.")
+    _, steps = log.facts()
+    assert [actor for _, actor in steps] == [TIMER]
