@@ -11,10 +11,12 @@ from msgspec import Struct
 
 from pveforensics.model.dependencies import Defect, Resource, ResourceKind
 from pveforensics.model.evidence import Evidence
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
 
 RELAPSE_US = 90 * SECOND
 """A resource that fails again within this time had not recovered. A watchdog can still fire until then."""
+NEARBY_US = HOUR
+"""A reader can mistake another outage within this time for part of the one that is reported, so it is mentioned."""
 
 _RESTART_US = 3 * MINUTE
 """systemd allows a unit 90 seconds to stop, and as many to start."""

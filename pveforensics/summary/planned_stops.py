@@ -46,19 +46,23 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
         return []
     stops = []
     for outage in index.case.guest_outages:
-        purpose = _PURPOSES.get(outage.kind_of_stop)
+        purpose = describe_purpose(outage)
         is_recent = outage.down_from is not None and outage.down_from.us >= index.end.us - DAY
-        if purpose is None or not outage.planned or not is_recent:
+        if not purpose or not outage.planned or not is_recent:
             continue
         row = row_of_outage(index, outage)
         if row.start and row.end and row.duration_s is not None:
             guest = guest_label(row.guest, row.name)
-            purpose = _name_script(outage) or purpose
-            duration = _describe_downtime(row)
+            duration = describe_downtime(row)
             stops.append(
                 PlannedStop(guest, purpose, row.node_before, row.start, row.duration_s, duration, row.evidence[:1])
             )
     return sorted(stops, key=lambda stop: -stop.seconds)
+
+
+def describe_purpose(outage: GuestOutage) -> str:
+    """Return the clause on why a single guest was stopped, or an empty string for any other downtime."""
+    return _name_script(outage) or _PURPOSES.get(outage.kind_of_stop, "")
 
 
 def _name_script(outage: GuestOutage) -> str:
@@ -68,7 +72,7 @@ def _name_script(outage: GuestOutage) -> str:
     return f"{actor} {verb} it" if verb and (actor in JOBS or "!" in actor) else ""
 
 
-def _describe_downtime(row: ImpactRow) -> str:
+def describe_downtime(row: ImpactRow) -> str:
     """Return the length of a row. An exact one is a minimum, because it omits the shutdown and the boot of the guest."""
     return joint_duration([replace(row, bound="at_least") if row.bound == "exact" else row])
 

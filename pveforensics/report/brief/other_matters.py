@@ -2,13 +2,13 @@
 
 from pveforensics.case import schema
 from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, OutageRow
+from pveforensics.model.outages import NEARBY_US
 from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.next_incidents import describe_duration, describe_incident
 from pveforensics.report.subject_names import kind_of
-from pveforensics.timebase import HOUR
 
 _NOTICEABLE = ("guest", "node", "quorum", "web")
 _WEB_DAEMONS = tuple(f"service:{unit}@" for unit in SERVICES_OF_WEB_INTERFACE)
@@ -25,7 +25,7 @@ def describe_other_matter(report: ReportContent, incident: schema.IncidentSummar
         if len(lasting) > 1:
             return f"{len(lasting):,} other problems have not been resolved, including this one: {line}"
         return f"Another problem has not been resolved: {line}"
-    for margin_us, when in ((0, "at the same time"), (HOUR, "within an hour of this one")):
+    for margin_us, when in ((0, "at the same time"), (NEARBY_US, "within an hour of this one")):
         nearby = report.simultaneous.during(incident, margin_us)
         # Any outage at the time of an unexplained ticket is a lead, even one that no user can have noticed.
         is_lead = margin_us == 0 and report.is_only_reported(incident.incident)

@@ -26,6 +26,7 @@ from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return
 from pveforensics.summary.stories.guests import GuestPart, StartSettings
+from pveforensics.summary.stories.later_stops import tell_later_stops
 from pveforensics.summary.stories.maintenance import tell_chores
 from pveforensics.summary.stories.preludes import (
     tell_earlier_disk_errors,
@@ -68,7 +69,7 @@ class Storyteller:
         for statement in map(_as_other_failure, statements) if incident.late_ticket else statements:
             is_step = is_listed_as_step and statement.role is NarrativeRole.RECOVERY
             by_text.setdefault(statement.text, (statement.as_detail() if is_step else statement).finish())
-        return (*by_text.values(), *tell_answers(index, incident))
+        return (*by_text.values(), *tell_answers(index, incident), *tell_later_stops(index, incident))
 
     def fill(self, index: CaseIndex, incident: AssessedIncident, group: _Group) -> list[FilledSentence]:
         """Return the sentences of the first story that can tell a group of equal findings, if there is one."""

@@ -1,0 +1,44 @@
+"""The story of an outage cites a requested stop of its guest that came soon after the recovery."""
+
+import pytest
+from support.bundles.repair_logs import TOO_MANY_CORES, RepairLog, failed_start
+from support.checks.case_facts import leading_incident
+
+from pveforensics.model.actions import TIMER
+from pveforensics.model.response import ActionResult
+
+
+def _cites_stop_by_cy(log):
+    story = leading_incident(log.analyze()).narrative
+    return any("cy@pve" in line.text for sentence in story for line in sentence.evidence)
+
+
+@pytest.mark.parametrize(
+    ("second", "vmid", "is_told"),
+    [
+        pytest.param(1000, 100, True, id="soon after the recovery"),
+        pytest.param(9000, 100, False, id="hours later"),
+        pytest.param(1000, 101, False, id="another guest"),
+    ],
+)
+def test_only_an_early_stop_of_the_affected_guest_is_told(second, vmid, is_told):
+    log = failed_start()
+    log.task(second, "qmstop", vmid, "cy@pve")
+    log.task(second + 30, "qmstart", vmid)
+    assert _cites_stop_by_cy(log) is is_told
+
+
+@pytest.mark.parametrize(("options", "is_fix"), [("-cores 2", True), ("-description later", False)])
+def test_an_edit_that_fits_the_error_is_the_fix_although_a_timer_started_the_guest(options, is_fix):
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.task(180, "qmshutdown", 100)
+    log.task(200, "qmstart", 100, status=TOO_MANY_CORES)
+    log.update(900, 100, options)
+    log.say(910, "systemd[1]: Started start-lab.timer.")
+    log.say(959, "systemd[1]: Starting start-lab.service...")
+    log.task(960, "qmstart", 100, "root@pam", program="qm")
+    log.say(961, "systemd[1]: Finished start-lab.service.")
+    steps = leading_incident(log.analyze()).response
+    assert [step.actor for step in steps if step.result == ActionResult.ENDED] == [TIMER]
+    assert any(step.result == ActionResult.PREPARED for step in steps) is is_fix
