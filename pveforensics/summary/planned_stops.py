@@ -24,7 +24,7 @@ _PURPOSES = {
 }
 _VERBS = {"hibernation": "hibernated", "migration": "migrated", "reboot": "rebooted", "stop": "stopped"}
 _MOST_ROWS = 8
-_BRIEF_S = 5
+BRIEF_S = 5
 """A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 
 
@@ -80,7 +80,7 @@ def describe_downtime(row: ImpactRow) -> str:
 def describe_planned_stops(times: TimePhrases, stops: Sequence[PlannedStop]) -> list[Sentence]:
     """Return the sentence on the longest stop, with and without a count of the others."""
     longest, *others = stops
-    is_brief = longest.seconds < _BRIEF_S
+    is_brief = longest.seconds < BRIEF_S
     state = "briefly down" if is_brief else "down"
     when = times.lasting(longest.start, "" if is_brief else longest.duration)
     statement = (Phrase(f" {longest.guest} was {state}"), *when, Phrase(f" because {longest.purpose}."))
@@ -94,7 +94,7 @@ def list_planned_stops(stops: Sequence[PlannedStop]) -> tuple[StoryRow, ...]:
     """Return the rows of the timeline for the longest stops."""
     rows = []
     for stop in sorted(stops[:_MOST_ROWS], key=lambda stop: stop.start):
-        downtime = "briefly down" if stop.seconds < _BRIEF_S else f"down for {stop.duration}"
+        downtime = "briefly down" if stop.seconds < BRIEF_S else f"down for {stop.duration}"
         text = f"{stop.guest} was {downtime} because {stop.purpose}."
         rows.append(StoryRow(stop.start, "", "", text, (stop.node,), evidence=stop.evidence))
     return tuple(rows)

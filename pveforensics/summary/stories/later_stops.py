@@ -10,7 +10,7 @@ from pveforensics.model import GuestOutage, NarrativeRole, NarrativeSentence, Na
 from pveforensics.model.actions import Verb
 from pveforensics.model.outages import NEARBY_US
 from pveforensics.model.wording import count_words, list_guests
-from pveforensics.summary.planned_stops import describe_downtime, describe_purpose
+from pveforensics.summary.planned_stops import BRIEF_S, describe_downtime, describe_purpose
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import Instant
 
@@ -62,8 +62,8 @@ def _was_restored(index: CaseIndex, start: Instant, outage: GuestOutage) -> bool
 
 
 def _describe_one(index: CaseIndex, start: Instant, outage: GuestOutage, *, was_restored: bool) -> str:
-    duration = describe_downtime(row_of_outage(index, outage))
-    length = f" for {duration}" if duration else ""
+    row = row_of_outage(index, outage)
+    length = f" for {describe_downtime(row)}" if (row.duration_s or 0) >= BRIEF_S else ""
     statement = f"{list_guests([outage.guest])} went down again {sentence_time(start)}{length}"
     if was_restored:
         return f"{statement} and was restored from a backup."
