@@ -233,6 +233,8 @@ class Observation(Struct, frozen=True, gc=False):
     """What was wrong with a storage or a backup, such as `full` or `missed`."""
     has_unknown_guests: bool = False
     """Whether the bundle does not show which guests needed what failed."""
+    has_done_harm: bool = False
+    """Whether something else failed for lack of it, so that it counts however short it was."""
 
     @property
     def resource(self) -> Resource:

@@ -55,6 +55,8 @@ def has_stopped_something(outage: Outage) -> bool:
         return False
     if outage.capability.aspect in _ALWAYS_COUNT or outage.is_open:
         return True
+    if any(failure.has_done_harm for failure in outage.failures):
+        return True
     proof = outage.worked_again
     known_until_us = proof.at.us if proof and proof.dates_recovery else outage.last_sign_us
     is_isolation = depth_of(outage.capability) in (Depth.UPLINK, Depth.QUORUM)

@@ -286,6 +286,12 @@ def _first_line_of_each_kind(losses: Sequence[_LostPeer]) -> tuple[Evidence, ...
     return tuple(line for loss in first_of_kinds.values() for line in loss.evidence)
 
 
+def _explains_lost_storage(losses: Sequence[_LostPeer], end: Instant | None) -> bool:
+    """Return whether a storage failed with an uplink, and no peer stayed away after it. That would be the larger fault."""
+    have_returned = end is not None and all(loss.end and loss.end.us <= end.us + _RETRY_US for loss in losses)
+    return have_returned and any(loss.storages for loss in losses)
+
+
 def _of_dead_uplink(
     view: TimelineIndex, reachable: Capability, uplink: str, losses: Sequence[_LostPeer], guests: GuestsBehindPorts
 ) -> Iterator[Observation]:
@@ -302,8 +308,10 @@ def _of_dead_uplink(
     inferred = infer_management_network(view, reachable.node)
     is_unknown = inferred is not None and not inferred.interface and not are_guests_spared
     answer = next((loss.answer for loss in losses if loss.end == end), ())
+    has_done_harm = _explains_lost_storage(losses, end)
     for capability in (reachable, *(Capability(Aspect.REACHABLE, sid) for sid in sids)):
         failure = replace(failed(capability, Effect.UNREACHABLE, start, end), evidence=lines, node=reachable.node)
+        failure = replace(failure, has_done_harm=has_done_harm and capability is reachable)
         yield replace(failure, is_open=end is None, guests=sids, is_inferred=True, has_unknown_guests=is_unknown)
         if end:
             yield worked(capability, end, answer)

@@ -267,8 +267,9 @@ def tell_open_failure_under_repair(logs: LogContext, incident: AssessedIncident)
 def tell_suspect_link(loss: UnloggedLinkLoss | None) -> Iterator[Statement]:
     """Yield that a NIC has lost its link at an unknown time, which can be the cause."""
     if loss is not None:
-        question = f"Whether NIC {loss.nic} on {loss.node} lost its link then, and cut off any guests that use it."
-        yield Statement(NarrativeRole.UNKNOWN, f"{question} Its counter shows a loss, but not when.", loss.evidence)
+        question = f"The logs do not show whether NIC {loss.nic} on {loss.node} lost its link then."
+        text = f"{question} Its counter shows a loss, but not when. Such a loss can cut off the guests that use it."
+        yield Statement(NarrativeRole.UNKNOWN, text, loss.evidence)
 
 
 def _is_answered(incident: AssessedIncident) -> bool:

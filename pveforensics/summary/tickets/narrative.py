@@ -114,7 +114,7 @@ def _tell_planned_losses(index: CaseIndex, match: TicketMatch) -> Iterator[Narra
 def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
     loss = index.case.history.scope.link_loss
     if loss and match.ticket.kind in _ON_NETWORK and nodes_of_subject(index, match) == [loss.node]:
-        question = f"Whether NIC {loss.nic} on {loss.node} lost its link then."
+        question = f"The logs do not show whether NIC {loss.nic} on {loss.node} lost its link then."
         yield _unknown(f"{question} Its counter shows a loss, but not when.")
 
 

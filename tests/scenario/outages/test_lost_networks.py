@@ -3,6 +3,7 @@
 import pytest
 from support.bundles.edited_node import INTERFACES, STORAGES, EditedNode
 from support.bundles.pve import case, pack
+from support.checks.case_facts import headline_rules
 from support.checks.laws_of_networks import LAWS_OF_NETWORKS
 from support.shared_cases import recording_case
 
@@ -240,3 +241,41 @@ def test_a_node_with_a_sign_of_its_network_is_not_still_out_for_a_missing_bridge
 
 def test_a_loss_that_spares_the_guests_has_no_placeholder_in_its_headline():
     assert "unknown" not in case(bundle(lost_peers(sudo("ip addr flush dev vmbr0")))).summary.headline
+
+
+def dropout(*, polls=("02:13:19",), peers=(2, 3)):
+    """Return the lines of a loss of 22 seconds, which alone is too short to count as an outage."""
+    return [
+        *(line for line in lost_peers(peers=peers) if line[0] <= "02:13:07"),
+        *((at, "pvestatd[18]: storage 'nas' is not online") for at in polls),
+        *(("02:13:29", f"corosync[15]:   [KNET  ] rx: host: {peer} link: 0 is up") for peer in peers),
+    ]
+
+
+def test_a_short_loss_of_the_network_leads_instead_of_the_storage_that_it_took_away():
+    files = bundle(dropout())
+    assert "outage-of-uplink" in headline_rules(case(files))
+    assert cut_off(files) == {"node:alpha", "ct:200"}
+
+
+def test_a_recorded_short_loss_of_the_network_has_the_guests_of_its_node():
+    rows = recording_case("member-link-drops-briefly").outages
+    assert {row.subject for row in rows if row.effect == "unreachable" and row.kind == "guest"} == {"ct:401", "vm:402"}
+
+
+SHORT_LOSSES_OF_LESS = {
+    "only the NAS": bundle(dropout(peers=())),
+    "only the cluster link": bundle(dropout(polls=())),
+    "the NAS and one of two peers": bundle(dropout(peers=(2,))),
+    "the NAS and a separate cluster network": bundle(dropout(), nas="198.51.100.20"),
+}
+
+
+@pytest.mark.parametrize("name", SHORT_LOSSES_OF_LESS)
+def test_a_short_loss_of_some_peers_cuts_off_no_guest(name):
+    assert cut_off(SHORT_LOSSES_OF_LESS[name]) == set()
+
+
+def test_a_short_loss_of_the_network_does_not_displace_a_storage_that_stays_away():
+    polls = [f"02:{minute}:19" for minute in range(13, 30)]
+    assert "outage-of-uplink" not in headline_rules(case(bundle(dropout(polls=polls))))
