@@ -101,19 +101,30 @@ def _with_options(update: Action, options: str) -> Action:
     parts = _OPTION.split(options)[1:]
     values = {key: value for key, value in zip(parts[::2], parts[1::2], strict=True) if key not in _BOOKKEEPING_KEYS}
     removed = values.pop("delete", "").replace(",", " ").split()
+    reverted = values.pop("revert", "").replace(",", " ").split()
     keys = [key for key in (*values, *removed) if key not in LABEL_KEYS and key != "description"]
+    if reverted:
+        return _with_revert(update, keys, reverted)
     if not keys or WITHHELD in keys:
         return replace(update, part=CONFIGURATION, is_routine=not keys)
     update = replace(update, part=_name_options(keys), options=tuple(keys))
     if not values:
         return replace(update, verb=Verb.REMOVE)
     value = values.get(keys[0], WITHHELD)
-    if keys == ["revert"] and WITHHELD not in value:
-        pending = _name_options(value.replace(",", " ").split())
-        return replace(update, verb=Verb.REMOVE, part=f"the pending change to {pending}")
     if len(keys) > 1 or WITHHELD in value or len(value) > _LONGEST_VALUE:
         return update
     return replace(update, verb=Verb.SET, detail=f"to {value}")
+
+
+def _with_revert(update: Action, keys: Sequence[str], reverted: Sequence[str]) -> Action:
+    """Return an update that discards the pending changes to some options, and that may also change the `keys`."""
+    options = (*keys, *reverted)
+    if WITHHELD in options:
+        return replace(update, part=CONFIGURATION)
+    if keys:
+        part = f"{_name_options(keys)} and the pending value of {_name_options(reverted)}"
+        return replace(update, part=part, options=options)
+    return replace(update, verb=Verb.REMOVE, part=f"the pending change to {_name_options(reverted)}", options=options)
 
 
 def _name_options(keys: Sequence[str]) -> str:

@@ -61,6 +61,23 @@ def test_a_revert_removes_only_the_pending_change(options, effect):
     assert sentences(log) == [f"ada@pve removed {effect} of VM 100"]
 
 
+@pytest.mark.parametrize(
+    ("options", "named"),
+    [
+        ("-memory 512 -revert cores", ("memory", "512")),
+        ("-memory 512 -onboot 1 -revert cores", ("memory", "onboot", "pending value of the cores option")),
+        ("-delete balloon -revert cores,sockets", ("balloon", "pending value of the cores and sockets options")),
+        ("-description x -revert cores", ("pending change to the cores option",)),
+    ],
+)
+def test_a_revert_next_to_other_options_is_no_option_itself(options, named):
+    log = RepairLog()
+    log.update(100, 100, options)
+    (sentence,) = sentences(log)
+    assert "revert" not in sentence
+    assert all(name in sentence for name in named)
+
+
 def test_the_user_who_asked_ha_is_the_actor():
     log = RepairLog()
     log.task(100, "hastart", 100)
