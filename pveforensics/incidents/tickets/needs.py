@@ -9,7 +9,7 @@ from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.impact_rows import are_operations
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.tickets.matching import TicketMatch, as_missed, bears_on, earliest_start_us
+from pveforensics.incidents.tickets.matching import TicketMatch, as_missed, bears_on, earliest_start_us, match_ticket
 from pveforensics.model import Finding, OutageRow
 from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -60,9 +60,9 @@ class RelatedIncident(NamedTuple):
 
 
 def find_related_incidents(
-    index: CaseIndex, match: TicketMatch, incidents: Sequence[AssessedIncident], table: Iterable[OutageRow]
+    index: CaseIndex, match: TicketMatch, incidents: Sequence[AssessedIncident], table: Sequence[OutageRow]
 ) -> Iterator[RelatedIncident]:
-    """Yield first what the subject needed or contains, then what can affect it without a row, and then requested stops."""
+    """Yield first what the subject needed or contains, then what can affect it without a row, and then planned work."""
     rows = _find_related_rows(index, match, table, {incident.id for incident in incidents if incident.is_old})
     by_rank = sorted(incidents, key=lambda incident: incident.rank)
     failed = [incident for incident in by_rank if incident.has_failed]
@@ -71,6 +71,18 @@ def find_related_incidents(
     for incident in by_rank:
         if (incident.is_requested_stop or incident.is_undone_stop) and incident.id in rows:
             yield RelatedIncident(incident, rows[incident.id])
+    yield from _find_stops_of_corosync(index, match, by_rank, table)
+
+
+def _find_stops_of_corosync(
+    index: CaseIndex, match: TicketMatch, incidents: Sequence[AssessedIncident], table: Iterable[OutageRow]
+) -> list[RelatedIncident]:
+    """Return a planned loss of quorum that the subject of a ticket needs, if it fits as a stop of the subject would."""
+    needed = _needed_subjects(index, match)
+    losses = [row for row in table if row.kind == "quorum" and row.planned and row.subject in needed]
+    fit = match_ticket(match.ticket, losses, index.end)
+    rows = fit.measured or fit.recent_stops[-1:]
+    return [RelatedIncident(incident, rows) for incident in incidents if rows and incident.id == rows[0].incident]
 
 
 def _find_related_rows(
@@ -143,6 +155,8 @@ def _needed_subjects(index: CaseIndex, match: TicketMatch) -> set[str]:
     patterns = ["node:{node}", *_NEEDS_OF_KINDS.get(ticket.kind, ())]
     if ticket.guest and _had_to_start(index, match):
         patterns += _WRITABLE_CONFIGURATION
+    if ticket.kind == "service" and ticket.name == COROSYNC:
+        patterns.append("quorum:{node}")  # A stop of corosync has no row but this one.
     storages = index.case.history.storages_at(guest, match.start) or ()
     needed = {f"storage:{name}@{node}" for name in storages for node in nodes}
     return needed | {pattern.format(node=node, guest=guest) for pattern in patterns for node in nodes}

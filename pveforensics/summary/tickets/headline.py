@@ -87,9 +87,11 @@ def _date_ticket(match: TicketMatch, times: TimePhrases, preposition: str = "sta
 
 
 def remark_on_downtime(logs: LogContext, match: TicketMatch) -> HeadlinePart:
-    """Return a second sentence on how long the subject of a confirmed ticket was out."""
+    """Return a second sentence on how long the subject of a ticket was out, or else what it needs."""
     total = _longest_total(match)
-    label, length = start_with_label(label_ticket(logs, match.ticket)), describe_length([total])
+    is_related = match.verdict is TicketVerdict.RELATED_FAILURE
+    subject = label_subject(total.last.subject, total.last.name) if is_related else label_ticket(logs, match.ticket)
+    label, length = start_with_label(subject), describe_length([total])
     state = "down" if total.last.effect == "down" and match.ticket.guest else "unavailable"
     verb = "has been" if total.last.ongoing else "was"
     return remark(f"{label} {verb} {state} for {length}." if length else f"{label} was {state}.")

@@ -326,3 +326,37 @@ def test_a_ticket_does_not_hide_the_planned_loss_of_what_its_subject_needs(tmp_p
     case = answer(quiet_node(1), tmp_path, subject, at=at)
     match = match_ticket(case.history.tickets[0], [], instant(60))
     assert find_planned_losses(CaseIndex(replace(case, outages=(loss,))), match) == [loss] * is_told
+
+
+def with_stopped_corosync(node, first, last):
+    node.log(first, "systemd[1]: Stopping corosync.service - Corosync Cluster Engine...")
+    node.log(first, "corosync[900]: [MAIN  ] Node was shut down by a signal")
+    node.log(first + 0.02, "corosync[900]: [MAIN  ] Corosync Cluster Engine exiting normally")
+    node.log(first + 0.02, "systemd[1]: Stopped corosync.service - Corosync Cluster Engine.")
+    node.log(first + 0.02, "pmxcfs[1305]: [status] notice: node lost quorum")
+    node.log(last, "systemd[1]: Started corosync.service - Corosync Cluster Engine.")
+    node.log(last, "corosync[901]: [MAIN  ] Corosync Cluster Engine 3.1.7 starting up")
+    node.log(last + 0.1, "pmxcfs[1305]: [status] notice: node has quorum")
+    return node
+
+
+@pytest.mark.parametrize(
+    ("subject", "last", "ended", "is_answer"),
+    [
+        ("web", 35, None, True),
+        ("web", 31.5, None, True),
+        ("service:corosync", 35, None, True),
+        ("lock:121", 35, None, True),
+        ("wiki", 35, None, False),
+        ("web", 30.1, None, False),
+        ("web", 35, 55, False),
+    ],
+)
+def test_a_stop_of_corosync_answers_a_ticket_about_management_if_it_fits(tmp_path, subject, last, ended, is_answer):
+    case = answer(with_stopped_corosync(quiet_node(1), 30, last), tmp_path, subject, at=32, ended=ended)
+    assert ("quorum:alpha" in measured_subjects(case), case.reported[0].confirmed) == (is_answer, False)
+
+
+def test_a_stop_of_corosync_does_not_give_its_length_to_the_web_interface(tmp_path):
+    case = answer(with_stopped_corosync(quiet_node(1), 30, 35), tmp_path, "web", at=32)
+    assert "Quorum on alpha was unavailable for 5 min." in case.summary.headline
