@@ -104,6 +104,15 @@
 
 - causes: network_failure
   effects: network_failure
+  cause_rules: card-lost-link
+  effect_rules: outage-of-uplink
+  shared: same
+  within: 30s
+  logged_late: 15s
+  because: a node loses all peers behind a NIC that has no link
+
+- causes: network_failure
+  effects: network_failure
   cause_rules: [nic-trouble, card-lost-link, card-hung]
   effect_rules: card-link-slow
   shared: same

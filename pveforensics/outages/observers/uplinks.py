@@ -286,6 +286,14 @@ def _first_line_of_each_kind(losses: Sequence[_LostPeer]) -> tuple[Evidence, ...
     return tuple(line for loss in first_of_kinds.values() for line in loss.evidence)
 
 
+def _rests_on_clients(losses: Sequence[_LostPeer]) -> bool:
+    """Return whether the losses are independent only with those of clients.
+
+    Clients and servers are also lost through a wrong address or route of the node, which its guests do not use.
+    """
+    return not _are_independent([loss for loss in losses if loss.kind != _CLIENTS])
+
+
 def _explains_lost_storage(losses: Sequence[_LostPeer], end: Instant | None) -> bool:
     """Return whether a storage failed with an uplink, and no peer stayed away after it. That would be the larger fault."""
     have_returned = end is not None and all(loss.end and loss.end.us <= end.us + _RETRY_US for loss in losses)
@@ -301,9 +309,7 @@ def _of_dead_uplink(
         return  # The losses did not overlap.
     lines = _first_line_of_each_kind(losses)
     behind = guests.fields_of(Interval(f"node:{reachable.node}", "cut_off", start, end), uplink).get("guests", "")
-    # Clients and servers are also lost through a wrong address or route of the node, which its guests do not use.
-    needs_clients = not _are_independent([loss for loss in losses if loss.kind != _CLIENTS])
-    are_guests_spared = needs_clients or is_fault_of_host(view, reachable.node, uplink, start, end)
+    are_guests_spared = _rests_on_clients(losses) or is_fault_of_host(view, reachable.node, uplink, start, end)
     sids = () if are_guests_spared else tuple(behind.split())
     inferred = infer_management_network(view, reachable.node)
     is_unknown = inferred is not None and not inferred.interface and not are_guests_spared

@@ -279,3 +279,23 @@ def test_a_short_loss_of_some_peers_cuts_off_no_guest(name):
 def test_a_short_loss_of_the_network_does_not_displace_a_storage_that_stays_away():
     polls = [f"02:{minute}:19" for minute in range(13, 30)]
     assert "outage-of-uplink" not in headline_rules(case(bundle(dropout(polls=polls))))
+
+
+@pytest.mark.parametrize(
+    ("down", "up", "is_cause"),
+    [("02:13:06", "02:13:28", True), ("02:05:06", "02:05:08", False)],
+    ids=["then", "before"],
+)
+def test_a_logged_loss_of_a_link_explains_the_lost_network_of_its_time(down, up, is_cause):
+    lines = [
+        (down, "kernel: e1000e 0000:00:1f.6 eno1: NIC Link is Down"),
+        (up, "kernel: e1000e 0000:00:1f.6 eno1: NIC Link is Up 1000 Mbps Full Duplex, Flow Control: None"),
+        ("02:13:12", "corosync[15]:   [TOTEM ] A new membership (1.16) was formed. Members left: 2 3"),
+        ("02:13:12", "corosync[15]:   [TOTEM ] Failed to receive the leave message. failed: 2 3"),
+        ("02:13:29", "corosync[15]:   [TOTEM ] A new membership (1.1a) was formed. Members joined: 2 3"),
+    ]
+    files = bundle([*dropout(), *lines])
+    files["alpha/etc/network/interfaces"] = "iface vmbr0 inet static\n address 192.0.2.11/24\n bridge-ports eno1\n"
+    report = case(files)
+    assert "outage-of-uplink" in headline_rules(report)
+    assert ("eno1" in report.summary.headline) is is_cause
