@@ -55,6 +55,8 @@ def as_network_restart(index: CaseIndex, action: Action) -> NetworkRestart | Non
     if not is_of_network or action.verb not in (Verb.RESTART, Verb.START):
         return None
     is_stop_logged = action.verb is Verb.RESTART
+    if not (is_stop_logged or action.has_succeeded):
+        return None  # A request to start an active unit does nothing.
     is_boot = not is_stop_logged and index.returns_of(node).any_between(at.us - STARTUP_US, at.us)
     if is_boot or _have_ports_stayed(index, action):
         return None

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from pveforensics.history.guests.unresponsive_guests import WINDOW_US, is_qmp_timeout
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
-from pveforensics.metrics.samples import MetricSubject
+from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import Event, GuestState
 from pveforensics.timebase import MINUTE, Instant
 
@@ -30,6 +30,8 @@ class UnansweredCommand(NamedTuple):
 
 def find_unanswered_commands(index: CaseIndex) -> list[UnansweredCommand]:
     """Return the last timeout of each VM that may still be hung at the end of the logs, in order of time."""
+    if index.case.options.until:
+        return []  # The lines that would show a response are left out.
     timeouts = sorted(_find_timeouts(index), key=lambda timeout: timeout.at)
     last_timeouts = {timeout.guest: timeout for timeout in timeouts}
     return [each for each in timeouts if each is last_timeouts[each.guest] and _may_still_hang(index, each)]
@@ -47,7 +49,9 @@ def _may_still_hang(index: CaseIndex, timeout: UnansweredCommand) -> bool:
     is_part_of_outage = any(outage.end is None or timeout.at <= outage.end for outage in outages)
     if is_part_of_outage or not _lacks_answered_poll(index, timeout):
         return False
-    return not _has_process_ended(index, timeout) and not _has_completed_task(index, timeout)
+    if _has_process_ended(index, timeout):
+        return False
+    return not _has_completed_task(index, timeout) and not _has_later_disk_activity(index, timeout)
 
 
 def _lacks_answered_poll(index: CaseIndex, timeout: UnansweredCommand) -> bool:
@@ -79,6 +83,14 @@ def _has_completed_task(index: CaseIndex, timeout: UnansweredCommand) -> bool:
     ends = [end for end in tasks if end.fields.get("tid") == vmid and end.fields.get("status") == "OK"]
     ends += (end for end in index.events(node, "backup.guest_end") if end.fields.get("vmid") == vmid)
     return any(end.at and end.at > timeout.at for end in ends)
+
+
+def _has_later_disk_activity(index: CaseIndex, timeout: UnansweredCommand) -> bool:
+    """Return whether the history of a VM has a disk rate after a timeout. Only answered polls give one."""
+    subject = MetricSubject("guest", timeout.event.fields["vmid"])
+    samples = index.case.metric_store.samples(subject, timeout.at, None)
+    later = (sample for sample in samples if sample.is_average and sample.start.us > timeout.at.us + _POLL_US)
+    return any(sample.values.get(rate) for sample in later for rate in (Quantity.DISK_READ, Quantity.DISK_WRITE))
 
 
 def _can_timeouts_continue(index: CaseIndex, timeout: UnansweredCommand) -> bool:

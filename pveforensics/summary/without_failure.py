@@ -387,7 +387,7 @@ def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
 def _unanswered_command(index: CaseIndex, times: TimePhrases) -> Opening | None:
     """Return a headline about the last QMP timeout after which nothing shows that its VM responded again."""
     timeouts = find_unanswered_commands(index)
-    if not timeouts or index.case.options.until:
+    if not timeouts:
         return None
     guest, at, error = timeouts[-1]
     label = guest_label(guest)

@@ -4,6 +4,7 @@ from datetime import datetime
 
 import pytest
 from support.bundles.collected_state import DAY, PACK, case_of, log, output
+from support.bundles.metric_files import DB, rrd_file
 from support.checks.case_facts import missing_from, time_of_day
 from support.recordings.index import recording_path
 from support.shared_cases import recording_case
@@ -103,6 +104,23 @@ def test_a_vm_that_responded_again_is_not_in_doubt(tmp_path, lines, counter):
     assert "qm status 100 --verbose" not in commands(analyze(tmp_path, lines, counter))
 
 
+@pytest.mark.parametrize(
+    ("last_write", "rate", "is_in_doubt"),
+    [("10:00:00", 4096, False), ("09:11:00", 4096, True), ("10:00:00", 0, True)],
+    ids=["it wrote later", "its counters end with the timeout", "a rate that can be a default"],
+)
+def test_disk_activity_after_an_old_timeout_is_a_response(tmp_path, last_write, rate, is_in_doubt):
+    def values_at(second):
+        return {"cpu": 0.1, "diskwrite": rate} if second <= seconds(last_write) else {"cpu": 0.1}
+
+    series = "pve-vm-9.0/100"
+    history = tmp_path / "oak" / DB / series
+    history.parent.mkdir(parents=True)
+    history.write_bytes(rrd_file(series, seconds("10:28:00"), values_at, [("AVERAGE", 1, 80)]))
+    case = analyze(tmp_path, [f"09:10:00 qm[9]: {TIMEOUT}"], "U")
+    assert ("qm status 100 --verbose" in commands(case)) is is_in_doubt
+
+
 def test_a_restart_of_the_network_soon_after_the_log_begins_is_not_its_boot():
     case = recording_case("networking-restarted-silently")
     assert (case.summary.status, time_of_day(case.summary.at)) == (Status.UNKNOWN, "06:42:55")
@@ -124,6 +142,7 @@ def test_a_reboot_of_the_guest_settles_only_whether_it_is_attached_again(tmp_pat
     [
         [f"10:10:00 {NETWORK.format('Reloading')}..", f"10:10:02 {NETWORK.format('Reloaded')}"],
         ["10:10:00 sudo[7]:     jlee : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbin/ifreload -a"],
+        ["10:10:00 sudo[7]:     jlee : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/bin/systemctl start networking"],
         [*task("10:05:00", "qmshutdown"), *RESTART, *start("10:15:00")],
         [*RESTART, "10:10:04 kernel: vmbr0: port 1(eno1) entered forwarding state"],
         [
@@ -136,7 +155,14 @@ def test_a_reboot_of_the_guest_settles_only_whether_it_is_attached_again(tmp_pat
             *start("10:11:00"),
         ],
     ],
-    ids=["reload", "ifreload", "no guest is running", "the ports stayed", "reboot of the node"],
+    ids=[
+        "reload",
+        "ifreload",
+        "start of the active unit",
+        "no guest is running",
+        "the ports stayed",
+        "reboot of the node",
+    ],
 )
 def test_work_on_the_network_that_detaches_no_guest_keeps_the_all_clear(tmp_path, lines):
     case = analyze(tmp_path, [*start("09:05:00"), *lines])
