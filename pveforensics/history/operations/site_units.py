@@ -1,5 +1,6 @@
 """Relates the run of a tool to the site's own systemd units. A text log does not state the unit of a process."""
 
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -9,7 +10,7 @@ from pveforensics.history.operations.record import LAUNCH_US, ROOT
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import TIMER
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _STANDARD_UNIT = LazyPattern(
     r"apt-|ceph|corosync|dpkg-|e2scrub|ifupdown2|kmod|lvm2|lxc|nfs-|postfix|proxmox-|pve|rpc|systemd-|wtmpdb|zfs-"
@@ -18,6 +19,9 @@ _STANDARD_UNIT = LazyPattern(
 )
 """The units that come with Proxmox VE. None of them runs a command such as `qm` for the site."""
 
+_FREQUENT_US = 5 * MINUTE
+"""A unit that runs this often ends with about one in a hundred tools by chance, given times in whole seconds."""
+
 
 class _UnitRun(NamedTuple):
     """One run of a service. It has no `end` if the log shows none."""
@@ -25,6 +29,8 @@ class _UnitRun(NamedTuple):
     name: str
     start: Instant
     end: Instant | None = None
+    usual_us: int | None = None
+    """How long the previous run took, if the unit runs frequently."""
 
     @property
     def last_us(self) -> int:
@@ -35,6 +41,8 @@ class _UnitRun(NamedTuple):
         """Return whether it began just before a tool, and ended as soon as that tool had."""
         if self.end is None or ended is None:
             return False
+        if self.usual_us is not None and ended.us - started.us <= self.usual_us:
+            return False  # It would have been running that long anyway.
         return started.us - self.start.us <= LAUNCH_US and 0 <= self.end.us - ended.us <= SECOND
 
 
@@ -79,4 +87,15 @@ def _runs_on(view: TimelineIndex, node: str) -> SpanIndex[_UnitRun]:
             # systemd does not wait for a simple service, and logs only that it has started.
             runs.append(_UnitRun(name, at))
     own = (run for run in runs if not _STANDARD_UNIT.match(run.name))
-    return SpanIndex(own, lambda run: (run.start.us, max(run.start.us, run.last_us)))
+    return SpanIndex(_with_usual_lengths(own), lambda run: (run.start.us, max(run.start.us, run.last_us)))
+
+
+def _with_usual_lengths(runs: Iterable[_UnitRun]) -> Iterator[_UnitRun]:
+    last_runs: dict[str, _UnitRun] = {}
+    for run in runs:
+        previous = last_runs.get(run.name)
+        last_runs[run.name] = run
+        if previous and previous.end and run.start.us - previous.start.us <= _FREQUENT_US:
+            yield run._replace(usual_us=previous.end.us - previous.start.us)
+        else:
+            yield run

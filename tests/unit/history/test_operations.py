@@ -431,3 +431,22 @@ def test_an_edit_by_the_unit_of_a_timer_belongs_to_that_timer(log):
     log.say(200, "systemd[1]: Finished resize.service.")
     _, steps = log.facts()
     assert [actor for _, actor in steps] == [TIMER]
+
+
+@pytest.mark.parametrize(("usual_s", "requester"), [(0, TIMER), (4, "")], ids=["it took longer", "as always"])
+def test_a_frequent_timer_ran_a_tool_only_if_that_prolonged_its_run(log, usual_s, requester):
+    log.say(339, "systemd[1]: Starting start-lab.service - A job...")
+    log.say(339 + usual_s, "systemd[1]: Finished start-lab.service - A job.")
+    _start_beside_unit(log)
+    _, steps = log.facts()
+    assert steps[-1] == ("start", requester)
+
+
+def test_an_edit_does_not_belong_to_a_timer_that_runs_every_minute(log):
+    log.say(100, "systemd[1]: Started metrics.timer.")
+    log.say(200, "qm[900]: <root@pam> update VM 100: -cores 4")
+    for second in (139, 199):
+        log.say(second, "systemd[1]: Starting metrics.service...")
+        log.say(second + 1, "systemd[1]: Finished metrics.service.")
+    _, steps = log.facts()
+    assert [actor for _, actor in steps] == [""]
