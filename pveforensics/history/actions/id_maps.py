@@ -17,6 +17,7 @@ from pveforensics.timebase import Meaning
 ID_MAP = "lxc.idmap"
 REFUSED_ID_MAP = "id-range-not-delegated"
 _SOURCES_OF_MAPS = (ID_MAP, "lxc.include")
+_TASKS_THAT_REPLACE_FILE = ("vzcreate", "vzdestroy", "vzrestore", "vzrollback")
 
 
 def find_removed_id_map(view: TimelineIndex, save: Action) -> Action | None:
@@ -34,11 +35,12 @@ def find_removed_id_map(view: TimelineIndex, save: Action) -> Action | None:
 
 
 def _has_own_map_failed(view: TimelineIndex, save: Action) -> bool:
-    """Return whether the last start before a save was refused a range other than that of the default map."""
-    starts = [task for task in requests_between(view, save.guest, 0, save.at.us) if task.type == "vzstart"]
-    if not starts or not starts[-1].has_failed:
+    """Return whether the last start of the saved file was refused a range other than that of the default map."""
+    earlier = requests_between(view, save.guest, 0, save.at.us)
+    tasks = [task for task in earlier if task.type in ("vzstart", *_TASKS_THAT_REPLACE_FILE)]
+    if not tasks or tasks[-1].type != "vzstart" or not tasks[-1].has_failed:
         return False
-    last = starts[-1]
+    last = tasks[-1]
     errors = (look_up_error(task.reason) for task in tasks_of_node(view, last.node) if task.upid == last.upid)
     refusals = (error for error in errors if error and error.meaning.id == REFUSED_ID_MAP)
     return any(int(refusal.fields["first"]) != FIRST_MAPPED_ID for refusal in refusals)

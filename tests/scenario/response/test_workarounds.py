@@ -25,22 +25,24 @@ def test_the_removal_of_a_refused_id_map_prepared_the_start():
 
 
 @pytest.mark.parametrize(
-    ("first_id", "saved_lines", "has_run_since", "expected"),
+    ("first_id", "saved_lines", "later_task", "expected"),
     [
-        (44, "", False, ["ct:200"]),
-        (44, "lxc.idmap: g 44 44 1\n", False, []),
-        (44, "lxc.include: /etc/lxc/maps.conf\n", False, []),
-        (44, "", True, []),
-        (100000, "", False, []),
+        (44, "", "", ["ct:200"]),
+        (44, "lxc.idmap: g 44 44 1\n", "", []),
+        (44, "lxc.include: /etc/lxc/maps.conf\n", "", []),
+        (44, "", "vzstart", []),
+        (44, "", "vzrestore", []),
+        (44, "", "vzrollback", []),
+        (100000, "", "", []),
     ],
 )
 def test_a_map_was_removed_only_if_the_file_lacks_what_its_last_start_had(
-    tmp_path, first_id, saved_lines, has_run_since, expected
+    tmp_path, first_id, saved_lines, later_task, expected
 ):
     node = EditedNode()
     node.task("vzstart", 200, f"newgidmap: gid range [44-45) -> [{first_id}-{first_id + 1}) not allowed")
-    if has_run_since:
-        node.task("vzstart", 200)
+    if later_task:
+        node.task(later_task, 200)
     node.now += 60
     node.write(CONTAINER, f"hostname: media\nunprivileged: 1\n{saved_lines}")
     node.task("vzstart", 200)
