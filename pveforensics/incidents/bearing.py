@@ -24,6 +24,7 @@ from pveforensics.incidents.causes.prerequisites import (
     parts_of,
     prerequisites_of_fault,
     terms_in,
+    uses_only_other_nics,
 )
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.failures import failure_time, has_held_up_guest, is_failed_start, runs_twice
@@ -119,7 +120,7 @@ class BearingTest:
         if resource is None:
             return False
         if resource.kind is ResourceKind.NIC and action.verb is Verb.STOP:
-            return resource in self._history.dependencies and self._use_other_nics(resource)
+            return self._use_other_nics(resource)
         return self._match_filter(action) is FilterMatch.NO
 
     def _match_filter(self, action: Action) -> FilterMatch | None:
@@ -132,8 +133,9 @@ class BearingTest:
 
     def _use_other_nics(self, nic: Resource) -> bool:
         """Return whether the interfaces below each failure are known, and this is none of them."""
-        are_known = all(any(thing.startswith("interface:") for thing in needs.things) for needs in self._prerequisites)
-        return are_known and name_thing(str(nic)) not in self._things
+        is_involved = name_thing(str(nic)) in self._things
+        are_spared = all(uses_only_other_nics(needs.things, nic, self._history) for needs in self._prerequisites)
+        return are_spared and not is_involved
 
     def is_in_error(self, action: Action) -> bool:
         """Return whether the errors name the resource of an action."""

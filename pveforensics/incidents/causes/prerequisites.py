@@ -179,6 +179,12 @@ def thing_of(change: Change) -> str:
     return change.guest or name_thing(change.subject)
 
 
+def uses_only_other_nics(things: AbstractSet[str], nic: Resource, history: History) -> bool:
+    """Return whether the things that something needs include its interfaces, and a known NIC is none of them."""
+    has_interfaces = any(thing.startswith("interface:") for thing in things)
+    return has_interfaces and nic in history.dependencies and name_thing(str(nic)) not in things
+
+
 def name_thing(subject: str) -> str:
     """Return a subject without its node. A file of interfaces does not say which of them is a bridge or a NIC."""
     kind, _, name = subject.rsplit("@", 1)[0].removeprefix("guest:").partition(":")

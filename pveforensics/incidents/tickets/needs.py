@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.prerequisites import name_thing, uses_only_other_nics
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.impact_rows import are_operations
@@ -200,12 +201,12 @@ def _is_of_other_nic(index: CaseIndex, failure: Finding, match: TicketMatch) -> 
 def _uses_other_nics(index: CaseIndex, match: TicketMatch, nic: Resource) -> bool:
     """Return whether the configuration shows that a guest or a web interface was connected, but not through a NIC."""
     ticket, dependencies = match.ticket, index.case.history.dependencies
-    if not (ticket.guest or ticket.kind == "web") or nic not in dependencies:
+    if not (ticket.guest or ticket.kind == "web"):
         return False
     user = dependencies.guest(ticket.guest) if ticket.guest else NodeFunction.NETWORK.on(nic.node)
     needs = dependencies.needs_of(user, match.start)
-    used = [need for need in needs if need.kind is ResourceKind.NIC and need.node == nic.node]
-    return bool(used) and nic not in used
+    used = {name_thing(str(need)) for need in needs if need.kind is ResourceKind.NIC and need.node == nic.node}
+    return uses_only_other_nics(used, nic, index.case.history)
 
 
 def _names_subject(index: CaseIndex, failure: Finding, match: TicketMatch) -> bool:
