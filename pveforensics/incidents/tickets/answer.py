@@ -70,7 +70,18 @@ class _Answers:
         found = dict(map(self._find_incident, tickets))
         unanswered = [match for match, incident in found.items() if not incident]
         shared = self._add_own_incident(unanswered) if unanswered else ""
+        for match, incident in found.items():
+            self._keep_stop_open(match, self._incidents.get(incident))
         return {match: incident or shared for match, incident in found.items()}
+
+    def _keep_stop_open(self, match: TicketMatch, incident: AssessedIncident | None) -> None:
+        """Count a stop of corosync without an end as ongoing if it answers a ticket, because somebody misses quorum."""
+        if incident is None or incident.view.head.rule != "corosync-stopped":
+            return
+        if any(row.ongoing for row in match.measured):
+            self.own_ongoing.append(incident.view.head.id)
+            case = self._index.case
+            self._index = CaseIndex(replace(case, at_end=_with_ongoing(case.at_end, self.own_ongoing)))
 
     def _find_incident(self, ticket: Ticket) -> tuple[TicketMatch, str]:
         """Return a ticket with its rows, and the ID of its incident unless the bundle shows nothing about it."""

@@ -328,12 +328,14 @@ def test_a_ticket_does_not_hide_the_planned_loss_of_what_its_subject_needs(tmp_p
     assert find_planned_losses(CaseIndex(replace(case, outages=(loss,))), match) == [loss] * is_told
 
 
-def with_stopped_corosync(node, first, last):
+def with_stopped_corosync(node, first, last=None):
     node.log(first, "systemd[1]: Stopping corosync.service - Corosync Cluster Engine...")
     node.log(first, "corosync[900]: [MAIN  ] Node was shut down by a signal")
     node.log(first + 0.02, "corosync[900]: [MAIN  ] Corosync Cluster Engine exiting normally")
     node.log(first + 0.02, "systemd[1]: Stopped corosync.service - Corosync Cluster Engine.")
     node.log(first + 0.02, "pmxcfs[1305]: [status] notice: node lost quorum")
+    if last is None:
+        return node
     node.log(last, "systemd[1]: Started corosync.service - Corosync Cluster Engine.")
     node.log(last, "corosync[901]: [MAIN  ] Corosync Cluster Engine 3.1.7 starting up")
     node.log(last + 0.1, "pmxcfs[1305]: [status] notice: node has quorum")
@@ -360,3 +362,9 @@ def test_a_stop_of_corosync_answers_a_ticket_about_management_if_it_fits(tmp_pat
 def test_a_stop_of_corosync_does_not_give_its_length_to_the_web_interface(tmp_path):
     case = answer(with_stopped_corosync(quiet_node(1), 30, 35), tmp_path, "web", at=32)
     assert "Quorum on alpha was unavailable for 5 min." in case.summary.headline
+
+
+@pytest.mark.parametrize(("subject", "is_ongoing"), [("web", True), ("quorum:alpha", True), ("wiki", False)])
+def test_a_lasting_stop_of_corosync_is_ongoing_only_if_it_answers_the_ticket(tmp_path, subject, is_ongoing):
+    case = answer(with_stopped_corosync(quiet_node(1), 30), tmp_path, subject, at=32)
+    assert (case.summary.status is Status.ONGOING, bool(case.at_end.ongoing)) == (is_ongoing, is_ongoing)
