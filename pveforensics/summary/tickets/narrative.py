@@ -103,11 +103,11 @@ def _tell_last_outage(index: CaseIndex, match: TicketMatch) -> Iterator[Narrativ
 
 
 def _tell_planned_losses(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
-    """Yield what planned work took away from the subject. It confirms nothing, but may be what was noticed."""
+    """Yield what a stop took away from the subject. Its row shows that it was requested, but not that it was planned."""
     for row in find_planned_losses(index, match)[-_MOST_STOPS:]:
         if row.start and (length := describe_length([sum_periods([row])])):
             label = label_subject(row.subject, row.name)
-            text = f"At {row.start.utc_words()}, {label} became unavailable for {length} because of planned work."
+            text = f"At {row.start.utc_words()}, {label} became unavailable for {length} because of a requested stop."
             yield _fact(text, row.evidence)
 
 
