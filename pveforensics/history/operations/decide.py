@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.operations.earlier_tasks import EarlierTasks
-from pveforensics.history.operations.ha_requests import find_ha_request
+from pveforensics.history.operations.ha_requests import find_ha_request, is_part_of_ha_move
 from pveforensics.history.operations.hooks import find_hook_owner
 from pveforensics.history.operations.logged_tasks import read_tasks
 from pveforensics.history.operations.parents import find_forking_parent, find_parent_of_tool
@@ -62,7 +62,7 @@ def _with_requester(view: TimelineIndex, earlier: EarlierTasks, task: GuestReque
         return replace(task, command=request, requester=request.actor)
     if owner := find_hook_owner(view, earlier, task):
         return replace(task, hook_of=owner, requester=HOOK_SCRIPT)
-    return replace(task, requester=_requester_by_channel(view, task))
+    return replace(task, requester=_requester_by_channel(view, task), is_part_of_ha_move=is_part_of_ha_move(view, task))
 
 
 def _find_request(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest) -> GuestRequest | Action | None:

@@ -7,7 +7,7 @@ from pveforensics.history.actions.cluster import HA_ROUND_US, IN_HA
 from pveforensics.history.actions.commands import logged_commands
 from pveforensics.history.actions.web import find_web_requests
 from pveforensics.history.operations.earlier_tasks import EarlierTasks
-from pveforensics.history.operations.record import GuestRequest
+from pveforensics.history.operations.record import Channel, GuestRequest
 from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
@@ -49,6 +49,14 @@ def find_ha_request(view: TimelineIndex, earlier: EarlierTasks, task: GuestReque
     if request is None or earlier.has_carried_out(request, task.type):
         return None
     return request
+
+
+def is_part_of_ha_move(view: TimelineIndex, task: GuestRequest) -> bool:
+    """Return whether the LRM ran a task because the manager had ordered a migration or a relocation."""
+    if task.channel is not Channel.HA:
+        return False
+    _, order = _last_order(view, task)
+    return order == "hamigrate"
 
 
 def _last_order(view: TimelineIndex, task: GuestRequest) -> tuple[Instant, str]:

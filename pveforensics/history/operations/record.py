@@ -74,6 +74,8 @@ class GuestRequest(Struct, frozen=True):
     """The logged command, or the web request to HA, that it carried out."""
     hook_of: str = ""
     """The guest whose hook script likely ran it."""
+    is_part_of_ha_move: bool = False
+    """Whether HA ran it to move its guest. A relocation begins with a plain shutdown."""
 
     @property
     def definition(self) -> TaskType:
@@ -102,6 +104,8 @@ class GuestRequest(Struct, frozen=True):
     @property
     def purpose_of_stop(self) -> str:
         """What it takes its guest down for, if it does: a `stop`, `reboot`, `migration` or `backup`."""
+        if self.is_part_of_ha_move:
+            return "migration"
         return _PURPOSES_OF_VERBS.get(self.requested_verb, self.definition.downtime)
 
     @property

@@ -211,6 +211,7 @@ def test_the_children_of_a_bulk_action_inherit_its_requester(log, is_child):
         ("set vm:100 --state stopped", "request_stop", 600, ("stop", "kim")),
         ("relocate vm:100 beta", "relocate", 315, ("migration", "kim")),
         ("set vm:100 --max_restart 2", "request_stop", 315, ("stop", HA)),
+        ("status", "relocate", 315, ("migration", HA)),
     ],
 )
 def test_ha_stops_a_guest_for_whoever_asked(log, command, state, stopped_at, downtime):
