@@ -46,7 +46,7 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
         return []
     stops = []
     for outage in index.case.guest_outages:
-        purpose = describe_purpose(outage)
+        purpose = _describe_purpose(outage)
         is_recent = outage.down_from is not None and outage.down_from.us >= index.end.us - DAY
         if not purpose or not outage.planned or not is_recent:
             continue
@@ -60,7 +60,7 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
     return sorted(stops, key=lambda stop: -stop.seconds)
 
 
-def describe_purpose(outage: GuestOutage) -> str:
+def _describe_purpose(outage: GuestOutage) -> str:
     """Return the clause on why a single guest was stopped, or an empty string for any other downtime."""
     return _name_script(outage) or _PURPOSES.get(outage.kind_of_stop, "")
 
@@ -69,7 +69,12 @@ def _name_script(outage: GuestOutage) -> str:
     """Return the job or the API token that stopped a guest, as a clause. Its owner may not know of that stop."""
     actor = outage.actor or ""
     verb = _VERBS.get(outage.kind_of_stop)
-    return f"{actor} {verb} it" if verb and (actor in JOBS or "!" in actor) else ""
+    return f"{actor} {verb} it" if verb and is_script(actor) else ""
+
+
+def is_script(actor: str) -> bool:
+    """Return whether an actor is a job or an API token."""
+    return actor in JOBS or "!" in actor
 
 
 def describe_downtime(row: ImpactRow) -> str:

@@ -1,20 +1,26 @@
 """Tells of the planned stops that came soon after a guest was back. They have no row, but its users noticed them."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from pveforensics.history.actions.resources import guest_resource
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import GuestOutage, NarrativeRole, NarrativeSentence, NarrativeTopic
-from pveforensics.model.actions import Verb
+from pveforensics.model.actions import HA, Verb
 from pveforensics.model.outages import NEARBY_US
 from pveforensics.model.wording import count_words, list_guests
-from pveforensics.summary.planned_stops import BRIEF_S, describe_downtime, describe_purpose
-from pveforensics.summary.times import sentence_time
+from pveforensics.summary.planned_stops import BRIEF_S, describe_downtime, is_script
+from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import Instant
 
 _MOST_NAMES = 4
+_DEEDS = {
+    "hibernation": ("hibernated", ""),
+    "reboot": ("rebooted", ""),
+    "rollback": ("rolled", "back to a snapshot"),
+}
+"""The verb for each kind of stop, and the words that follow the guest."""
 
 _Stop = tuple[Instant, GuestOutage]
 
@@ -44,8 +50,15 @@ def _find_later_stops(index: CaseIndex, incident: AssessedIncident) -> Iterator[
             start = outage.down_from
             if start is None or outage.down_to is None or not outage.planned or outage.unplanned_from:
                 continue
-            if back_us <= start.us <= back_us + NEARBY_US:
+            if back_us <= start.us <= back_us + NEARBY_US and _is_notable(index, outage):
                 yield start, outage
+
+
+def _is_notable(index: CaseIndex, outage: GuestOutage) -> bool:
+    """Return whether a stop is neither routine work nor too short to have a meaningful length."""
+    if outage.kind_of_stop == "backup":
+        return False
+    return (row_of_outage(index, outage).duration_s or 0) >= BRIEF_S
 
 
 def _returns_us(incident: AssessedIncident) -> dict[str, int]:
@@ -61,31 +74,59 @@ def _was_restored(index: CaseIndex, start: Instant, outage: GuestOutage) -> bool
     return any(action.verb is Verb.RESTORE and action.has_succeeded and not action.part for action in actions)
 
 
+def _has_moved(outage: GuestOutage) -> bool:
+    """Return whether a guest was stopped for a move that took place. Only the HA master logs that HA began one."""
+    is_move_by_ha = outage.actor == HA and outage.interval.fields.get("moved") == "migration"
+    has_new_node = outage.node_after not in ("", outage.node_before)
+    return has_new_node and (outage.kind_of_stop == "migration" or is_move_by_ha)
+
+
 def _describe_one(index: CaseIndex, start: Instant, outage: GuestOutage, *, was_restored: bool) -> str:
-    row = row_of_outage(index, outage)
-    length = f" for {describe_downtime(row)}" if (row.duration_s or 0) >= BRIEF_S else ""
-    statement = f"{list_guests([outage.guest])} went down again {sentence_time(start)}{length}"
+    """Return a sentence that begins with what was done, so that the stop does not read like a relapse."""
+    opening = opening_time(start)
+    guest = list_guests([outage.guest])
+    length = describe_downtime(row_of_outage(index, outage))
     if was_restored:
-        return f"{statement} and was restored from a backup."
-    purpose = _name_purpose(outage)
-    return f"{statement} because {purpose}." if purpose else f"{statement}."
-
-
-def _name_purpose(outage: GuestOutage) -> str:
-    """Return why a guest was stopped. No log shows whether a stop after an outage was part of a plan."""
+        return f"{opening}, {guest} was stopped for {length} and restored from a backup."
     if outage.kind_of_stop == "node_shutdown":
-        return "its node was shut down"
-    if outage.kind_of_stop == "stop":
-        return "it was stopped on request"
-    return describe_purpose(outage)
+        return f"{opening}, {guest} was stopped for {length} because its node was shut down."
+    if _has_moved(outage):
+        deed = _describe_deed(outage, "moved", _name_destination(index, start, outage))
+    elif outage.kind_of_stop in _DEEDS:
+        deed = _describe_deed(outage, *_DEEDS[outage.kind_of_stop])
+    else:
+        is_plain_request = outage.kind_of_stop == "stop" and not _is_automatic(outage)
+        deed = _describe_deed(outage, "stopped", "on request" if is_plain_request else "")
+        return f"{opening}, {deed} for {length}."
+    return f"{opening}, {deed}, which stopped it for {length}."
+
+
+def _describe_deed(outage: GuestOutage, verb: str, complement: str) -> str:
+    """Return a clause that names only an automatic actor, whose work the reader may not know of."""
+    guest = list_guests([outage.guest])
+    clause = f"{outage.actor} {verb} {guest}" if _is_automatic(outage) else f"{guest} was {verb}"
+    return f"{clause} {complement}".rstrip()
+
+
+def _is_automatic(outage: GuestOutage) -> bool:
+    return outage.actor == HA or is_script(outage.actor or "")
+
+
+def _name_destination(index: CaseIndex, start: Instant, move: GuestOutage) -> str:
+    earlier = (outage for outage in index.outages_of(move.guest) if outage.down_from and outage.down_from < start)
+    is_return = any(outage.node_before == move.node_after for outage in earlier)
+    return f"back to {move.node_after}" if is_return else f"to {move.node_after}"
 
 
 def _describe_several(stops: Sequence[_Stop], restored: Sequence[str]) -> str:
     guests = {outage.guest for _, outage in stops}
-    names = list_guests(guests, _MOST_NAMES)
-    first = sentence_time(stops[0][0])
-    statement = f"{names} went down again in {count_words(len(stops), 'requested stop')}, the first {first}"
+    deed = "moved between nodes" if all(_has_moved(outage) for _, outage in stops) else "stopped deliberately"
+    count = count_words(len(stops), "stop")
+    statement = f"Starting {sentence_time(stops[0][0])}, {_name_with_verb(guests)} {deed}, with {count} in all"
     if not restored:
         return f"{statement}."
-    verb = "was" if len(set(restored)) == 1 else "were"
-    return f"{statement}, and {list_guests(set(restored), _MOST_NAMES)} {verb} restored from a backup."
+    return f"{statement}, and {_name_with_verb(set(restored))} restored from a backup."
+
+
+def _name_with_verb(guests: Collection[str]) -> str:
+    return f"{list_guests(guests, _MOST_NAMES)} {'was' if len(guests) == 1 else 'were'}"

@@ -28,6 +28,31 @@ def test_only_an_early_stop_of_the_affected_guest_is_told(second, vmid, is_told)
     assert _cites_stop_by_cy(log) is is_told
 
 
+def test_a_stop_of_a_few_seconds_is_not_told():
+    log = failed_start()
+    log.task(1000, "qmstop", 100, "cy@pve")
+    log.task(1003, "qmstart", 100)
+    assert not _cites_stop_by_cy(log)
+
+
+@pytest.mark.parametrize(("mode", "is_told"), [("stop", False), (None, True)])
+def test_the_stop_for_a_backup_is_not_told(mode, is_told):
+    log = failed_start()
+    if mode:
+        log.say(995, f"pvescheduler[950]: INFO: starting new backup job: vzdump 100 --mode {mode}")
+        log.say(996, "pvescheduler[950]: INFO: Starting Backup of VM 100 (qemu)")
+        log.say(1030, "pvescheduler[950]: VM 100 started with PID 4242.")
+        log.say(1100, "pvescheduler[950]: INFO: Finished Backup of VM 100 (00:01:44)")
+    else:
+        log.task(1030, "qmstart", 100)
+    log.task(1000, "qmshutdown", 100, "root@pam", program="qm")
+    case = log.analyze()
+    stop = case.guest_outages[-1]
+    cited = {line for sentence in leading_incident(case).narrative for line in sentence.evidence}
+    assert stop.kind_of_stop == ("stop" if is_told else "backup")
+    assert (stop.interval.evidence[0] in cited) is is_told
+
+
 @pytest.mark.parametrize(("options", "is_fix"), [("-cores 2", True), ("-description later", False)])
 def test_an_edit_that_fits_the_error_is_the_fix_although_a_timer_started_the_guest(options, is_fix):
     log = RepairLog()
