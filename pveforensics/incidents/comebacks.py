@@ -79,6 +79,8 @@ class Comeback(Struct, frozen=True):
     at: Instant
     evidence: tuple[Evidence, ...]
     disruption: Disruption
+    ended_on: str = ""
+    """The node on which one of two instances ended, if the logs show it."""
 
 
 def find_comebacks(
@@ -107,7 +109,8 @@ def find_ended_instances(index: CaseIndex, failures: Sequence[Finding]) -> Itera
         if twice.start and twice.end and (lines := index.lines_at(twice.end, evidence)):
             guest = guest_resource(twice.fields["guest"])
             period = Disruption(guest, Aspect.OTHER, twice.start.us, twice.start.us, twice.end)
-            yield Comeback(ComebackKind.ONE_INSTANCE, list_guests([guest.name]), twice.end, lines[:1], period)
+            node = twice.fields.get("surplus", "")
+            yield Comeback(ComebackKind.ONE_INSTANCE, list_guests([guest.name]), twice.end, lines[:1], period, node)
 
 
 def _without_links_over_uplinks(comebacks: Sequence[Comeback]) -> Iterator[Comeback]:

@@ -22,6 +22,7 @@ _CLAUSES = {
     ComebackKind.ONE_INSTANCE: "one of the two instances of {each}{names} ended",
     ComebackKind.SERVER: "storage{s} {names} came back online",
 }
+_INSTANCE_ON_NODE = "the instance{s} of {names} on {node} ended"
 
 
 def write_comebacks(comebacks: Sequence[Comeback]) -> Iterator[ResponseStep]:
@@ -56,15 +57,18 @@ def describe_last_comeback(comebacks: Sequence[Comeback]) -> str:
 def _describe(group: Sequence[Comeback]) -> str:
     names = sort_names({back.name for back in group})
     plural, each = ("s", "each of ") if len(names) > 1 else ("", "")
-    return _CLAUSES[group[0].kind].format(names=join_names(names, _MOST_NAMES), s=plural, each=each)
+    node = group[0].ended_on
+    clause = _INSTANCE_ON_NODE if node else _CLAUSES[group[0].kind]
+    return clause.format(names=join_names(names, _MOST_NAMES), s=plural, each=each, node=node)
 
 
 def _group(comebacks: Sequence[Comeback]) -> list[list[Comeback]]:
     groups: list[list[Comeback]] = []
-    latest: dict[ComebackKind, list[Comeback]] = {}
+    latest: dict[tuple[ComebackKind, str], list[Comeback]] = {}
     for back in comebacks:
-        if back.kind not in latest or back.at.us - latest[back.kind][0].at.us > MINUTE:
-            latest[back.kind] = []
-            groups.append(latest[back.kind])
-        latest[back.kind].append(back)
+        key = back.kind, back.ended_on
+        if key not in latest or back.at.us - latest[key][0].at.us > MINUTE:
+            latest[key] = []
+            groups.append(latest[key])
+        latest[key].append(back)
     return groups

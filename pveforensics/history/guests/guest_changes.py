@@ -350,9 +350,9 @@ def _ran_twice(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Inte
                     and _starts_during_process(view, since, start, change)
                 ):
                     reported_starts.add(start.at)
-                    yield _doubled_interval(
-                        start, change.node, change.at, "", (*since.evidence, *start.evidence, *change.evidence)
-                    )
+                    lines = (*since.evidence, *start.evidence, *change.evidence)
+                    twice = _doubled_interval(start, change.node, change.at, "", lines)
+                    yield replace(twice, fields={**twice.fields, "surplus": change.node})
 
 
 def _unlogged_start(view: TimelineIndex, end: GuestChange, last_ends_us: Mapping[str, int]) -> GuestChange | None:

@@ -90,6 +90,13 @@ def test_a_takeover_loses_the_writes_from_the_last_sync_to_the_end_of_the_first_
     assert [remedy for finding in doubled for remedy in finding.remedies] == []
 
 
+def test_the_end_of_a_double_run_names_the_node_whose_instances_ended():
+    steps = leading_incident(recording_case(TAKEOVER)).response
+    (ended,) = (step for step in steps if "CT 160" in step.text and "VM 150" in step.text)
+    assert "nuc" in ended.text
+    assert "torre" not in ended.text
+
+
 def test_each_start_ends_its_own_downtime():
     log = RepairLog()
     log.task(20, "qmstart", 100)
