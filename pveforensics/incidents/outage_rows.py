@@ -12,6 +12,7 @@ from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span
 from pveforensics.incidents.failures import interrupts_web_interface
+from pveforensics.incidents.impact.downtime import has_dated_stop
 from pveforensics.incidents.impact.guest_reports import effects_as_downtime
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.start_times import first_seen
@@ -428,9 +429,25 @@ def _condition_of_stop(downtime: DowntimeRow) -> str:
 def _stop_for_restart(index: CaseIndex, downtime: DowntimeRow) -> Instant | None:
     """Return when a guest was stopped, if a row is the unplanned part of its restart."""
     if downtime.unplanned_from is None:
-        return None
+        return _stop_for_failed_reboot(index, downtime)
     outages = index.downtimes_of(downtime.guest).around(downtime.unplanned_from)
     return next((outage.down_from for outage in outages if outage.is_failed_restart), None)
+
+
+def _stop_for_failed_reboot(index: CaseIndex, downtime: DowntimeRow) -> Instant | None:
+    """Return when a guest was stopped, if it came up cut off after a reboot from which another one did not return.
+
+    The row of the other guest begins with its stop, and the guests of one reboot must be counted alike.
+    """
+    if downtime.planned or downtime.effect != "unreachable" or downtime.start is None:
+        return None
+    failed = (outage for outage in index.outages_in(downtime.incident) if outage.is_failed_restart)
+    reboots = {reboot for outage in failed for reboot in outage.ended_by}
+    for stop in index.downtimes_of(downtime.guest).around(downtime.start):
+        is_of_reboot = stop.planned and not reboots.isdisjoint(stop.ended_by)
+        if is_of_reboot and stop.down_to == downtime.start and has_dated_stop(stop.interval):
+            return stop.down_from
+    return None
 
 
 def _may_have_been_off(index: CaseIndex, downtime: DowntimeRow) -> bool:

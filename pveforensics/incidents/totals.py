@@ -171,9 +171,21 @@ def _sum(periods: Sequence[Sequence[OutageRow]]) -> SubjectTotal:
 
 def sum_impact(effects: Iterable[ImpactRow], rows: Sequence[OutageRow]) -> list[ImpactRow]:
     """Return the impact table. Each effect has the times of one period, so a guest with several rows gets their sum."""
+    first_rows = {row.subject: row for row in reversed(rows)}
+    effects = (_with_planned_stop(effect, first_rows.get(effect.guest)) for effect in effects)
     of_guests = (row for row in join_restarts(rows) if row.kind == "guest" and row.effect != "failing")
     totals = {total.first.subject: total for total in sum_by_subject(of_guests) if len(total.rows) > 1}
     return [_with_total(effect, totals[effect.guest]) if effect.guest in totals else effect for effect in effects]
+
+
+def _with_planned_stop(row: ImpactRow, first: OutageRow | None) -> ImpactRow:
+    """Return an effect that begins with the restart after which its guest was cut off, as the first row of that guest does."""
+    if first is None or first.stopped_at is None or row.start is None:
+        return row
+    if not row.effect == first.effect == "unreachable":
+        return row
+    seconds = None if row.duration_s is None else row.start.seconds_since(first.stopped_at) + row.duration_s
+    return replace(row, start=first.stopped_at, unplanned_from=first.start, duration_s=seconds)
 
 
 def _with_total(row: ImpactRow, total: SubjectTotal) -> ImpactRow:
@@ -271,6 +283,11 @@ def _return_of(row: OutageRow) -> Instant | None:
         return None
     is_unmarked_bound = row.end_bound == "latest" and not row.end.meaning.is_latest
     return row.end.meant_as(Meaning.DETECTED) if is_unmarked_bound else row.end
+
+
+def as_estimate_with_end_bound(row: OutageRow) -> OutageRow:
+    """Return a row for a reader who sees seconds. A bound of its end would otherwise read as a logged time."""
+    return replace(as_estimate(row), end=row.end, end_bound=row.end_bound)
 
 
 def as_estimate(row: OutageRow) -> OutageRow:

@@ -377,7 +377,7 @@ class OutageRow(Struct, frozen=True):
     presumed_running: bool = False
     """Whether a guest was certainly down, and it is only an inference that it had been running."""
     stopped_at: Instant | None = None
-    """When a guest was stopped for the restart from which it did not return. The time until `start` was planned."""
+    """When a guest was stopped for the restart that did not return it to service. The time until `start` was planned."""
     step_of: tuple[str, ...] = ()
     """The other incidents whose steps have the planned reboot behind this row."""
 

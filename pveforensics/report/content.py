@@ -21,7 +21,7 @@ from pveforensics.incidents.failures import (
     is_undone_stop,
 )
 from pveforensics.incidents.selection import assign_own_times
-from pveforensics.incidents.totals import as_estimate, join_restarts, sum_rows
+from pveforensics.incidents.totals import as_estimate, as_estimate_with_end_bound, join_restarts, sum_rows
 from pveforensics.model import (
     FindingRole,
     IncidentCategory,
@@ -494,6 +494,10 @@ class ReportContent:
             rows = join_restarts(restore_rows(self.outages_of(incident)))
             self._rows_by_incident[incident] = list(map(as_estimate, rows))
         return list(self._rows_by_incident[incident])
+
+    def rows_with_end_bounds(self, incident: str) -> list[OutageRow]:
+        """Return the same outages for a table that shows seconds, in which no bound of an end is close enough."""
+        return list(map(as_estimate_with_end_bound, join_restarts(restore_rows(self.outages_of(incident)))))
 
     def recovery_of(self, incident: schema.IncidentSummary | None) -> Instant | None:
         """Return when an incident was over. For the owner of a guest that was out, only its return counts."""

@@ -14,6 +14,8 @@ _SPECIAL = LazyPattern(
     r"|(?P<quotation>“[^”]*”)"
     r"|(?P<at>\b[Aa]t (?:or after )?(?:about )?)?\b(?:(?P<date>\d{4}-\d\d-\d\d) )?(?P<time>\d\d:\d\d:\d\d) UTC\b"
 )
+_STAMP = r"(?:\d{4}-\d\d-\d\d )?\d\d:\d\d:\d\d UTC"
+_OPENING_PERIOD = LazyPattern(rf"Between (?P<first>{_STAMP}) and {_STAMP}")
 
 
 class Piece(NamedTuple):
@@ -26,6 +28,7 @@ class Piece(NamedTuple):
 
 def split_prose(text: str, clock: ReportClock, near: int | None = None) -> Iterator[Piece]:
     """Yield the pieces with local times and guests as `VM 105`. Code and quotations stay as they are."""
+    text = _without_empty_period(text, clock, near)
     position = 0
     may_be_special = "`" in text or "“" in text or " UTC" in text
     for found in _SPECIAL.finditer(text) if may_be_special else ():
@@ -33,6 +36,15 @@ def split_prose(text: str, clock: ReportClock, near: int | None = None) -> Itera
         yield _special_piece(found, clock, near)
         position = found.end()
     yield _plain_piece(text[position:], clock)
+
+
+def _without_empty_period(text: str, clock: ReportClock, near: int | None) -> str:
+    """Return a sentence that opens with one time, if the clock would write both edges of its period alike."""
+    period = _OPENING_PERIOD.match(text)
+    if period is None:
+        return text
+    first, last = (_special_piece(edge, clock, near) for edge in _SPECIAL.finditer(period[0]))
+    return f"At {period['first']}{text[period.end() :]}" if first == last else text
 
 
 def _plain_piece(text: str, clock: ReportClock) -> Piece:

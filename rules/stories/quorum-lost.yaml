@@ -6,6 +6,7 @@ when: quorum_lost
 sentences:
   - text:
       - "Between {quorum_lost.time} and {last_turn.time}, {nodes} lost quorum in turn[[, each with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)]][[{reason}]]."
+      - "Between {quorum_lost.time} and {last_loss.time}, {nodes} lost quorum[[ with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)]][[{reason}]]."
       - "{quorum_lost.at}, {nodes} lost quorum with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)[[{reason}]]."
       - "{quorum_lost.at}, {nodes} lost quorum[[{reason}]]."
     link: lost quorum
@@ -35,6 +36,48 @@ examples:
         - "At 02:13:14, alpha lost quorum with 1 of 3 votes (2 needed)"
         - "/etc/pve is read-only"
       never: [disarmed]
+  - name: two nodes lose quorum in the same second
+    base: three-nodes
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:25 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] host: host: 2 has no active links
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] Members[1]: 1
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+      beta: |
+        Mar 14 02:00:21 beta corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:25 beta corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:08 beta corosync[1532]:   [KNET  ] link: host: 1 link: 0 is down
+        Mar 14 02:13:08 beta corosync[1532]:   [KNET  ] host: host: 1 has no active links
+        Mar 14 02:13:14 beta corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:14 beta corosync[1532]:   [QUORUM] Members[1]: 2
+        Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
+    expect:
+      says: ["At 02:13:14, alpha and beta"]
+  - name: two nodes lose quorum seconds apart
+    base: three-nodes
+    lines:
+      alpha: |
+        Mar 14 02:00:21 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:25 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] link: host: 2 link: 0 is down
+        Mar 14 02:13:08 alpha corosync[1532]:   [KNET  ] host: host: 2 has no active links
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:14 alpha corosync[1532]:   [QUORUM] Members[1]: 1
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+      beta: |
+        Mar 14 02:00:21 beta corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+        Mar 14 02:00:25 beta corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+        Mar 14 02:13:08 beta corosync[1532]:   [KNET  ] link: host: 1 link: 0 is down
+        Mar 14 02:13:08 beta corosync[1532]:   [KNET  ] host: host: 1 has no active links
+        Mar 14 02:13:21 beta corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+        Mar 14 02:13:21 beta corosync[1532]:   [QUORUM] Members[1]: 2
+        Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
+    expect:
+      says: ["Between 02:13:14 and 02:13:21, alpha and beta"]
   - name: two nodes lose quorum in turn
     base: three-nodes
     lines:

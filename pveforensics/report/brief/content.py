@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.incidents.causes.certainty import is_unconfirmed
-from pveforensics.model import CauseBasis, ImpactLevel, IncidentCategory, Status, join_names
+from pveforensics.model import CauseBasis, ImpactLevel, IncidentCategory, OutageRow, Status, join_names
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import guest_label, sort_names
@@ -84,17 +84,19 @@ class Brief:
         self.near = time_us(incident.start or incident.end)
         self._has_own_opening = (self._is_failure or not self._is_lead) and not self._guest
         self.status = incident.status if self._has_own_opening else report.summary.status
-        self.rows, self.omitted_rows = self._write_table()
+        self.rows, self.omitted_rows = self._write_table(report.rows_of(self._id))
         clock = report.clock if self._is_lead or self.near is None else report.clock.for_day(self.near)
         self.clock = clock.with_rounding(is_rounded=not self._do_seconds_matter())
+        if not self.clock.is_rounded:
+            self.rows, self.omitted_rows = self._write_table(report.rows_with_end_bounds(self._id))
         self._recovery = report.recovery_of(incident) if self.status == Status.RECOVERED else None
         self._response = response_section(incident)
         self._narrative = self._select_narrative()
         self._tell()
 
-    def _write_table(self) -> tuple[list[UnavailableCells], int]:
+    def _write_table(self, of_incident: list[OutageRow]) -> tuple[list[UnavailableCells], int]:
         """Return the rows, and how many did not fit."""
-        outages = [] if self._is_old_news else self._report.rows_of(self._id)
+        outages = [] if self._is_old_news else of_incident
         if self.status == Status.RECOVERED:
             # A daemon that is still down is one that nothing uses, and its start is a follow-up.
             outages = [row for row in outages if not (row.ongoing and row.kind == "service")]

@@ -232,3 +232,16 @@ def test_only_a_start_with_the_error_of_the_offline_storage_needs_no_fix_of_its_
 def test_only_the_stop_of_a_running_guest_is_shown_to_have_stopped_it(recording, task_type, is_idle):
     stops = [step for step in leading_incident(recording_case(recording)).response if task_type in cited_by([step])]
     assert ("already down" in stops[-1].text) is is_idle
+
+
+def test_the_guests_of_a_failed_reboot_count_from_their_stops_also_if_they_came_up_cut_off():
+    case = recording_case("bridge-port-wrong")
+    totals = {guest.first.subject: guest for guest in sum_rows(case.outages).guests}
+    assert [time_of_day(period[0].start) for period in totals["ct:1201"].periods] == ["10:41:22", "10:51:32"]
+    assert round(totals["ct:1201"].seconds) == round(leading_impact(case)["ct:1201"].affected_s) == 673
+    assert round(leading_impact(case)["ct:1201"].planned_s) == 70
+
+
+def test_a_reboot_after_which_every_guest_started_stays_planned_as_a_whole():
+    case = recording_case("bridge-port-corrected-by-reboot")
+    assert not any(row.stopped_at for row in case.outages)

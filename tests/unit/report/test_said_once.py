@@ -213,3 +213,16 @@ def test_a_diverged_replica_is_never_cut_from_the_known_problems():
     problems = [schema.OtherProblem(text=name, findings=[name], long_standing=True) for name in "abcdef"]
     lines = list_known_problems(problems, [schema.Finding(id="f", class_="replication_divergence")])
     assert lines == [*"abcf", "The full report lists 2 more."]
+
+
+def test_a_period_whose_edges_read_alike_is_one_time():
+    text = "Between 2026-03-14 02:13:14 UTC and 2026-03-14 02:13:21 UTC, both failed."
+    assert plain_prose(text, CLOCK).startswith("Between 02:13:14 and 02:13:21,")
+    assert plain_prose(text, CLOCK.with_rounding()).startswith("At 02:13,")
+    assert plain_prose(text.replace("13:21", "14:01"), CLOCK.with_rounding()).startswith("Between 02:13 and 02:14,")
+
+
+def test_a_brief_with_seconds_marks_only_the_ends_that_are_bounds():
+    brief = brief_of(make_document(recording_case("switch-reboots")))
+    bounds = {row.totals[0].first.kind: row.totals[0].last.end_bound for row in brief.rows}
+    assert bounds == {"guest": "exact", "node": "exact", "storage": "latest"}

@@ -4,11 +4,12 @@ from pveforensics.incidents.failures import nodes_of
 from pveforensics.model import LIKELY
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.general import describe_own_reason, describe_reason
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import MINUTE, SECOND
 
 FACTS = {
     "quorum_lost": "The loss of quorum, if corosync logged it once on each node and at about the same time.",
     "last_turn": "The last loss, if another node had regained quorum by then.",
+    "last_loss": "The last loss, if it was not in the same second as the first.",
     "reason": "The words that give the cause, unless the preceding sentence makes it plain.",
     "is_disarmed": "HA was disarmed at that time.",
 }
@@ -24,9 +25,11 @@ def find_facts(context: StoryContext) -> StoryFacts:
     is_link_doubtful = (context.incident.cause.confidence or 0) < LIKELY
     describe = describe_reason if is_link_doubtful else describe_own_reason
     is_in_turns = any(loss.end and loss.end < max(starts) for loss in losses)
+    is_simultaneous = min(starts).us // SECOND == max(starts).us // SECOND
     return {
         "quorum_lost": context.fact_of(context.group),
         "last_turn": StoryFact(at=max(starts)) if is_in_turns else None,
+        "last_loss": None if is_simultaneous else StoryFact(at=max(starts)),
         "reason": describe(context.incident, context.group),
         "is_disarmed": bool(context.index.series("ha:cluster", "disarmed").spans.around(min(starts), 0)),
     }
