@@ -5,8 +5,11 @@ from collections.abc import Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.bearing import VERBS_OF_JOBS, Bearing
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
+from pveforensics.incidents.failures import is_failed_start
+from pveforensics.model import Finding
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Aspect
@@ -160,6 +163,29 @@ def _was_futile_restart(step: JudgedAction, last_error_us: int) -> bool:
         return is_of_halted_node and is_repeated and action.at.us + STARTUP_US < disruption.end_us < FOREVER_US
     is_restart = action.verb in RESTARTS and not action.is_unconfirmed_start
     return is_restart and is_repeated and _is_followed_by(last_error_us, action)
+
+
+def mark_futile_reboot(failures: Sequence[Finding], step: JudgedAction) -> JudgedAction:
+    """Return the reboot of a node as futile if a start failed with the same error before and after it."""
+    reboot, outage = step.action, step.disruption
+    is_reboot_of_node = reboot.verb is Verb.REBOOT and not reboot.guest
+    if not (is_reboot_of_node and outage.guest) or step.result is not ActionResult.UNKNOWN:
+        return step
+    refusals = [failure for failure in failures if is_failed_start(failure) and reboot.node in failure.nodes]
+    before = _errors_of_starts(refusals, outage.guest, outage.start_us - ROUNDING_US, reboot.at.us)
+    after = _errors_of_starts(refusals, outage.guest, reboot.last_us, outage.end_us)
+    # Another error can mean that the reboot removed the first obstacle.
+    is_same_error = bool(before and after) and before[-1] == after[0]
+    return replace(step, result=ActionResult.NO_EFFECT) if is_same_error else step
+
+
+def _errors_of_starts(refusals: Sequence[Finding], guest: str, first_us: int, last_us: int) -> list[str]:
+    """Return the errors with which the starts of a guest ended within a period, in order of time."""
+    tasks = (task for task in matches_of(refusals, "task") if task.fields.get("guest") == guest)
+    errors = sorted(
+        (task.end.us, task.fields.get("reason") or task.fields.get("error", "")) for task in tasks if task.end
+    )
+    return [error for at_us, error in errors if error and first_us <= at_us <= last_us]
 
 
 def is_change(action: Action) -> bool:
