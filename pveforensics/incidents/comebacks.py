@@ -216,6 +216,8 @@ def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator
     for halt in index.intervals(f"node:{node}", "emergency"):
         if halt.end and halt.end.us == end.us and not _boot_before(index, node, disruption, end):
             yield Comeback(ComebackKind.BOOT, node, end, halt.evidence[-1:], disruption)
+    if _has_quorum_before_joins(index, disruption, end):
+        yield from _of_qdevice(index, disruption, end, errors_until_us=end.us + ROUNDING_US)
     for name in (node, *index.nodes):
         if _boot_before(index, name, disruption, end) and not _was_rebooted_during(index, name, disruption):
             joins = index.joins_of(name).around(end, _NOTICED_US)
@@ -228,7 +230,15 @@ def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator
     # A link that has been down since a boot has no logged loss.
     joins = index.joins_of(node).around(end, _SAME_RING_US)
     yield from (Comeback(ComebackKind.LINK, node, at, (line,), disruption) for at, line in joins)
-    yield from _of_qdevice(index, disruption, end)
+    yield from _of_qdevice(index, disruption, end, errors_until_us=end.us + _NOTICED_US)
+
+
+def _has_quorum_before_joins(index: CaseIndex, disruption: Disruption, end: Instant) -> bool:
+    """Return whether the log of a node shows its quorum first and the join of a peer later, which thus had no part in it."""
+    node = disruption.resource.name
+    joins = (join for peer in index.nodes for join in index.joins_of(peer).around(end, _NOTICED_US))
+    times_us = [at.us for at, line in joins if line.node == node]
+    return disruption.aspect is Aspect.QUORUM and bool(times_us) and end.us < min(times_us)
 
 
 def _was_rebooted_during(index: CaseIndex, node: str, disruption: Disruption) -> bool:
@@ -237,11 +247,11 @@ def _was_rebooted_during(index: CaseIndex, node: str, disruption: Disruption) ->
     return any(action.verb is Verb.REBOOT for action in actions[-1:])
 
 
-def _of_qdevice(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[Comeback]:
+def _of_qdevice(index: CaseIndex, disruption: Disruption, end: Instant, errors_until_us: int) -> Iterator[Comeback]:
     node = disruption.resource.name
     # Nothing logs the return of a QDevice, but its errors stop with the gain of quorum.
     lost_vote = index.outages.latest(Capability(Aspect.QDEVICE, node=node), end.us)
-    if lost_vote and not lost_vote.is_open and abs(end.us - lost_vote.last_sign_us) <= _NOTICED_US:
+    if lost_vote and not lost_vote.is_open and end.us - _NOTICED_US <= lost_vote.last_sign_us <= errors_until_us:
         lines = index.cited_lines_at(end, f"node:{node}", "inquorate")
         yield Comeback(ComebackKind.QDEVICE, node, end.meant_as(Meaning.DETECTED), lines[-1:], disruption)
 

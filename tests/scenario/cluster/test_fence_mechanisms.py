@@ -218,3 +218,26 @@ def test_one_reset_is_one_finding_wherever_the_log_ends(report, has_next_boot):
     if has_next_boot:
         simulation.boot("beta", FAULT + 100, dirty=True)
     assert_mechanism(report(simulation), "no_quorum", "network")
+
+
+@pytest.mark.parametrize(
+    ("errors_until", "quorum_at", "is_by_qdevice"),
+    [(225, 225, True), (225, 231, False), (250, 225, False)],
+    ids=["quorum first", "join first", "errors continue"],
+)
+def test_the_qdevice_restored_a_quorum_that_preceded_the_join(report, errors_until, quorum_at, is_by_qdevice):
+    simulation = cluster(2, idle=("alpha", "beta"))
+    simulation.quorum = "  device {\n    model: net\n    votes: 1\n    net {\n      host: 192.0.2.99\n    }\n  }\n"
+    error = "Can't connect to qnetd host. (-5986): Network address not available (in use?)"
+    for second in range(-60, errors_until, 5):
+        simulation.say("beta", FAULT + second, "corosync-qdevice", error)
+    simulation.shut_down("alpha", FAULT, off=True, ha=False)
+    lost = "This node is within the non-primary component and will NOT provide any services."
+    simulation.corosync("beta", FAULT + 18, "QUORUM", lost)
+    simulation.boot("alpha", FAULT + 200)
+    simulation.join(("alpha", "beta"), FAULT + 230, joined={"alpha": ("beta",), "beta": ("alpha",)}, gained=("alpha",))
+    gained = "This node is within the primary component and will provide service."
+    simulation.corosync("beta", FAULT + quorum_at, "QUORUM", gained)
+    endings = [step for step in leading_incident(report(simulation)).response if step.result == "ended"]
+    assert endings
+    assert any(step.basis == "inferred" and step.node == "beta" for step in endings) is is_by_qdevice

@@ -38,6 +38,10 @@ def rows(report):
         (TAKEOVER, "23:10:49", None, "ended"),  # The cable is plugged in.
         (TAKEOVER, "23:11:51", "root", "unknown"),  # The reboot ends the first instances.
         ("qdevice-dead-in-maintenance", "23:32:36", None, "ended"),
+        ("last-node-fenced-in-maintenance", "09:27:37", None, "unknown"),  # The peer joins after quorum is back.
+        ("last-node-fenced-in-maintenance", "09:27:52", None, "ended"),  # The QDevice votes.
+        ("attached-iso-moved", "06:26:59", None, "no_effect"),
+        ("start-hook-fails", "06:47:59", "root", "no_effect"),
         ("disk-io-errors", "22:48:12", None, "unknown"),
     ],
 )
