@@ -27,11 +27,12 @@ def find_remaining_causes(context: StateContext, needs: Sequence[Need]) -> Itera
     # A boot must not start a guest that one of the `needs` has yet to repair.
     in_repair = {guest for need in needs for guest in (need.subject, *need.guests)}
     for incident in context.incidents:
-        if incident.is_outage and not incident.long_standing:
+        if incident.is_outage:
             yield from _cron_job(incident)
             yield from _device_links(incident)
             yield from _volatile_sources(context, incident)
             yield from _guests_with_local_disks(context, incident)
+        if incident.is_outage or is_skipped_at_boot(incident.view.head):
             yield from (need for need in _guests_left_out(context, incident) if need.subject not in in_repair)
 
 

@@ -11,7 +11,7 @@ from pveforensics.model import CauseBasis, ImpactLevel, IncidentCategory, Outage
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import guest_label, sort_names
-from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups, find_checks_of_status
+from pveforensics.report.brief.follow_ups import FollowUp, choose_follow_ups, find_checks_of_status, find_leftovers_of
 from pveforensics.report.brief.log_lines import find_proofs, label_line, select_lines
 from pveforensics.report.brief.other_matters import describe_other_matter
 from pveforensics.report.brief.privacy import Anonymizer, split_sentences
@@ -330,7 +330,8 @@ class Brief:
         """The few goals that follow from this incident."""
         if not self._report.is_failure(self._id):
             checks = find_checks_of_status(self._report) if self._is_lead else []
-            return [FollowUp(text) for text in self._texts(checks)]
+            leftovers = find_leftovers_of(self._report, self._incident)
+            return [FollowUp(text) for text in self._texts([*checks, *leftovers])]
         cause = self._incident.cause
         is_open = bool(self.questions) or (cause.basis == CauseBasis.UNKNOWN and not cause.brief)
         goals = choose_follow_ups(

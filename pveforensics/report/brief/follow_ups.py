@@ -19,6 +19,7 @@ _FIX_OF_START_ERROR = "guest-start-error"
 """This procedure applies the fixes that its findings have for their errors, so its own goal names none."""
 _OFFLINE_STORAGE = "storage-offline"
 _REPAIRS_BEFORE_STARTS = ("services-down", "requirement-mount")
+_START_AT_BOOT = "leftover-no-autostart"
 _START_IF_WANTED = "guest-left-stopped"
 
 
@@ -70,6 +71,12 @@ def find_checks_of_status(report: ReportContent) -> list[str]:
         return []
     checks = (action for action in report.immediate if action.is_check and not action.finding_ids)
     return [check.text for check in checks if _is_goal(check)][:_MOST_FOLLOW_UPS]
+
+
+def find_leftovers_of(report: ReportContent, incident: schema.IncidentSummary) -> list[str]:
+    """Return the goals that remain although nothing failed: the next boot would leave a guest down again."""
+    repairs = _find_repairs(report, {key for role in incident.roles for key in role.findings})
+    return [as_sentence(repair.goal) for repair in repairs if repair.procedure == _START_AT_BOOT]
 
 
 def _find_candidates(

@@ -245,3 +245,20 @@ def test_the_guests_of_a_failed_reboot_count_from_their_stops_also_if_they_came_
 def test_a_reboot_after_which_every_guest_started_stays_planned_as_a_whole():
     case = recording_case("bridge-port-corrected-by-reboot")
     assert not any(row.stopped_at for row in case.outages)
+
+
+@pytest.mark.parametrize(
+    ("status", "result"), [(NO_DEVICE, "no_effect"), ("bridge 'vmbr1' does not exist", "unknown"), ("OK", "unknown")]
+)
+def test_a_reboot_had_no_effect_only_if_the_same_error_followed(case_of, status, result):
+    failure = [*task(500, 505, "vzshutdown"), (505, UNIT_ENDED), *task(520, 522, "vzstart", NO_DEVICE)]
+    reboot = [*shutdown(610), (660, BOOT), *task(678, 680, "vzstart", status)]
+    case = case_of([(0, BOOT), *task(20, 22, "vzstart"), *failure, *reboot, (900, CRON)])
+    steps = leading_incident(case).response
+    assert [step.result for step in steps if step.at.us == (START + 610) * SECOND] == [result]
+
+
+def test_a_guest_that_a_planned_reboot_left_off_may_need_its_start_at_boot():
+    assert [repair.procedure for repair in recording_case("start-at-boot-disabled").repairs] == [
+        "leftover-no-autostart"
+    ]
