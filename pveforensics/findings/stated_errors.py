@@ -12,7 +12,7 @@ from pveforensics.findings.index import FactMatch
 from pveforensics.findings.remedies import write_remedies
 from pveforensics.findings.sentences import SentenceWords
 from pveforensics.model import Cause, ClosedBy, Evidence, Finding, Remedy
-from pveforensics.model.wording import repeats_error
+from pveforensics.model.wording import list_guests, repeats_error
 from pveforensics.rulepack.clauses import ErrorSource, RemedyTemplate, Rule
 from pveforensics.rulepack.errors import KnownError, look_up_error
 from pveforensics.rulepack.reasons import (
@@ -42,6 +42,8 @@ class StatedError(Struct, frozen=True):
     """The node that reported the error, if it is not the one that logged it."""
     explained_guests: int = 0
     """How many guests the explanation holds for, if that is not all of them."""
+    exception: "StatedError | None" = None
+    """The error of the remaining guests, if they all failed for one known reason."""
 
     @property
     def facts(self) -> tuple[str, ...]:
@@ -49,7 +51,8 @@ class StatedError(Struct, frozen=True):
         if self.known is None or not self.because:
             return ()
         meaning = self.known.meaning
-        return meaning.id, str(self.explained_guests), *_words_of(self).facts_in(meaning.because)
+        of_exception = self.exception.facts if self.exception else ()
+        return meaning.id, str(self.explained_guests), *_words_of(self).facts_in(meaning.because), *of_exception
 
 
 def find_stated_error(rule: Rule, draft: FindingDraft, values: Mapping[str, str]) -> StatedError:
@@ -80,16 +83,27 @@ def find_stated_error(rule: Rule, draft: FindingDraft, values: Mapping[str, str]
 def _error_of_most_guests(
     members: Sequence[FindingDraft], errors: Sequence[StatedError], source: ErrorSource
 ) -> StatedError | None:
-    """Return the error that explains the failed starts of most guests, but not of all, with their number."""
+    """Return the error that explains the failed starts of most guests, with that of the others or else their number."""
     if source.during != "start":
         return None
-    every = {guest for member in members for guest in member.finding.guests}
+    failed = [(guest, error) for member, error in zip(members, errors, strict=True) for guest in member.finding.guests]
+    every = {guest for guest, _ in failed}
     for error in filter(attrgetter("because"), errors):
-        alike = (member for member, other in zip(members, errors, strict=True) if other.because == error.because)
-        count = len({guest for member in alike for guest in member.finding.guests})
-        if len(every) > count > len(every) / 2:
-            return replace(error, because=f"{error.because} (for {count} of them)", explained_guests=count)
+        explained = {guest for guest, other in failed if other.because == error.because}
+        if len(every) > len(explained) > len(every) / 2:
+            remaining = [(guest, other) for guest, other in failed if guest not in explained]
+            return _with_exception(replace(error, explained_guests=len(explained)), remaining)
     return None
+
+
+def _with_exception(error: StatedError, remaining: Sequence[tuple[str, StatedError]]) -> StatedError:
+    """Return an error whose explanation accounts for the guests that failed with another one."""
+    other = remaining[0][1]
+    has_one_reason = bool(other.because) and all(each.because == other.because for _, each in remaining)
+    if not has_one_reason:
+        return replace(error, because=f"{error.because} (for {error.explained_guests} of them)")
+    guests = list_guests({guest for guest, _ in remaining})
+    return replace(error, because=f"{error.because} or, for {guests}, because {other.because}", exception=other)
 
 
 def _without_differing_nodes(errors: list[StatedError]) -> list[StatedError]:
