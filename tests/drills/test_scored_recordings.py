@@ -28,8 +28,6 @@ NAMES = names_with_check("score-with-rows")
 UNMET_CHECKS = {
     # Only the storages of the unreachable node logged errors, and one server explains them as well.
     "address-edit-reverted": {"outages"},
-    # The storages of the unreachable node have no rows.
-    "networking-disabled": {"outages"},
     # No refused task shows the lock.
     "rollback-fails": {"outages"},
 }

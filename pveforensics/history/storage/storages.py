@@ -91,6 +91,26 @@ def _confirm_startup_outages(troubles: list[Interval], collected: Iterable[Inter
     return [_without_boot_phase(each) if each.subject in offline else each for each in troubles]
 
 
+def _confirm_with_same_server(view: TimelineIndex, trouble: Interval, troubles: Iterable[Interval]) -> Interval:
+    """Stop excusing an outage as part of the boot if it began during a real one of another share of its server."""
+    start = trouble.start
+    if trouble.state != "offline" or not trouble.fields["phase"] or trouble.fields["brief"] != "no" or start is None:
+        return trouble
+    servers = {storage.id: storage.servers for storage in setup_of(view).storages_on(trouble.node, start)}
+    server = servers.get(trouble.fields["storage"])
+    failures = (other for other in troubles if other.state == "offline" and not other.fields["phase"])
+    of_server = (other for other in failures if server and servers.get(other.fields["storage"]) == server)
+    if any(_is_open_in_poll(other, start) for other in of_server):
+        return replace(trouble, fields={**trouble.fields, "phase": ""})
+    return trouble
+
+
+def _is_open_in_poll(outage: Interval, poll: Instant) -> bool:
+    """Return whether an outage was open at a time, or began in the same poll."""
+    has_begun = outage.start is not None and outage.start.plus(-_POLL_S) <= poll
+    return has_begun and (outage.end is None or poll <= outage.end)
+
+
 def _without_boot_phase(trouble: Interval) -> Interval:
     if trouble.end is not None or not trouble.fields["phase"]:
         return trouble
@@ -107,6 +127,7 @@ def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         fields = {**_describe_trouble(view, node, sign, newest_time(view)), "count": "1", "closed_by": ""}
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
     found = _confirm_startup_outages(found, found)
+    found = [_confirm_with_same_server(view, trouble, found) for trouble in found]
     found += _pools_repaired_in_sessions(view, node, tuple(found))
     dated = {(each.subject, each.state) for each in found if _replaces_undated_sign(each)}
     dated |= _full_thin_pools(found)
