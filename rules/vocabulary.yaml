@@ -297,7 +297,7 @@ states:
 
   bridge:
     without_port: {fields: bridge port how renamed_to new_kernel unconfigured successor iface file number unused address guests partly count closed_by}
-    not_created: {fields: bridge address closed_by}
+    not_created: {fields: bridge address closed_by enabled_since}
     lost_guest: {fields: bridge guest restarted closed_by}
     silent: {fields: needs_ticket bridge network control guest guests direction usual remaining closed_by, shown_by: metrics}
     regained_guest: {fields: bridge guest closed_by}

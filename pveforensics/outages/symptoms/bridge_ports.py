@@ -10,6 +10,7 @@ from pveforensics.history.episodes import NodeEpisodes
 from pveforensics.history.nodes.one_shot_units import is_uplink_forwarding, network_reloads
 from pveforensics.history.storage.signs_of_use import first_start, starts_from_storage
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, Snapshot, join_names
 from pveforensics.model.actions import NETWORKING
@@ -19,6 +20,7 @@ from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import LiveInterface, NodeNetwork, network_of, parse_ip
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
+from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.setup.dependencies.network_users import is_spare_bridge
 from pveforensics.setup.dependencies.node_defects import locate_option
 from pveforensics.setup.management import infer_management_network, management_address_on, uplink_to
@@ -81,8 +83,20 @@ def track_missing_bridges(view: TimelineIndex, _: Configuration, __: Sequence[In
             continue
         ends.add((node, end))
         fields = {"bridge": bridge, "address": address, "closed_by": ClosedBy.BACK if end else ClosedBy.NOTHING}
+        fields["enabled_since"] = "yes" if _was_networking_enabled_since(view, node, booted) else ""
         evidence = (*error.evidence[:1], *lines[:1])
         yield Interval(f"bridge:{bridge}@{node}", "not_created", booted, end, fields, evidence)
+
+
+def _was_networking_enabled_since(view: TimelineIndex, node: str, booted: Instant | None) -> bool:
+    """Return whether networking.service is enabled by a link that is newer than a boot. An older one did not help."""
+    unit = listing_of(view, node, "unit_properties", "unit").rows.get(f"{NETWORKING}.service")
+    if booted is None or unit is None or unit["startup"] != "enabled":
+        return False
+    files = (row for dump in view.snapshots_of(node, "changed_files") for row in dump.rows)
+    links = (row for row in files if row["path"].endswith(f".wants/{NETWORKING}.service"))
+    times = (row_time(view, node, link["changed"]) for link in links)
+    return any(at and at > booted for at in times)
 
 
 def _may_still_lack_network(view: TimelineIndex, node: str, since: Instant) -> bool:

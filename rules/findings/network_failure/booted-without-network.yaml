@@ -12,8 +12,10 @@ headline:
   now_many: "have no network connection"
   recovered: "had a network connection again"
   because: "the boot did not create bridge {loss.fields.bridge}"
-  lead: "networking.service did not run at boot."
+  lead: "networking.service did not run at boot.[[ {loss.fields.enabled_since}]]"
   reason: "the boot[[ of {elsewhere}]] did not create bridge {loss.fields.bridge}"
+phrases:
+  loss.fields.enabled_since: {"yes": "It has since been enabled."}
 criticality: high
 severity_reason: "the node could not be reached, and its guests could not start"
 confidence: 0.95
@@ -35,6 +37,7 @@ fix:
     while: lasting
 prevent:
   - text: "Check that networking.service is enabled on {node} before its next reboot"
+    where: {enabled_since: ""}
 why: |
   networking.service creates the bridges and assigns the addresses of the node. It does not run at boot if it is
   disabled or masked, or if a unit that it requires has failed.
