@@ -79,6 +79,14 @@ def find_unconfirmed_guests(index: CaseIndex, restart: NetworkRestart) -> list[s
     return guests_running_through(index, restart.node, restart.at, index.end or restart.at)
 
 
+def find_restarted_guests(index: CaseIndex, restart: NetworkRestart) -> list[str]:
+    """Return the guests that have since been stopped and started again, which attaches their ports."""
+    end = index.end or restart.at
+    undisturbed = guests_running_through(index, restart.node, restart.at, end)
+    stopped = (guest for guest in restart.guests if guest not in undisturbed)
+    return [guest for guest in stopped if index.record_of(guest).was_running_at(end)]
+
+
 def _guests_running_at(index: CaseIndex, node: str, at: Instant) -> list[str]:
     local = (record for record in index.guests.values() if record.node_at(at) == node)
     return [record.guest for record in local if record.was_running_at(at)]

@@ -15,6 +15,7 @@ from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.network_restarts import (
     find_network_restart,
+    find_restarted_guests,
     find_unconfirmed_guests,
     has_just_restarted_network,
 )
@@ -372,6 +373,10 @@ def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
     clause = f"The network was restarted on {restart.node}"
     row = StoryRow(restart.at, "", "", f"{clause}.", (restart.node,), evidence=restart.evidence)
     effect = f", which {restart.confidence} cut off {count_words(len(restart.guests), 'running guest')}."
+    if restarted := find_restarted_guests(index, restart):
+        has, them = ("has", "it") if len(restarted) == 1 else ("have", "them")
+        names = list_guests(restarted, _MOST_NAMED_GUESTS)
+        effect += f" {names} {has} since been restarted, which attached {them} to the network again."
     headline = (Phrase(clause, strong=True), *times.at("at", restart.at), Phrase(effect))
     unconfirmed = find_unconfirmed_guests(index, restart)
     if not unconfirmed:

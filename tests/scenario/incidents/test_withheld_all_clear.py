@@ -124,7 +124,7 @@ def test_disk_activity_after_an_old_timeout_is_a_response(tmp_path, last_write, 
 def test_a_restart_of_the_network_soon_after_the_log_begins_is_not_its_boot():
     case = recording_case("networking-restarted-silently")
     assert (case.summary.status, time_of_day(case.summary.at)) == (Status.UNKNOWN, "06:42:55")
-    assert missing_from(case.summary.headline, "likely", "4", "VM 301", "CT 303") == []
+    assert missing_from(case.summary.headline, "likely", "4", "VM 300", "VM 301", "CT 302", "CT 303") == []
     assert "bridge link show" in commands(case)
     assert unplanned_guests(case) == []
 
@@ -135,6 +135,13 @@ def test_a_reboot_of_the_guest_settles_only_whether_it_is_attached_again(tmp_pat
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *reboot])
     assert (case.summary.status, time_of_day(case.summary.at)) == (Status.UNKNOWN, "10:10:00")
     assert ("bridge link show" in commands(case)) is not is_rebooted
+    assert ("since been restarted" in case.summary.headline) is is_rebooted
+
+
+def test_a_guest_that_stayed_off_is_not_attached_again(tmp_path, monkeypatch):
+    monkeypatch.setitem(globals(), "VM_LIST", VM_LIST.replace("running", "stopped"))
+    case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop")])
+    assert "since been restarted" not in case.summary.headline
 
 
 @pytest.mark.parametrize(
