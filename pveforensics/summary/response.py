@@ -19,6 +19,7 @@ from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.summary.comebacks import describe_last_comeback, write_comebacks
+from pveforensics.summary.rolling_restarts import join_rolling_restarts
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, duration_words
 
 UNKNOWN_FIX = "What removed the fault was not determined."
@@ -48,7 +49,12 @@ _Group = list[JudgedAction]
 
 
 def add_response(
-    summary: IncidentSummary, response: IncidentResponse, totals: Totals, fix: Sequence[Action] = ()
+    summary: IncidentSummary,
+    response: IncidentResponse,
+    totals: Totals,
+    fix: Sequence[Action] = (),
+    *,
+    is_of_network: bool = False,
 ) -> IncidentSummary:
     """Return the summary of an incident with its response, whose first and last milestones are those of the rows.
 
@@ -65,23 +71,19 @@ def add_response(
     is_over = summary.status is Status.RECOVERED
     return replace(
         summary,
-        response=_write_steps(response, fix),
+        response=_write_steps(response, fix, is_of_network=is_of_network),
         milestones=response.milestones,
         detection=_describe_detection(response),
         resolution=_describe_resolution(response, is_over=is_over, is_failover=failover_end is not None),
     )
 
 
-def _write_steps(response: IncidentResponse, fix: Sequence[Action]) -> tuple[ResponseStep, ...]:
+def _write_steps(response: IncidentResponse, fix: Sequence[Action], *, is_of_network: bool) -> tuple[ResponseStep, ...]:
     """Return the actions in order of time, with equal ones as one step."""
-    groups = _group_actions(response.steps, _TOGETHER_US)
-    if len(groups) > _MOST_SINGLE_STEPS:
-        groups = _group_actions(response.steps, MINUTE)
-    if len(groups) > _MOST_STEPS:
-        groups = _group_actions(response.steps, FOREVER_US)
+    groups = _group_into_steps(join_rolling_restarts(response.steps))
     ranked = sorted(groups, key=lambda group: (not group[0].result.is_credited, -group[0].bearing))
     listed = (group for group in groups if any(group is shown for shown in ranked[:_MOST_STEPS]))
-    steps = [_write_step(group, response.fix.kind, fix) for group in listed]
+    steps = [_write_step(group, response.fix.kind, fix, is_of_network=is_of_network) for group in listed]
     steps += write_comebacks(response.comebacks)
     if omitted := [judged.action for group in ranked[_MOST_STEPS:] for judged in group]:
         first = min(omitted, key=lambda action: action.at.us)
@@ -89,6 +91,16 @@ def _write_steps(response: IncidentResponse, fix: Sequence[Action]) -> tuple[Res
         steps.append(ResponseStep(first.at, "", None, text, evidence=first.evidence[:1]))
     steps.sort(key=lambda step: step.at.us if step.at else 0)
     return tuple(_with_open_fix(steps) if response.fix.kind is FixKind.UNSEEN_CORRECTION else steps)
+
+
+def _group_into_steps(actions: Sequence[JudgedAction]) -> list[_Group]:
+    """Return the actions of each step. The longer the list is, the longer a pause within one step may be."""
+    groups = _group_actions(actions, _TOGETHER_US)
+    if len(groups) > _MOST_SINGLE_STEPS:
+        groups = _group_actions(actions, MINUTE)
+    if len(groups) > _MOST_STEPS:
+        groups = _group_actions(actions, FOREVER_US)
+    return groups
 
 
 def _with_open_fix(steps: Sequence[ResponseStep]) -> list[ResponseStep]:
@@ -144,11 +156,13 @@ def _wording_key(judged: JudgedAction) -> Hashable:
     return judged.result, key_of_deed(action), origin, outcome
 
 
-def _write_step(group: _Group, kind: FixKind, fix: Sequence[Action]) -> ResponseStep:
+def _write_step(group: _Group, kind: FixKind, fix: Sequence[Action], *, is_of_network: bool) -> ResponseStep:
     first = group[0].action
     actions = [judged.action for judged in group]
     sentence = _describe_deed(actions) + name_command(actions) + _count_repeats(actions)
     outcome = _describe_part(group) if _has_restored_part(group[0], kind) else _what_followed(group)
+    if is_of_network and not outcome:
+        outcome = _explain_replication_run(group)
     is_outcome_told = group[0].result is ActionResult.ENDED or first in fix
     lines = (*first.evidence[:_LINES_PER_ACTION], *(line for action in actions[1:] for line in action.evidence[:1]))
     is_inferred = first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME
@@ -233,6 +247,20 @@ def _what_followed(group: _Group) -> str:
         return "This was likely the fix."
     end = max((judged.disruption.end for judged in group if judged.disruption.end), default=None)
     return _describe_recovery(group, end) if end and first.result is ActionResult.ENDED else ""
+
+
+def _explain_replication_run(group: _Group) -> str:
+    """Return why jobs were started after a network failure. The brief has no row for such a side effect."""
+    if not all(map(_is_rerun_of_job, group)):
+        return ""
+    count = len({judged.action.resource for judged in group})
+    return f"{'The job' if count == 1 else 'The jobs'} had failed earlier."
+
+
+def _is_rerun_of_job(step: JudgedAction) -> bool:
+    action, failure = step.action, step.disruption
+    is_start_of_job = action.verb is Verb.START and failure.aspect is Aspect.JOB and action.resource == failure.resource
+    return is_start_of_job and failure.start_us < action.at.us
 
 
 def _describe_continuation(disruption: Disruption) -> str:

@@ -114,9 +114,10 @@ def tell_failed_moves(incident: AssessedIncident, covered: Collection[str]) -> I
 def tell_opening_shutdowns(
     index: CaseIndex, incident: AssessedIncident, covered: Collection[str]
 ) -> Iterator[Statement]:
-    """Yield the reboots from which guests did not return. Their rows begin then, which is before the failure."""
+    """Yield the reboots from which guests did not return, or only without a network. These precede the failure."""
     restarts = [down for down in incident.guests if down.is_failed_restart]
     restarts += _stops_before_skipped_starts(index, incident)
+    restarts += _stops_before_boot_without_network(index, incident)
     ends = index.look_up(dict.fromkeys(key for down in restarts for key in down.ended_by[:1] if key not in covered))
     shutdowns = sorted((end for end in ends if end.rule == "orderly-shutdown"), key=time_order)
     by_deed = group_by_key(("rebooted" if is_reboot(shutdown) else "shut down", shutdown) for shutdown in shutdowns)
@@ -133,6 +134,23 @@ def _stops_before_skipped_starts(index: CaseIndex, incident: AssessedIncident) -
     for skipped in filter(is_skipped_at_boot, incident.view.group):
         downtimes = (down for guest in skipped.guests for down in index.outages_of(guest))
         yield from (down for down in downtimes if down.down_from == skipped.start)
+
+
+def _stops_before_boot_without_network(index: CaseIndex, incident: AssessedIncident) -> Iterator[GuestOutage]:
+    """Yield the downtimes for a reboot, if the network of the node failed between its boot and the start of a guest."""
+    head = incident.view.head
+    if head.class_ != "network_failure" or head.start is None or len(head.nodes) != 1:
+        return
+    node, failed_us = head.nodes[0], head.start.us
+    downtimes = (
+        down for row in incident.impact for down in index.downtimes_of(row.guest).touching(failed_us, failed_us)
+    )
+    for down in downtimes:
+        if down.down_from is None or down.node_before != node:
+            continue
+        was_rebooted = any(map(is_reboot, index.look_up(down.ended_by[:1])))
+        if was_rebooted and index.returns_of(node).any_between(down.down_from.us, failed_us):
+            yield down
 
 
 def _describe_shutdowns(nodes: Collection[str], deed: str, times: Sequence[Instant]) -> str:

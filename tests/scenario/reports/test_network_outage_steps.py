@@ -1,0 +1,53 @@
+"""The account of a network outage has its reboot, all its storages and reasons, and steps that explain themselves."""
+
+import pytest
+from support.bundles.storage_logs import BOOT, CFG, NFS, analyzed, polls
+from support.checks.case_facts import fields_of, leading_incident, leading_rows, missing_from
+from support.shared_cases import recording_case
+
+from pveforensics.incidents.assess import assess_case
+from pveforensics.model import NarrativeTopic
+from pveforensics.model.actions import Verb
+from pveforensics.summary.rolling_restarts import join_rolling_restarts
+
+
+def test_a_guest_that_failed_for_another_reason_is_named_with_it():
+    (failure,) = (each for each in recording_case("networking-disabled").findings if each.rule == "guest-start-failed")
+    assert missing_from(failure.headline.because, "vmbr0", "VM 141", "nas") == []
+
+
+@pytest.mark.parametrize(
+    ("recording", "enabled"), [("networking-disabled", "yes"), ("networking-disabled-with-clients", "")]
+)
+def test_only_a_new_link_shows_that_the_network_was_enabled(recording, enabled):
+    assert [fields["enabled_since"] for fields in fields_of(recording_case(recording), "not_created")] == [enabled]
+
+
+def test_each_share_of_an_unreachable_server_has_a_row():
+    subjects = {row.subject for row in leading_rows(recording_case("networking-disabled"))}
+    assert {"storage:nas@banksia", "storage:backup@banksia"} <= subjects
+
+
+@pytest.mark.parametrize(("server", "phase"), [("192.0.2.3", ""), ("192.0.2.4", "starting")])
+def test_a_late_share_stays_part_of_the_boot_if_another_server_failed(server, phase):
+    late = f"nfs: late\n\tserver {server}\n\texport /b\n\tcontent backup\n\n"
+    errors = (*polls("storage 'nas' is not online", 1020, 3000), *polls("storage 'late' is not online", 1020, 1080))
+    case = analyzed((1000, BOOT), *errors, files={CFG: NFS + late})
+    assert [fields["phase"] for fields in fields_of(case, "offline") if fields["storage"] == "late"] == [phase]
+
+
+def test_a_replication_run_after_a_network_outage_states_the_failure_of_its_job():
+    assert "had failed" in leading_incident(recording_case("interface-taken-down")).response[-1].short
+
+
+def test_the_reboot_before_a_missing_uplink_opens_the_story():
+    assert leading_incident(recording_case("wrong-bridge-port-corrected")).narrative[0].topic is NarrativeTopic.PRELUDE
+
+
+def test_guests_are_restarted_one_by_one_only_if_each_start_follows_its_own_shutdown():
+    incidents = assess_case(recording_case("wrong-bridge-port-corrected")).incidents
+    (response,) = (incident.response for incident in incidents if incident.has_failed)
+    steps = [step for step in response.steps if step.action.guest and not step.action.is_automatic]
+    assert [step.action.verb for step in join_rolling_restarts(steps)] == [Verb.RESTART] * 6
+    all_down_at_once = sorted(steps, key=lambda step: step.action.verb is Verb.START)
+    assert join_rolling_restarts(all_down_at_once) == all_down_at_once
