@@ -33,6 +33,13 @@ def test_a_container_is_frozen_for_the_second_copy(step, expected):
     assert downtimes_of(log.analyze()) == expected
 
 
+def test_the_end_of_a_pause_is_also_an_event():
+    log = TaskLog()
+    log.back_up(100, 1200, 200, "suspend", ["suspending guest", "guest is online again after 840 seconds"])
+    pauses = [event for event in log.analyze().events if event.kind == "backup.guest_paused"]
+    assert [event.fields["seconds"] for event in pauses] == ["840"]
+
+
 @pytest.mark.parametrize(("is_resumed", "end"), [(False, 2001), (True, 301)])
 def test_a_stop_ends_a_pause_that_no_resume_has_ended(is_resumed, end):
     log = TaskLog()

@@ -6,6 +6,8 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.dumps.command_output import DumpDraft
 from pveforensics.sources.readings import UndatedSnapshot
 
+BACKUP_PAUSES = "backup_pauses"
+
 _BACKUP_STEP = LazyPattern(
     r"INFO: (?:Starting Backup of VM (?P<vmid>\d{1,9}) "
     r"|Backup started at (?P<at>[\d-]{10} [\d:]{8})"
@@ -40,7 +42,7 @@ def read_backup_pauses(lines: Sequence[str], node: str) -> Iterator[UndatedSnaps
         elif step["finished"] and {"vmid", "at", "line"} <= row.keys():
             rows.append({name: row.get(name, "0") for name in ("vmid", "at", "after_s", "paused_s", "line", "text")})
     if rows:
-        yield DumpDraft(node=node, rows=rows).finish("backup_pauses")
+        yield DumpDraft(node=node, rows=rows).finish(BACKUP_PAUSES)
 
 
 def details_of_resize(lines: Sequence[str]) -> dict[str, str]:
