@@ -93,11 +93,16 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
 
 
 def _with_request(view: TimelineIndex, down: Interval, task: GuestRequest, since: Instant) -> Interval:
-    """Return a downtime as planned, with the task that began it."""
+    """Return a downtime as planned, with the task that began it.
+
+    `account` is the one under which the task ran, if somebody else asked for it. Custom rules can read it.
+    """
     # The line of a task that HA ran does not show who had asked for it.
     request = (task.parent or task.command or task) if task.channel is Channel.HA else task
     lines = distinct_lines(*down.evidence[:1], *request.evidence, *down.evidence[1:])
     down = _with_fields(down, hook_of=task.hook_of) if task.hook_of else down
+    if task.account and task.requester not in ("", task.account):
+        down = _with_fields(down, account=task.account)
     return _with_fields(
         replace(down, evidence=lines),
         planned="yes",

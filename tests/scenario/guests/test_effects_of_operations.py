@@ -163,3 +163,13 @@ def test_a_change_of_ceph_daemons_can_explain_only_a_prompt_loss_of_ceph(kind, s
     for second in range(first_error, 3000, 30):
         log.say(second, f"pvestatd[900]: {error}")
     assert ("changes" in topics(log.analyze())) is is_candidate
+
+
+@pytest.mark.parametrize(("program", "actor", "account"), [("qm", "kim", "root@pam"), ("pvedaemon", "ada@pve", None)])
+def test_a_downtime_has_the_account_of_a_task_that_somebody_else_requested(program, actor, account):
+    log = running_vm()
+    log.sudo(199, "qm stop 100")
+    log.run(200, 203, "qmstop", 100, program=program)
+    log.vm_ends(202)
+    [down] = fields_of(log.analyze(), "down")
+    assert (down["actor"], down.get("account")) == (actor, account)
