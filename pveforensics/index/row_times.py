@@ -88,3 +88,9 @@ def newest_time(view: TimelineIndex) -> Instant | None:
     stated = (dump.at for dump in view.timeline.snapshots)
     written = (at for at, _, _ in written_files(view))
     return max(filter(None, (end_of_logs(view), *stated, *written)), default=None)
+
+
+def is_after_window(view: TimelineIndex, at: Instant | None) -> bool:
+    """Return whether a time is later than `--until`, which cuts off the logs but no task list or command output."""
+    _, until = view.timeline.window
+    return at is not None and until is not None and at.us > until.us

@@ -11,7 +11,7 @@ from pveforensics.history.guests.guest_requests import guest_requests, requests_
 from pveforensics.history.jobs.tasks import task_logs_by_upid, tasks_of_node
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.index.row_times import newest_time
+from pveforensics.index.row_times import is_after_window, newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.setup.dated import setup_of
@@ -29,8 +29,10 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
     still_down = {down.guest for down in intervals if down.state == "down" and down.end is None}
     for guest in dict.fromkeys(task.guest for task in guest_requests(view) if _is_failed_restore(task)):
         restore = find_erasing_restore(view, guest)
+        if restore is None or is_after_window(view, restore.at):
+            continue
         # A task list also has the guests that were given up long before the logs begin.
-        if restore and (restore.program or guest in still_down):
+        if restore.program or guest in still_down:
             yield from _as_erased(view, restore)
 
 

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.span_index import index_intervals
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.index.by_node import boot_end_after
+from pveforensics.index.row_times import is_after_window
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.rates import COARSEST_S, RateSeries
 from pveforensics.metrics.samples import MetricSubject, Quantity
@@ -28,7 +29,7 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
     absences = index_intervals(filter(_is_absence_of_qmeventd, intervals))
     reported = set()
     for task in filter(_is_timeout_of_reboot, intervals):
-        if task.start is None or task.end is None:
+        if task.start is None or task.end is None or is_after_window(view, task.end):
             continue
         absence = next((state for state in absences.around(task.start) if state.node == task.node), None)
         if absence is None or (absence.end is not None and absence.end < task.end):

@@ -8,6 +8,7 @@ from pveforensics.history.jobs.tasks import tasks_of_node, why_ended
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.evidence import pid_of_line
+from pveforensics.index.row_times import is_after_window
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval
 from pveforensics.sources.logs.routine import FEW
@@ -27,6 +28,8 @@ def track(view: TimelineIndex) -> Iterator[Interval]:
     last_tasks = {task.guest: task for task in guest_requests(view)}
     for task in last_tasks.values():
         if task.type not in _LONGEST_US or task.end or task.status or boot_end_after(view, task.node, task.at):
+            continue
+        if is_after_window(view, task.at):
             continue
         due = task.at.plus(_LONGEST_US[task.type] / SECOND)
         if _is_listed_as_running(view, task, due) or _would_log_end(view, task, due):

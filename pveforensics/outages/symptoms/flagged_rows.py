@@ -6,7 +6,7 @@ from pveforensics.history.cluster.ha_dumps import DEAD, DEAD_AFTER_S
 from pveforensics.history.cluster.listed_members import is_outdated_mode
 from pveforensics.history.cluster.outdated_copies import is_outdated_status
 from pveforensics.index.evidence import lines_of_rows
-from pveforensics.index.row_times import row_time
+from pveforensics.index.row_times import is_after_window, row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval, NodeClock, Snapshot
 from pveforensics.setup.dependencies.services import is_retired
@@ -114,6 +114,11 @@ def _is_stopped_daemon(view: TimelineIndex, node: str, row: Mapping[str, str]) -
     return is_stopped and unit in units_with(ServiceRole.ESSENTIAL) and not is_retired(view, node, unit)
 
 
+def _seems_selected(view: TimelineIndex, node: str, failed_by: Instant | None) -> bool:
+    """Return whether the status of a unit comes without a complete log. `--until` may merely have cut that log off."""
+    return not view.whole_coverage(node) and not is_after_window(view, failed_by)
+
+
 def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield stopped core daemons, and failed units other than those that have a `down` state.
 
@@ -127,9 +132,9 @@ def _units(view: TimelineIndex, node: str) -> Iterator[Interval]:
         if is_stopped and unit_of(name) == "pve-cluster" and row.get("since"):
             continue  # This has a state of its own, `stopped`.
         is_other_failure = row["active"] == "failed" and not unit_or_corosync(name)
-        if is_stopped or (is_other_failure and not view.whole_coverage(node)):
+        since = row_time(view, node, row.get("since", ""))
+        if is_stopped or (is_other_failure and _seems_selected(view, node, since or dump.at)):
             fields = {"unit": name, "status": row["active"], "vmid": _container_of(name)}
-            since = row_time(view, node, row.get("since", ""))
             yield Interval(f"service:{name}@{node}", "flagged", since, None, fields, lines_of_rows(dump, row))
         elif is_other_failure and not name.startswith(_DEBUG_START):
             lines = lines_of_rows(dump, row)
