@@ -80,8 +80,9 @@ def test_a_headline_gives_the_duration_once():
 
 def test_the_story_ends_with_the_recovery_of_the_node_that_failed():
     case = recording_case("qdevice-dead-in-maintenance")
-    (recovery,) = (sentence for sentence in case.summary.narrative if sentence.role == "recovery")
+    recovery, later_stop = (sentence for sentence in case.summary.narrative if sentence.role == "recovery")
     assert {line.node for line in recovery.evidence} == {"hv1"}
+    assert "CT 201" in later_stop.text
 
 
 def test_a_name_that_does_not_resolve_while_its_node_is_off_is_no_finding():
