@@ -27,10 +27,13 @@ from pveforensics.model.dependencies import Defect, DefectKind
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
 from pveforensics.outages.observers.samples import of_full_storage
 from pveforensics.outages.observers.states import is_fault_of_pool
+from pveforensics.sources.task_types import noun_of_task
 from pveforensics.timebase import Meaning
 
 _SHORTEST_PAUSE_S = 5
 """A backup log has whole seconds and does not date its steps, so it cannot place a shorter pause."""
+_OPERATIONS_WITHOUT_GUEST = (noun_of_task("qmstop"), noun_of_task("qmsuspend"))
+"""A stop and a hibernation need no help from the guest, so they also succeed while it is paused."""
 
 
 def observe_pauses(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Observation]:
@@ -86,7 +89,7 @@ def _on_request(
 
 def _is_forced(stop: Interval) -> bool:
     """Return whether a VM ended without its own doing. One that shuts down was continued before, as in its monitor."""
-    return stop.is_unplanned or stop.fields.get("operation") == "stop"
+    return stop.is_unplanned or stop.fields.get("operation") in _OPERATIONS_WITHOUT_GUEST
 
 
 def _of_task(task: GuestRequest, effect: Effect | None) -> Observation:

@@ -57,3 +57,16 @@ def test_a_vm_that_shuts_down_was_no_longer_paused():
     log.run(2000, 2010, "qmshutdown", 100)
     log.run(2020, 2022, "qmstart", 100)
     assert downtimes_of(log.analyze()) == [(2010, 2022, True)]
+
+
+@pytest.mark.parametrize(("is_resumed", "end"), [(False, 2004), (True, 301)])
+def test_a_pause_outlasts_a_backup_until_the_hibernation(is_resumed, end):
+    log = TaskLog()
+    log.run(200, 201, "qmpause", 100)
+    if is_resumed:
+        log.run(300, 301, "qmresume", 100)
+    log.back_up(400, 460, 100, "suspend", ["suspending guest", "resume vm", "guest is online again after 1 seconds"])
+    log.run(2000, 2004, "qmsuspend", 100)
+    log.vm_ends(2004)
+    log.run(2020, 2022, "qmstart", 100)
+    assert downtimes_of(log.analyze()) == [(200, end, True), (2004, 2022, True)]
