@@ -6,13 +6,13 @@ from pveforensics.history.actions.resources import guest_resource
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import GuestOutage, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.model import GuestOutage, NarrativeRole, NarrativeSentence, NarrativeTopic, OutageRow
 from pveforensics.model.actions import HA, Verb
 from pveforensics.model.outages import NEARBY_US
 from pveforensics.model.wording import count_words, list_guests
 from pveforensics.summary.planned_stops import BRIEF_S, describe_downtime, is_script
 from pveforensics.summary.times import opening_time, sentence_time
-from pveforensics.timebase import Instant
+from pveforensics.timebase import FOREVER_US, Instant
 
 _MOST_NAMES = 4
 _DEEDS = {
@@ -62,11 +62,18 @@ def _is_notable(index: CaseIndex, outage: GuestOutage) -> bool:
 
 
 def _returns_us(incident: AssessedIncident) -> dict[str, int]:
-    """Return when each guest of an incident was back for the last time."""
-    ends = [(row.subject, row.end_us) for row in incident.rows if row.kind == "guest" and not row.is_reported]
+    """Return when each guest of an incident was back for the last time, or FOREVER_US if that is unknown."""
+    rows = (row for row in incident.rows if row.kind == "guest" and not row.is_reported)
+    ends = [(row.subject, _return_us(row)) for row in rows]
     if incident.is_undone_stop:
         ends += ((row.guest, row.end.us) for row in incident.planned_downtimes if row.end)
     return dict(sorted(ends))
+
+
+def _return_us(row: OutageRow) -> int:
+    """Return the end of a row, unless that is only the last sign of a failure that may have lasted until the stop."""
+    may_have_lasted = row.end_bound == "earliest" and not row.end_close
+    return FOREVER_US if may_have_lasted else row.end_us
 
 
 def _was_restored(index: CaseIndex, start: Instant, outage: GuestOutage) -> bool:

@@ -3,6 +3,7 @@
 import pytest
 from support.bundles.repair_logs import TOO_MANY_CORES, RepairLog, failed_start
 from support.checks.case_facts import leading_incident
+from support.shared_cases import recording_case
 
 from pveforensics.model.actions import TIMER
 from pveforensics.model.response import ActionResult
@@ -26,6 +27,16 @@ def test_only_an_early_stop_of_the_affected_guest_is_told(second, vmid, is_told)
     log.task(second, "qmstop", vmid, "cy@pve")
     log.task(second + 30, "qmstart", vmid)
     assert _cites_stop_by_cy(log) is is_told
+
+
+def test_a_stop_is_not_told_if_the_guest_may_have_hung_until_then():
+    """The node was shut down while its storage was still offline."""
+    case = recording_case("flaky-nas-dies")
+    stops = {stop.interval.evidence[0] for stop in case.guest_outages if stop.kind_of_stop == "node_shutdown"}
+    (hang,) = (row for row in case.impact if row.guest == "vm:105" and row.end_bound == "earliest")
+    (incident,) = (each for each in case.summary.incidents if each.incident == hang.incident)
+    assert stops
+    assert stops.isdisjoint(line for sentence in incident.narrative for line in sentence.evidence)
 
 
 def test_a_stop_of_a_few_seconds_is_not_told():
