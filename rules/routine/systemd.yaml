@@ -6,7 +6,7 @@
   unless: 'kdump|[Ee]mergency|[Rr]escue'
   says: A systemd unit began to start or reload. A later line shows the result.
   source: systemd, job.c
-  samples: ['systemd[1]: Starting man-db.service - Daily man-db regeneration...']
+  samples: ['systemd[1]: Starting user@0.service - User Manager for UID 0...']
   not: ['systemd[1]: Starting kdump-tools-dump.service - Kernel crash dump capture service...']
 
 - id: routine.unit-started
@@ -16,7 +16,7 @@
   general: true
   says: A systemd unit started, reloaded or finished its work successfully.
   source: systemd, job.c
-  samples: ['systemd[1]: Finished e2scrub_reap.service - Remove Stale Online ext4 Metadata Check Snapshots.', 'systemd[1]: Reached target timers.target - Timer Units.']
+  samples: ['systemd[1]: Finished Remove Stale Online ext4 Metadata Check Snapshots.', 'systemd[1]: Reached target timers.target - Timer Units.']
   not: ['systemd[1]: Reached target rescue.target - Rescue Mode.', 'systemd[1]: Started emergency.service - Emergency Shell.']
 
 - id: routine.daemon-process-killed

@@ -28,6 +28,10 @@
 - kinds: [ssh_root_refused]
   verdict: depends
   when: It is harmless unless the address belongs to another node, which logs in as root for migration and replication.
+- kinds: [unit.run]
+  where: {name: [kdump-tools-dump, emergency, rescue]}
+  verdict: depends
+  when: It is harmless only if an administrator caused it. Otherwise, this service runs after a crash or a failed boot.
 - kinds: [session.closed, notification.sent, mail.sent, timer.run, timer.started, unit.run]
   verdict: harmless
 - kinds: [session.opened]

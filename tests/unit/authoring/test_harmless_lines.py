@@ -69,6 +69,12 @@ def test_no_routine_message_covers_its_counterexamples_or_a_known_failure():
         assert routine is None or not routine.is_harmless, parts[0]
 
 
+def test_the_start_of_a_service_is_harmless_unless_it_follows_a_crash_or_a_failed_boot():
+    names = ("man-db", "kdump-tools-dump", "emergency", "rescue")
+    verdicts = {name: answer_to(f"systemd[1]: Starting {name}.service...").entry.verdict for name in names}
+    assert [name for name in names if verdicts[name] == "harmless"] == ["man-db"]
+
+
 def test_analyze_lists_no_line_that_explain_calls_harmless(tmp_path):
     lines = samples_of((*ROUTINE.signatures, *PACK.signatures))
     harmless = [line for line in lines if answer_to(line).entry.verdict == "harmless"]
