@@ -114,9 +114,11 @@ def test_a_wrong_route_of_a_node_does_not_cut_off_its_guests():
     assert [row.subject for row in rows if row.subject.startswith(("vm:", "ct:"))] == ["vm:141"]
 
 
-def test_the_return_of_the_node_that_restores_quorum_ends_the_outage():
+def test_the_return_of_the_voter_that_restores_quorum_ends_the_outage():
+    """The QDevice gave pve-east its quorum four seconds before pve-west joined."""
     steps = leading_incident(recording_case("last-node-fenced-in-maintenance")).response
-    assert [step.result for step in steps if step.node == "pve-west"] == ["ended", "ended"]
+    assert [(step.node, step.result) for step in steps if "QDevice" in step.text] == [("pve-east", "ended")]
+    assert [step.result for step in steps if step.node == "pve-west"] == ["unknown"]
 
 
 def test_an_announced_shutdown_leaves_no_question_about_a_loss_of_quorum():

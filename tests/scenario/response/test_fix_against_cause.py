@@ -154,7 +154,7 @@ def test_a_known_fix_leaves_no_question():
         ("nic-renamed", "prepared", "network connection"),
         ("emergency-mode", "ended", "emergency"),
         ("root-full-of-backups", "ended", "space"),
-        ("both-copies-run-collected", "ended", "instances"),
+        ("both-copies-run-collected", "ended", "VM 704 on garza"),
         ("too-few-nodes", "ended", "pve-b"),
         ("qemu-freezes", "unknown", "QEMU"),
         ("storage-only-disabled", "unknown", "disabled"),

@@ -62,15 +62,17 @@ def test_the_stop_of_a_hung_guest_is_no_recovery():
 
 
 @pytest.mark.parametrize(
-    ("name", "facts"),
+    ("name", "facts", "returns"),
     [
-        (POWER_CUT, ("22:42:50", "23:12:27", "CT 160", "VM 150", "quorum")),
-        ("thin-pool-not-activated", ("21:20:59", "23:50:53", "local-lvm")),
+        (POWER_CUT, ("22:42:50", "CT 160", "VM 150", "quorum"), {"vm:150": "23:12:27", "ct:160": "23:12:35"}),
+        ("thin-pool-not-activated", ("21:20:59", "local-lvm"), {"vm:100": "23:50:53", "ct:201": "23:52:30"}),
     ],
 )
-def test_one_sentence_says_why_it_lasted(name, facts):
-    story = leading_incident(recording_case(name)).narrative
+def test_one_sentence_says_why_it_lasted_and_the_rows_say_until_when(name, facts, returns):
+    report = recording_case(name)
+    story = leading_incident(report).narrative
     assert sum(all(fact in sentence.text for fact in facts) for sentence in story) == 1
+    assert {guest: clock(rows(report)[guest].end) for guest in returns} == returns
 
 
 def test_a_wait_for_quorum_asks_for_a_qdevice():
