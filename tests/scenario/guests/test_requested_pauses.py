@@ -65,7 +65,7 @@ def test_a_pause_outlasts_a_backup_until_the_hibernation(is_resumed, end):
     log.run(200, 201, "qmpause", 100)
     if is_resumed:
         log.run(300, 301, "qmresume", 100)
-    log.back_up(400, 460, 100, "suspend", ["suspending guest", "resume vm", "guest is online again after 1 seconds"])
+    log.back_up(400, 460, 100, "suspend", ["suspending guest", "resume vm", "guest is online again after 59 seconds"])
     log.run(2000, 2004, "qmsuspend", 100)
     log.vm_ends(2004)
     log.run(2020, 2022, "qmstart", 100)

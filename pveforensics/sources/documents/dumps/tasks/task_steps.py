@@ -9,12 +9,12 @@ from pveforensics.sources.readings import UndatedSnapshot
 BACKUP_PAUSES = "backup_pauses"
 
 _BACKUP_STEP = LazyPattern(
-    r"INFO: (?:Starting Backup of VM (?P<vmid>\d{1,9}) "
+    r"INFO: (?:Starting Backup of VM (?P<vmid>\d{1,9}) (?P<qemu>\(qemu\))?"
     r"|Backup started at (?P<at>[\d-]{10} [\d:]{8})"
     r"|first sync finished (?:\(|- transferred .* in )(?P<after_s>\d{1,9}) ?s"
     r"|(?P<finished>Finished Backup of VM )"
     r"|(?P<suspended>suspending guest|suspend vm$)"
-    r"|(?:resuming VM|guest is online) again after (?P<paused_s>\d{1,9}) seconds)"
+    r"|(?:resuming VM|(?P<online>guest is online)) again after (?P<paused_s>\d{1,9}) seconds)"
 )
 _WRITING_DISKS = LazyPattern(r"new volume ID is '|restoring '.*' now\.\.")
 _NOT_ENLARGED = "Failed to update the container's filesystem: "
@@ -35,7 +35,9 @@ def read_backup_pauses(lines: Sequence[str], node: str) -> Iterator[UndatedSnaps
             continue
         if step["vmid"]:
             row = {}
-        # The first value counts, because the resume at the end of a VM's backup can state a duration too.
+        # A VM's backup also logs this at its end if the VM was paused before and stays so.
+        if step["online"] and "qemu" in row:
+            continue
         row = {name: value for name, value in step.groupdict().items() if value} | row
         if step["paused_s"] and row.pop("suspended", ""):
             row |= {"line": str(number), "text": step[0]}
