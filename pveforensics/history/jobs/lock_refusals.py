@@ -61,7 +61,7 @@ def blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
 def may_have_been_locked_again(
     view: TimelineIndex, node: str, vmid: str, lock: str, first: Instant, last: Instant
 ) -> bool:
-    """Return whether a guest can have got a kind of lock anew in a period, as it does with every backup."""
+    """Return whether a lock of one kind may have been set again in a period, as happens with every backup."""
     if lock in _LOCKS_OF_COMMANDS or not view.covered(node, first, last):
         return True
     return any(first.us < since_us < last.us for since_us, _ in _task_spans(view, node, vmid, lock))
