@@ -161,7 +161,8 @@
   says: A timer was activated. It starts its service when that is due.
   program: [systemd]
   pid: '1'
-  match: '^Started (?P<name>[\w.-]+)\.timer\b'
+  # The verb is incomplete, so that a long log is searched for the rare suffix instead of the frequent verb.
+  match: '^Start\w+ (?P<name>[\w.-]+)\.timer(?: - |\.\s*$)'
   general: true
   routine: true
   versions: systemd 249 and later
@@ -170,7 +171,10 @@
   samples:
     - line: 'Mar 14 01:00:04 alpha systemd[1]: Started start-lab.timer - Start the lab guests every morning.'
       fields: {name: start-lab}
+    - line: 'Mar 14 01:00:04 alpha systemd[1]: Started start-lab.timer.'
+      fields: {name: start-lab}
   not:
+    - 'Mar 14 01:00:04 alpha systemd[1]: Stopped start-lab.timer - Start the lab guests every morning.'
     - 'Mar 14 01:00:04 alpha systemd[1]: Started session-12.scope - Session 12 of User root.'
 
 - id: transient-guest-command
@@ -189,43 +193,12 @@
   not:
     - 'Mar 14 02:12:11 alpha systemd[1]: Started run-p1239-i1240.service - [systemd-run] /usr/bin/true.'
 
-- id: cron-network-command
-  kind: cron.command
-  says: Cron started a command that changes the network or the firewall. The line does not show its result.
-  program: [cron, crond]
-  match: '^\(root\) CMD \((?:.*[ /])?(?:iptables -|ip6tables -|nft add |nft insert |ifdown |ip link set )'
-  general: true
-  routine: true
-  versions: all
-  source: 'Debian package cron: do_command.c'
-  severity: info
-  samples:
-    - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (iptables -I INPUT -p udp --dport 5405 -j DROP)'
-      fields: {}
-  not:
-    - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (iptables-save > /root/rules)'
-
-- id: cron-removal
-  kind: cron.command
-  says: Cron started a command that ends a process, or removes, moves or unmounts something. The line does not show its result.
-  program: [cron, crond]
-  match: '^\(root\) CMD \((?:.*; *)?(?:/\S*/)?(?:rm|mv|umount|kill|pkill|killall) '
-  general: true
-  routine: true
-  versions: all
-  source: 'Debian package cron: do_command.c'
-  severity: info
-  samples:
-    - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (/usr/bin/pkill -9 corosync)'
-      fields: {}
-  not:
-    - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (find /tmp -mtime +7 -exec rm {} +)'
-
 - id: cron-administration
   kind: cron.command
-  says: Cron started a command that manages guests, storages or services. The line does not show its result.
+  says: Cron started a command that can affect guests, storages, services or the network. The line does not show its result.
   program: [cron, crond]
-  match: '^\(root\) CMD \((?:.*[ /])?(?:qm|pct|pvesh|pvenode|pvesm set|pvesm remove|vzdump|ha-manager|systemctl) '
+  # With a second signature for these lines, every cron job in a long log would have to be examined.
+  match: '^\(root\) CMD \((?:(?:.*[ /])?(?:(?:qm|pct|pvesh|pvenode|pvesm set|pvesm remove|vzdump|ha-manager|systemctl|nft add|nft insert|ifdown|ip link set) |ip6?tables -)|(?:.*; *)?(?:/\S*/)?(?:rm|mv|umount|kill|pkill|killall) )'
   general: true
   routine: true
   versions: all
@@ -236,5 +209,11 @@
       fields: {}
     - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (pvesm set nas --disable 0)'
       fields: {}
+    - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (iptables -I INPUT -p udp --dport 5405 -j DROP)'
+      fields: {}
+    - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (/usr/bin/pkill -9 corosync)'
+      fields: {}
   not:
+    - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (iptables-save > /root/rules)'
+    - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (find /tmp -mtime +7 -exec rm {} +)'
     - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (cd / && run-parts --report /etc/cron.hourly)'

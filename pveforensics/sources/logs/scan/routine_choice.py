@@ -19,6 +19,8 @@ FAR_BEFORE = 4
 DENSE = 200
 """The number of lines in a page from which a storm is counted instead of parsed. A daemon may repeat it for months."""
 
+_NO_LITERAL = -1
+
 
 class PageHits:
     """The literals in the lines of a page, as unique pairs of line and literal in line order."""
@@ -54,6 +56,7 @@ class RoutineSignatures:
         }
         alone = (users[0] if len(users) == 1 and users[0] in waits else TO_BE_READ for users in index.users)
         self.by_literal = np.array([*alone, TO_BE_READ], np.int64)  # The last element represents all time hints.
+        self.incidental = np.array([*_incidental_literals(index), _NO_LITERAL], np.int64)
         self.routine = np.array([signature.everyday is not None for signature in signatures], np.bool_)
         self.storms, self.counted = storms_of(index), counted_signatures(index)
         endings = [(signature.everyday or "").encode("ascii").rjust(LONGEST_ENDING, b"\0") for signature in signatures]
@@ -62,6 +65,28 @@ class RoutineSignatures:
             [int.from_bytes(bytes(255 * (byte > 0) for byte in ending), "little") for ending in endings], np.uint64
         )
         self.tasks = np.array([signature.kind == "task.start" for signature in signatures], np.bool_)
+
+
+def _incidental_literals(index: SignatureIndex) -> list[int]:
+    """Return for each literal the part of it that is the literal of a general routine message of other programs.
+
+    Every `Starting Backup of VM` of vzdump contains the `Starting ` of systemd, but that makes it no message of systemd.
+    """
+
+    def programs_of(literal: int) -> set[str]:
+        """Return the programs that can have written a literal, with an empty name for any program."""
+        return {name for user in index.users[literal] for name in index.signatures[user].programs or ("",)}
+
+    general = {number for number, each in enumerate(index.signatures) if each.general and each.everyday is not None}
+    parts = [literal for literal, users in enumerate(index.users) if general.issuperset(users)]
+    incidental = [_NO_LITERAL] * len(index.texts)
+    for part in parts:
+        for whole, text in enumerate(index.texts):
+            if index.texts[part] in text:
+                outer, inner = programs_of(whole), programs_of(part)
+                if outer.isdisjoint(inner) and "" not in outer | inner:
+                    incidental[whole] = part
+    return incidental
 
 
 routine_signatures = functools.lru_cache(maxsize=4)(RoutineSignatures)
@@ -133,15 +158,24 @@ class RoutineChoice:
     def _select_hits_to_examine(self, page: LogPage, lines: Indexes, literals: Indexes) -> Mask:
         """Return a mask of the search hits that are worth examining. Each hit is a line and a literal found in it.
 
-        Hits of signatures and hits in lines without a timestamp always are. The other literals mark lines that hint at
-        the year or time zone. These can be frequent, so only the first hit per literal and hour is examined.
+        Hits of signatures are, unless they are only part of another program's literal. The other literals mark lines
+        that hint at the year or time zone. These can be frequent, so only the first hit per literal and hour is
+        examined. All hits in lines without a timestamp are examined.
         """
         due: Mask = (literals < len(self._scan.index.texts)) | ~page.stamped[lines]
         hints = np.flatnonzero(~due)
         # The key combines the day and hour with the literal, so that each kind of hint is examined once per hour.
         hours = (page.minutes[lines[hints]] & HOUR) << np.uint64(8) | literals[hints].astype(np.uint64) % np.uint64(256)
         due[hints[np.unique(hours, return_index=True)[1]]] = True
+        due[self._find_incidental_hits(lines, literals) & page.stamped[lines]] = False
         return due
+
+    def _find_incidental_hits(self, lines: Indexes, literals: Indexes) -> Mask:
+        """Return a mask of the hits that are only part of a longer literal in the same line."""
+        incidental = self._signatures.incidental
+        parts = incidental[np.minimum(literals, len(incidental) - 1)]
+        has_part = parts != _NO_LITERAL
+        return np.isin(lines << LITERAL_BITS | literals, lines[has_part] << LITERAL_BITS | parts[has_part])
 
     def _find_routine(self, page: LogPage, lines: Indexes, literals: Indexes, may_be_stored: Mask) -> Indexes:
         """Return the signature number of each line that can be stored unparsed, and `TO_BE_READ` for the others.

@@ -13,12 +13,14 @@ from pveforensics.clocks.dating.file_stamps import NewestDates
 from pveforensics.clocks.dating.years import infer_years
 from pveforensics.clocks.dating.zones import NodeZone
 from pveforensics.resources import rules_folder
+from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.logs.routine import last_backups, near_events, select_lines
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.line_times import FileTimes, TimeSpan
 from pveforensics.sources.logs.routine.select_lines import select_routine_lines
 from pveforensics.sources.logs.scan import make_matcher, scan_log
+from pveforensics.sources.logs.scan.text_scan import TextScan
 from pveforensics.timebase import SECOND, Instant
 
 TASK = r"<\S+> (?P<what>%s) task UPID:(?P<node>\w+):\w+:\w+:\w+:(?P<type>\w+):(?P<tid>\d*):"
@@ -371,6 +373,38 @@ def test_frequent_lines_that_only_have_the_literal_are_not_stored():
     scan = scanned("alpha/syslog", *lines, index=index)
     assert scan.routine.count == 1
     assert seconds(recall_of(scan, index=index, few=1)[0].records) == [700]
+
+
+@pytest.mark.parametrize(
+    ("tag", "message", "kind"),
+    [
+        ("vzdump[7]", "INFO: Starting Backup of VM {} (qemu)", "backup.guest_start"),
+        ("vzdump[7]", "INFO: Finished Backup of VM {} (00:01:02)", "backup.guest_end"),
+        ("systemd[1]", "Starting job{}.service - Collect metrics...", "unit.run"),
+        ("systemd[1]", "Started job{}.service - Collect metrics.", "service.started"),
+        ("CRON[7]", "(root) CMD (qm start {})", "cron.command"),
+    ],
+)
+def test_the_shipped_signatures_leave_frequent_routine_lines_unparsed(tag, message, kind):
+    index = SignatureIndex([each for each in load_pack().signatures if not (each.timeline or each.is_shortened)])
+    lines = [line(second, tag, message.format(100 + second)) for second in range(3000)]
+
+    with mock.patch.object(TextScan, "read_line", autospec=True, side_effect=TextScan.read_line) as read_line:
+        scan = scanned("alpha/syslog", *lines, index=index)
+
+    assert read_line.call_count < 10
+    assert [record.kind for record in recall_of(scan, index=index, few=3000)[0].records] == [kind] * 3000
+
+
+def test_a_general_message_is_found_in_a_line_with_a_longer_literal_of_the_same_program():
+    narrow = Signature("narrow", "timer.run", "s", r"^Starting daily job \d+$", programs=("systemd",), everyday="")
+    general = Signature("any", "unit.run", "s", "^Starting ", programs=("systemd",), everyday="", general=True)
+    index = SignatureIndex([narrow, general])
+    lines = [line(second, "systemd[1]", f"Starting daily job {second} again") for second in range(3000)]
+
+    (selected,) = recall_of(scanned("alpha/syslog", *lines, index=index), index=index, few=3000)
+
+    assert [record.kind for record in selected.records] == ["unit.run"] * 3000
 
 
 def test_of_many_mounts_only_the_outer_ones_and_those_around_an_error_are_kept():
