@@ -42,8 +42,8 @@ _WITHOUT_SHARED_WORK = (
 
 
 def pytest_configure(config):
-    """Create the directory of the shared cases. Workers inherit its name."""
-    if hasattr(config, "workerinput"):
+    """Create the directory of the shared cases, unless it is inherited, as in a worker and in the two suites of CI."""
+    if FOLDER_VARIABLE in os.environ:
         return
     folder = tempfile.TemporaryDirectory(prefix="cases-")
     config.add_cleanup(folder.cleanup)
@@ -59,7 +59,7 @@ def pytest_xdist_auto_num_workers(config):
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection():
-    with sharing_work():
+    with sharing_work(), keeping_memory():
         return (yield)
 
 
