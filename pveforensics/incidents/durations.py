@@ -40,6 +40,11 @@ def bound_of_edges(start_bound: str, end_bound: str) -> str:
     return "about" if "about" in (start_bound, end_bound) else "exact"
 
 
+def bound_so_far(start_bound: str) -> str:
+    """Return the same for an outage that is ongoing. From its earliest possible start, it has lasted at most that long."""
+    return "at_most" if start_bound == "earliest" else "at_least"
+
+
 def duration_between(start: Instant, end: Instant) -> str:
     """Return the time from a start to an end, with the bound that follows from their meanings."""
     return bounded_duration(end.seconds_since(start), bound_of_span(start, end))

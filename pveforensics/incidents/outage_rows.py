@@ -10,7 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span
+from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span, bound_so_far
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.impact.downtime import has_dated_stop
 from pveforensics.incidents.impact.guest_reports import effects_as_downtime
@@ -286,7 +286,7 @@ def _with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant |
     row = replace(row, start=start, start_bound=bound_of(start.meaning), end=end, ongoing=end is None)
     if end is None:
         so_far_s = index.end.seconds_since(start) if index.end else 0
-        return replace(row, duration_s=so_far_s, bound="at_least") if so_far_s > 0 else row
+        return replace(row, duration_s=so_far_s, bound=bound_so_far(row.start_bound)) if so_far_s > 0 else row
     row = replace(row, end_bound=bound_of(end.meaning))
     seconds = end.seconds_since(start)
     bound = bound_of_span(start, end)

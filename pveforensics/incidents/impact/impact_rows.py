@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import bound_so_far
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.downtime import row_of_outages, with_newer_data
 from pveforensics.incidents.impact.exposed_guests import rows_of_exposed_guests
@@ -259,7 +260,7 @@ def _observed_until(index: CaseIndex, row: ImpactRow) -> Instant | None:
 
 
 def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
-    """Return the row with its duration. For an ongoing effect, that is a lower bound up to `end_of_logs`."""
+    """Return the row with its duration. For an ongoing effect, it counts up to `end_of_logs`."""
     if row.start is None:
         return row
     if row.end is not None:
@@ -267,5 +268,5 @@ def _with_duration(row: ImpactRow, end_of_logs: Instant | None) -> ImpactRow:
         is_only_end_known = row.start_bound == "latest" and seconds < 1
         return row if is_only_end_known else replace(row, duration_s=seconds)
     if row.ongoing and row.effect != "unknown" and end_of_logs is not None and end_of_logs.us > row.start.us:
-        return replace(row, duration_s=end_of_logs.seconds_since(row.start), bound="at_least")
+        return replace(row, duration_s=end_of_logs.seconds_since(row.start), bound=bound_so_far(row.start_bound))
     return row

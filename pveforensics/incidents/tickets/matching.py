@@ -7,6 +7,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.durations import bound_so_far
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.model import Interval, OutageRow
 from pveforensics.model.incidents import LITTLE_TRAFFIC, NOT_RESTARTED, REPORTED, STILL_STOPPED
@@ -133,7 +134,9 @@ def as_missed(row: OutageRow, end_of_logs: Instant | None) -> OutageRow:
     """Return a row as the author of a ticket sees it. A requested stop that lasts is ongoing once somebody minds."""
     if row.condition not in (STILL_STOPPED, NOT_RESTARTED) or row.start is None or end_of_logs is None:
         return row
-    return replace(row, ongoing=True, duration_s=end_of_logs.seconds_since(row.start), bound="at_least")
+    return replace(
+        row, ongoing=True, duration_s=end_of_logs.seconds_since(row.start), bound=bound_so_far(row.start_bound)
+    )
 
 
 def is_outside_logs(logs: LogContext, match: TicketMatch) -> bool:
@@ -316,4 +319,4 @@ def _with_duration(row: OutageRow, end_of_logs: Instant | None) -> OutageRow:
         return replace(row, duration_s=(row.end_us - row.start_us) / SECOND or None)
     so_far_s = end_of_logs.seconds_since(row.start) if end_of_logs and row.start else 0
     row = replace(row, ongoing=True)
-    return replace(row, duration_s=so_far_s, bound="at_least") if so_far_s > 0 else row
+    return replace(row, duration_s=so_far_s, bound=bound_so_far(row.start_bound)) if so_far_s > 0 else row
