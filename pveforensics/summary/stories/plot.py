@@ -5,6 +5,7 @@ from itertools import chain
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import start_us
+from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.causes.root_cause import find_ancestors
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import (
@@ -65,12 +66,23 @@ def find_consequences(logs: LogContext, incident: AssessedIncident, covered: Col
     by_jobs = group_by_key((finding.jobs, finding) for finding in view.findings if finding.jobs)
     candidates = []
     for finding in filter(is_failure, view.findings):
+        if _is_second_start(incident, finding):
+            continue
         matters = _is_worth_telling(incident, finding, effects) or finding.id in logs.ongoing or finding is later
         if matters and not _adds_nothing(view, finding, by_jobs[finding.jobs], with_old_data):
             candidates.append(finding)
     candidates.sort(key=lambda each: (each is later, each.id in logs.ongoing, seriousness_of(each)), reverse=True)
     chosen = _choose_distinct(view, candidates, covered, _MOST_CONSEQUENCES)
     return [group for group in chosen if not _began_earlier(logs, view, group)]
+
+
+def _is_second_start(incident: AssessedIncident, failure: Finding) -> bool:
+    """Return whether a recovery onto a replica is the start of a second instance, which has a sentence of its own."""
+    started = {known.guest for known in incident.aggravations if known.harm is AddedHarm.SECOND_COPY}
+    if failure.class_ != "ha_replication_mismatch" or started.isdisjoint(failure.guests):
+        return False
+    doubled = (each for each in incident.view.findings if each.traits.harm is FailureHarm.RUNS_TWICE)
+    return any(each.start == failure.start and each.guests == failure.guests for each in doubled)
 
 
 def _is_worth_telling(incident: AssessedIncident, failure: Finding, effects: Collection[str]) -> bool:
