@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of
-from pveforensics.incidents.failures import failure_time, is_current_failed_start
+from pveforensics.incidents.failures import failure_time, is_current_failed_start, is_failed_start
 from pveforensics.model import (
     Course,
     Ending,
@@ -15,7 +15,7 @@ from pveforensics.model import (
     ImpactRow,
 )
 from pveforensics.model.wording import name_guests
-from pveforensics.timebase import Meaning
+from pveforensics.timebase import Instant, Meaning
 
 _EFFECTS = ("down", "data_lost", "hung", "unreachable", "unknown")
 """The effects on a guest, the worst first."""
@@ -58,7 +58,25 @@ def row_of_findings(index: CaseIndex, incident: str, guest: str, findings: Seque
     is_shared = len(finding.guests) > 1 and (finding.intermittent or are_separate)
     if is_shared or _gathers_guests_of_runs(finding) or not index.is_from_logs(finding):
         return row
+    if effect == "down" and (started := _start_on_other_node(index, guest, finding)):
+        return _until_start(row, findings, started)
     return _with_times_of(finding, row)
+
+
+def _start_on_other_node(index: CaseIndex, guest: str, failure: Finding) -> Instant | None:
+    """Return when a guest was started on another node, if that is its first sign of life after a failed start."""
+    if not is_failed_start(failure) or failure.start is None or failure.recovered_by is None:
+        return None
+    starts = (stay.start for stay in index.record_of(guest).stays if stay.fields["arrived_by"] == "start")
+    return next((start for start in starts if start and start.us == failure.recovered_by.us), None)
+
+
+def _until_start(row: ImpactRow, findings: Sequence[Finding], started: Instant) -> ImpactRow:
+    """Give the row the time from the first failed start to the successful one. The guest was already down by then."""
+    attempts = (failure for failure in findings if is_failed_start(failure))
+    ended = (each for each in attempts if each.recovered_by and each.recovered_by.us == started.us)
+    first = min(attempt.start for attempt in ended if attempt.start)
+    return replace(row, start=first, start_bound="latest", end=started, bound="at_least")
 
 
 def describe_effect(effect: str, text: str) -> str:
