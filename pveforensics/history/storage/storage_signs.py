@@ -27,7 +27,8 @@ class StorageSign(NamedTuple):
     `how` refines the state: `suspended` or `missing` for a pool, `disk` if a single disk slows it, or the reason why a
     server refuses access. `devices` are the failed or slow devices of a pool. `unusable` names the failed or missing
     devices that `zpool status` lists. `how` is `device_event` if zed reports a device fault, which leaves
-    the state of the pool open, and `stalled` if the journal of the storage's file system hangs.
+    the state of the pool open, and `stalled` if the journal of the storage's file system hangs. It is `no_command`
+    if the command that activates the storage could not be run.
     """
 
     name: str = ""
@@ -39,7 +40,7 @@ class StorageSign(NamedTuple):
     devices: str = ""
     unusable: str = ""
     error: str = ""
-    """The message with which a server refused access."""
+    """The message with which a server refused access, or which says that a command could not be run."""
     export: str = ""
     """The NFS export that could not be mounted. The other exports of its server may work."""
     thread: str = ""
@@ -71,6 +72,7 @@ _MOUNT = LazyPattern(
 _PATH_ON_STORAGE = LazyPattern(r"/mnt/pve/(?P<id>[A-Za-z][\w.-]*)")
 _UNREACHABLE = LazyPattern(r"connect|timed? ?out|unreachable|refused|no route", re.IGNORECASE)
 _NO_POOL = LazyPattern(r"cannot (?:open|import) '(?P<pool>[^'/\s]+)[^']*'")
+_COMMAND_NOT_RUN = LazyPattern(r"open3: |failed to execute")
 _THIN_POOL = LazyPattern(r"(?P<vg>(?:[^-]|--)+)-(?P<lv>(?:[^-]|--)+)(?:-tpool)?")
 _NOT_ONLINE = LazyPattern(r"storage '(?P<id>[^']+)' is not online")
 
@@ -206,6 +208,15 @@ def _read_zfs_error(event: Event) -> StorageSign | None:
     return _zfs_pool(found["pool"], "offline", "daemon", how="suspended" if "suspended" in text else "missing")
 
 
+def _read_failed_activation(event: Event) -> StorageSign:
+    """Return the storage that could not be activated. A command that could not be run shows nothing about its pool."""
+    sign = _offline_by_id(event.fields.get("storage", ""))
+    reason = event.fields.get("reason", "")
+    if not _COMMAND_NOT_RUN.search(reason):
+        return sign
+    return sign._replace(how="no_command", error=event.text.partition("]: ")[2] or event.text)
+
+
 def _read_remaining_paths(event: Event) -> StorageSign:
     """Return a multipath device as offline if no path remains, and otherwise as online."""
     state = "offline" if event.fields.get("count") in (None, "0") else ""
@@ -305,6 +316,7 @@ _READERS: Mapping[str, Callable[[Event], StorageSign | None]] = {
     "guest.volume_missing": _read_wrapped_error,
     "command.failed": _read_command_timeout,
     "hung_task": _read_hung_task,
+    "storage.pool_missing": _read_failed_activation,
     "storage.dataset_missing": _read_zfs_error,
     "storage.zfs_error": _read_zfs_error,
     "storage.zed_event": _read_zfs_event,

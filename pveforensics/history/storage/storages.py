@@ -244,6 +244,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
             runs.bridge_pause((subject, sign.state, "dated"), event)
             outage = episodes.add(at, event, subject, sign.state, fields, "dated" if at is not None else "")
             _refine_with_sign(outage, sign)
+            _prefer_fault_of_pool(outage, sign)
             _start_with_stated_silence(outage, event)
             outage.fields["error"] = outage.fields["error"] or sign.error
             outage.fields["refused"] = "yes" if outage.fields["how"] in REFUSALS else ""
@@ -488,8 +489,8 @@ def _name_of_pool(sign: StorageSign, storage: Storage | None) -> str:
     """Return the configured pool if a sign has only the ID of a ZFS storage. `local-zfs` is the name of no pool."""
     if storage is None or storage.type != "zfspool" or sign.by == "pool":
         return sign.name
-    configured = storage.options.get("pool", sign.name)
-    return sign.name if configured.partition("/")[0] == sign.name else configured
+    dataset = storage.options.get("pool", sign.name)
+    return dataset.partition("/")[0]
 
 
 def _describe_name(sign: StorageSign, ids: Sequence[str]) -> dict[str, str]:
@@ -502,7 +503,9 @@ def _describe_name(sign: StorageSign, ids: Sequence[str]) -> dict[str, str]:
 
 
 def _add_mount_error(view: TimelineIndex, outage: Interval) -> Interval:
-    """Add the error that says that a storage is not mounted or its server is down. Others only repeat the outage."""
+    """Add the error that names a missing mount, a server that is down or a failed command. Others add nothing."""
+    if outage.fields["how"] == "no_command":
+        return replace(outage, fields={**outage.fields, "mount_error": outage.fields["error"]})
     errors = (found[0] for line in outage.evidence if (found := _NOT_MOUNTED.search(line.text)))
     # The directory of a share is the first thing to time out when its server goes offline.
     at = outage.start
@@ -534,6 +537,13 @@ def _refine_with_sign(episode: Episode, sign: StorageSign) -> None:
     # Where the recovery will be logged, silence must not end the episode. The kernel logs no end of a hung thread.
     tells_its_end = fields["source"] in SURE_SOURCES and fields["kind"] in TELLS_ITS_END and not sign.thread
     episode.quiet_us = FOREVER_US if tells_its_end else QUIET_US
+
+
+def _prefer_fault_of_pool(outage: Episode, sign: StorageSign) -> None:
+    """Replace a command that could not be run with the fault that a later message shows once it has run."""
+    if outage.fields["how"] == "no_command" and sign.how != "no_command":
+        outage.fields["how"] = sign.how
+        outage.fields["error"] = ""
 
 
 def _add_unusable_devices(view: TimelineIndex, node: str, outage: Interval) -> Interval:

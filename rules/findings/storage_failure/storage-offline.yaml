@@ -39,7 +39,10 @@ confidence: 0.9
 per: node
 merge: 10m
 find:
-  - {as: store, state: storage.offline, where: {kind: {not: [zfs, zfspool, iscsi, iscsidirect, multipath, lvmthin, ceph, rbd, cephfs, pbs, raid]}, source: [daemon, dump], phase: "", refused: ""}, on: same}
+  - as: store
+    any:
+      - {state: storage.offline, where: {kind: {not: [zfs, zfspool, iscsi, iscsidirect, multipath, lvmthin, ceph, rbd, cephfs, pbs, raid]}, source: [daemon, dump], phase: "", refused: ""}, on: same}
+      - {state: storage.offline, where: {kind: [zfs, zfspool], how: no_command, phase: ""}, on: same}
 causes:
   - name: network
     cause: network

@@ -294,6 +294,28 @@ def test_the_type_of_a_storage_is_not_its_name():
     assert findings_of("slow-storage", files)[0].storages == ()
 
 
+NO_SUCH_POOL = "cannot import 'tank': no such pool available"
+NO_ZPOOL = "open3: exec of zpool import -o cachefile=none tank failed: No such file or directory"
+
+
+@pytest.mark.parametrize(
+    ("errors", "rule"),
+    [
+        ([NO_ZPOOL] * 4, "storage-offline"),
+        ([NO_ZPOOL.replace("No such file or directory", "Permission denied")] * 4, "storage-offline"),
+        ([NO_SUCH_POOL] * 4, "pool-missing"),
+        ([NO_ZPOOL, NO_ZPOOL, NO_SUCH_POOL, NO_SUCH_POOL], "pool-missing"),
+    ],
+)
+def test_a_command_that_could_not_be_run_shows_no_missing_pool(errors, rule):
+    failure = "pvestatd[900]: could not activate storage 'fast', zfs error:"
+    files = excerpt(*(f"01:00:{poll}0 {failure} {error}" for poll, error in enumerate(errors)))
+    files["alpha/etc/pve/storage.cfg"] = "zfspool: fast\n\tpool tank/data\n\tcontent images\n"
+    (finding,) = (each for each in case(files).findings if each.rule in ("storage-offline", "pool-missing"))
+    assert (finding.rule, finding.storages) == (rule, ("fast",))
+    assert "tank/data" not in finding.title
+
+
 def test_the_id_of_an_inactive_zfs_storage_is_not_called_a_pool():
     files = {
         "alpha/etc/pve/storage.cfg": "zfspool: fast\n\tpool tank\n\tcontent images\n",
