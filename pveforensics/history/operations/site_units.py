@@ -41,9 +41,11 @@ class _UnitRun(NamedTuple):
         """Return whether it began just before a tool, and ended as soon as that tool had."""
         if self.end is None or ended is None:
             return False
-        if self.usual_us is not None and ended.us - started.us <= self.usual_us:
-            return False  # It would have been running that long anyway.
         return started.us - self.start.us <= LAUNCH_US and 0 <= self.end.us - ended.us <= SECOND
+
+    def may_coincide_with(self, started: Instant, ended: Instant | None) -> bool:
+        """Return whether it runs frequently, and would have lasted as long as a tool anyway."""
+        return self.usual_us is not None and ended is not None and ended.us - started.us <= self.usual_us
 
 
 def requester_by_units(view: TimelineIndex, node: str, started: Instant, ended: Instant | None) -> str:
@@ -54,7 +56,9 @@ def requester_by_units(view: TimelineIndex, node: str, started: Instant, ended: 
     waiting = [run for run in running if run.has_waited_for(started, ended)]
     if logins_at(view, node, started.us, started.us):
         return "" if waiting else ROOT
-    return TIMER if any(has_timer(view, node, run.name) for run in waiting) else ""
+    # A frequent unit may also run the tool every time, so a possible coincidence clears nobody and blames nobody.
+    evident = (run for run in waiting if not run.may_coincide_with(started, ended))
+    return TIMER if any(has_timer(view, node, run.name) for run in evident) else ""
 
 
 def has_timer(view: TimelineIndex, node: str, service: str) -> bool:

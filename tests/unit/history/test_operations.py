@@ -223,6 +223,14 @@ def test_ha_stops_a_guest_for_whoever_asked(log, command, state, stopped_at, dow
     assert steps[-1][1] == downtime[1]
 
 
+def test_a_stop_by_ha_after_an_abandoned_relocation_is_no_part_of_it(log):
+    log.ha_state(208, "started", "relocate")
+    log.ha_state(228, "relocate", "started")
+    log.run(315, 320, "qmshutdown", "pve-ha-lrm")
+    downs, _ = log.facts()
+    assert downs == [("stop", HA)]
+
+
 def test_a_restart_by_ha_is_not_the_work_of_an_earlier_request(log):
     log.run(200, 202, "qmstop")
     log.run(300, 301, "hastart")
@@ -441,6 +449,18 @@ def test_a_frequent_timer_ran_a_tool_only_if_that_prolonged_its_run(log, usual_s
     _start_beside_unit(log)
     _, steps = log.facts()
     assert steps[-1] == ("start", requester)
+
+
+def test_a_person_is_not_blamed_for_what_a_frequent_timer_may_do_in_every_run(log):
+    log.say(100, "systemd[1]: Started stop-lab.timer.")
+    for second in (339, 399):
+        log.say(second, "systemd[1]: Starting stop-lab.service...")
+        log.say(second + 4, "systemd[1]: Finished stop-lab.service.")
+    log.run(400, 403, "qmstop", "qm")
+    log.exit(402)
+    log.login(350, 900)
+    downs, _ = log.facts()
+    assert downs == [("stop", None)]
 
 
 def test_an_edit_does_not_belong_to_a_timer_that_runs_every_minute(log):
