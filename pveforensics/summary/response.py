@@ -80,7 +80,7 @@ def add_response(
 
 def _write_steps(response: IncidentResponse, fix: Sequence[Action], *, is_of_network: bool) -> tuple[ResponseStep, ...]:
     """Return the actions in order of time, with equal ones as one step."""
-    groups = _group_into_steps(join_rolling_restarts(response.steps))
+    groups = _group_into_steps(join_rolling_restarts(response.steps, _TOGETHER_US))
     ranked = sorted(groups, key=lambda group: (not group[0].result.is_credited, -group[0].bearing))
     listed = (group for group in groups if any(group is shown for shown in ranked[:_MOST_STEPS]))
     steps = [_write_step(group, response.fix.kind, fix, is_of_network=is_of_network) for group in listed]

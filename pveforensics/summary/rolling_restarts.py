@@ -8,15 +8,14 @@ from msgspec.structs import replace
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.model.actions import Verb
 from pveforensics.model.response import ActionResult
-from pveforensics.timebase import SECOND
-
-_LONGEST_PAUSE_US = 15 * SECOND
-"""A guest that stays off for longer may have been stopped for some work on it."""
 
 
-def join_rolling_restarts(steps: Sequence[JudgedAction]) -> list[JudgedAction]:
-    """Return the steps with one restart for each shutdown and start, where several such pairs follow one another."""
-    pairs = {position for position, pair in enumerate(pairwise(steps)) if _is_restart(*pair)}
+def join_rolling_restarts(steps: Sequence[JudgedAction], pause_us: int) -> list[JudgedAction]:
+    """Return the steps with one restart for each shutdown and start, where several such pairs follow one another.
+
+    `pause_us` is the longest pause within one step. A guest that stayed off for longer keeps both of its steps.
+    """
+    pairs = {position for position, pair in enumerate(pairwise(steps)) if _is_restart(*pair, pause_us)}
     rolling = {position for position in pairs if position - 2 in pairs or position + 2 in pairs}
     return [
         _as_restart(steps[position - 1], step) if position - 1 in rolling else step
@@ -25,14 +24,14 @@ def join_rolling_restarts(steps: Sequence[JudgedAction]) -> list[JudgedAction]:
     ]
 
 
-def _is_restart(first: JudgedAction, second: JudgedAction) -> bool:
+def _is_restart(first: JudgedAction, second: JudgedAction, pause_us: int) -> bool:
     """Return whether somebody shut down a running guest, and ended its outage by starting it again at once."""
     stop, start = first.action, second.action
     if (stop.verb, start.verb) != (Verb.SHUT_DOWN, Verb.START) or not stop.guest or stop.is_automatic:
         return False
     is_same = (stop.guest, stop.node, stop.actor) == (start.guest, start.node, start.actor)
     has_stopped = stop.has_succeeded is True and not stop.is_idle_stop and first.result is ActionResult.UNKNOWN
-    is_prompt = start.at.us - stop.last_us <= _LONGEST_PAUSE_US
+    is_prompt = start.at.us - stop.last_us <= pause_us
     return is_same and has_stopped and is_prompt and second.result is ActionResult.ENDED
 
 

@@ -1,6 +1,7 @@
 """The account of a network outage has its reboot, all its storages and reasons, and steps that explain themselves."""
 
 import pytest
+from msgspec.structs import replace
 from support.bundles.storage_logs import BOOT, CFG, NFS, analyzed, polls
 from support.checks.case_facts import fields_of, leading_incident, leading_rows, missing_from
 from support.shared_cases import recording_case
@@ -9,6 +10,7 @@ from pveforensics.incidents.assess import assess_case
 from pveforensics.model import NarrativeTopic
 from pveforensics.model.actions import Verb
 from pveforensics.summary.rolling_restarts import join_rolling_restarts
+from pveforensics.timebase import MINUTE
 
 
 def test_a_guest_that_failed_for_another_reason_is_named_with_it():
@@ -48,6 +50,12 @@ def test_guests_are_restarted_one_by_one_only_if_each_start_follows_its_own_shut
     incidents = assess_case(recording_case("wrong-bridge-port-corrected")).incidents
     (response,) = (incident.response for incident in incidents if incident.has_failed)
     steps = [step for step in response.steps if step.action.guest and not step.action.is_automatic]
-    assert [step.action.verb for step in join_rolling_restarts(steps)] == [Verb.RESTART] * 6
+    assert [step.action.verb for step in join_rolling_restarts(steps, MINUTE)] == [Verb.RESTART] * 6
     all_down_at_once = sorted(steps, key=lambda step: step.action.verb is Verb.START)
-    assert join_rolling_restarts(all_down_at_once) == all_down_at_once
+    assert join_rolling_restarts(all_down_at_once, MINUTE) == all_down_at_once
+    assert join_rolling_restarts(list(map(_with_late_start, steps)), MINUTE) == list(map(_with_late_start, steps))
+
+
+def _with_late_start(step):
+    action = step.action
+    return replace(step, action=replace(action, at=action.at.plus(600))) if action.verb is Verb.START else step
