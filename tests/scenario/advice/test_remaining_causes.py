@@ -1,7 +1,7 @@
 """Advice against the return of an outage does not start what must stay off, or replace a disk with an empty directory."""
 
 import pytest
-from support.bundles.storage_logs import BOOT, NODE, analyzed, procedures, task
+from support.bundles.storage_logs import BOOT, NODE, analyzed, procedures, reboot, task, task_of_boot
 
 VM = "name: c\nmemory: 512\nscsi0: thin:vm-100-disk-0,size=8G\n"
 NIC = "net0: virtio=BC:24:11:00:00:01,bridge=vmbr0\n"
@@ -29,13 +29,29 @@ TURNED_OFF = "pvedaemon[80]: <root@pam> update VM 100: -onboot 0"
     ids=["forgotten", "like its template", "turned off before", "turned off since", "disks", "replaced", "retired"],
 )
 def test_start_at_boot_is_advised_only_for_a_guest_that_may_start(options, copy, lines, is_advised):
-    autostart = [(second, text.replace("pvedaemon", "pve-guests")) for second, text in task(1021, "startall", "")]
+    autostart = task_of_boot(1021, "startall", "")
     crash = ((-3001, BOOT), *task(500, "qmstart", 100), (1001, BOOT), *autostart, *task(2000, "qmstart", 100))
     files = {
         f"{NODE}/qemu-server/100.conf": VM + options,
         f"{NODE}/qemu-server/101.conf": f"{VM.replace('100', '101')}onboot: 1\n{copy}",
     }
     assert ("leftover-no-autostart" in procedures(analyzed(*crash, *lines, files=files))) is is_advised
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_advised"),
+    [
+        (task_of_boot(905, "qmshutdown", 100), True),
+        (task(700, "qmshutdown", 100), False),
+        ((*task_of_boot(905, "qmshutdown", 100), *task(3000, "qmshutdown", 100)), False),
+        ((*task_of_boot(905, "qmshutdown", 100), (1400, TURNED_OFF)), False),
+    ],
+    ids=["left off", "shut down before", "shut down since", "turned off since"],
+)
+def test_a_planned_reboot_calls_for_start_at_boot_only_if_the_guest_should_run(lines, is_advised):
+    starts = (*task(500, "qmstart", 100), *task(1300, "qmstart", 100))
+    report = analyzed((-3001, BOOT), *starts, *reboot(900), *lines, files={f"{NODE}/qemu-server/100.conf": VM})
+    assert ("leftover-no-autostart" in procedures(report)) is is_advised
 
 
 @pytest.mark.parametrize(("command", "is_advised"), [("mkdir", True), ("mount /dev/sdb1", False)])

@@ -138,6 +138,14 @@ def test_a_reboot_of_the_guest_settles_only_whether_it_is_attached_again(tmp_pat
     assert ("since been restarted" in case.summary.headline) is is_rebooted
 
 
+@pytest.mark.parametrize("kinds", [("qmreset",), ("qmpause", "qmresume")])
+def test_a_guest_that_kept_its_process_is_not_attached_again(tmp_path, kinds):
+    tasks = [line for minute, kind in enumerate(kinds, 20) for line in task(f"10:{minute}:00", kind)]
+    case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *tasks])
+    assert "since been restarted" not in case.summary.headline
+    assert "bridge link show" in commands(case)
+
+
 def test_a_guest_that_stayed_off_is_not_attached_again(tmp_path, monkeypatch):
     monkeypatch.setitem(globals(), "VM_LIST", VM_LIST.replace("running", "stopped"))
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop")])

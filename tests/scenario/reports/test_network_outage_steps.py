@@ -2,7 +2,7 @@
 
 import pytest
 from msgspec.structs import replace
-from support.bundles.storage_logs import BOOT, CFG, NFS, analyzed, polls
+from support.bundles.storage_logs import BOOT, CFG, NFS, NODE, analyzed, polls, reboot, task, task_of_boot
 from support.checks.case_facts import fields_of, leading_incident, leading_rows, missing_from
 from support.shared_cases import recording_case
 
@@ -44,6 +44,18 @@ def test_a_replication_run_after_a_network_outage_states_the_failure_of_its_job(
 
 def test_the_reboot_before_a_missing_uplink_opens_the_story():
     assert leading_incident(recording_case("wrong-bridge-port-corrected")).narrative[0].topic is NarrativeTopic.PRELUDE
+
+
+def test_a_reboot_from_which_the_guests_returned_does_not_open_a_later_network_outage():
+    restart = (*task_of_boot(905, "qmshutdown", 100), *reboot(900), *task_of_boot(982, "qmstart", 100))
+    loss = ("e1000e 0000:00:1f.6 eno1: NIC Link is Down", "vmbr0: port 1(eno1) entered disabled state")
+    files = {
+        "alpha/etc/network/interfaces": "auto vmbr0\niface vmbr0 inet manual\n\tbridge-ports eno1\n",
+        f"{NODE}/qemu-server/100.conf": "name: c\nonboot: 1\nnet0: virtio=BC:24:11:00:01:00,bridge=vmbr0\n",
+    }
+    case = analyzed(*task(500, "qmstart", 100), *restart, *((2000, f"kernel: {line}") for line in loss), files=files)
+    assert "vm:100" in {row.subject for row in leading_rows(case)}
+    assert NarrativeTopic.PRELUDE not in {sentence.topic for sentence in leading_incident(case).narrative}
 
 
 def test_guests_are_restarted_one_by_one_only_if_each_start_follows_its_own_shutdown():
