@@ -30,6 +30,7 @@ from pveforensics.setup.earlier.replication import ReplicaSearch, is_unsynced_si
 from pveforensics.setup.earlier.requirements import network_written_at, requirements_at
 from pveforensics.setup.earlier.storages import changes_of_storages, storages_at
 from pveforensics.setup.earlier.votes import collected_since, earlier_members, votes_at
+from pveforensics.setup.management import interfaces_with_gateway
 from pveforensics.setup.parts import Disk, Guest, HaConstraints, HaResource, Replica, ReplicationJob, Storage
 from pveforensics.setup.versions.earlier_values import differences_at
 from pveforensics.setup.versions.file_times import write_times, written_at
@@ -199,7 +200,7 @@ class Setup:
     def main_bridges(self, node: str, at: Instant | None) -> Dated[Sequence[str]]:
         """Return the Linux bridges that led to the gateway of a node, or all of them if none is known to."""
         stanzas = network_of(self._view, node).stanzas
-        with_gateway = {name.partition(".")[0] for name, stanza in stanzas.items() if stanza.gateway}
+        with_gateway = interfaces_with_gateway(self._view, node)
         bridges = {name for name, stanza in stanzas.items() if stanza.ports_key == "bridge-ports"}
         return date_by_file(sorted((bridges & with_gateway) or bridges), network_written_at(self._view, node), at)
 

@@ -40,6 +40,12 @@ def uplink_to(view: TimelineIndex, node: str, address: str) -> str:
     return stanza.name if stanza else ""
 
 
+def interfaces_with_gateway(view: TimelineIndex, node: str) -> set[str]:
+    """Return the interfaces that lead to the gateway of a node, also through a VLAN such as `vmbr0.10`."""
+    stanzas = network_of(view, node).stanzas
+    return {name.partition(".")[0] for name, stanza in stanzas.items() if stanza.gateway}
+
+
 def management_address_on(view: TimelineIndex, node: str, bridge: str) -> str:
     """Return the address of a node on a bridge, if its web interface is reached there."""
     if inferred := infer_management_network(view, node):

@@ -32,6 +32,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Boot, BootManner, ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.resources import read_table
 from pveforensics.setup.dated import setup_of
+from pveforensics.setup.management import interfaces_with_gateway
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 HANGS: dict[str, str] = read_table(__file__, "network_signs.toml")["hangs"]
@@ -269,16 +270,35 @@ def explain_lost_link(view: TimelineIndex, node: str, event: Event) -> str:
 
 
 def _is_loss_of_startup(view: TimelineIndex, node: str, event: Event) -> bool:
-    """Return whether a link was lost soon after a boot, unless it had already worked in that boot and then stayed down."""
+    """Return whether a link was lost soon after a boot, unless it stayed down although it had worked or was needed."""
     uptime, at = uptime_us(event), event.at
     boot = view.starts_of_boots(node).after(at.us - CARDS_START_US - 1) if at else None
     if at is None or boot is None or boot.us > at.us + SECOND:
         return (uptime is not None and uptime <= CARDS_START_US) or _is_first_negotiation(view, node, event)
     returns = returns_by_card(view, node).get(_port_of(event))
-    if event.kind != LOST or returns is None or not returns.any_between(boot.us, at.us - 1):
+    if event.kind != LOST or returns is None:
         return True
+    if not returns.any_between(boot.us, at.us - 1):
+        return not _has_uplink_stayed_down(view, node, event)
     could_show_return = view.covered(node, at, at.plus(_RENEGOTIATION_S))
     return not could_show_return or returns.any_between(at.us, at.us + CARDS_START_US)
+
+
+def _has_uplink_stayed_down(view: TimelineIndex, node: str, loss: Event) -> bool:
+    """Return whether the only port toward the gateway of a node stayed down for longer than a startup takes.
+
+    Any other port may have no cable on purpose. Silence counts only for a NIC that logs its link at other times.
+    """
+    port, at = _port_of(loss), loss.at
+    returns = returns_by_card(view, node).get(port)
+    if at is None or returns is None:
+        return False
+    settled = at.plus(CARDS_START_US / SECOND)
+    boot_end = boot_end_after(view, node, at)
+    has_kept_running = view.covered(node, at, settled) and (boot_end is None or settled < boot_end)
+    if not has_kept_running or returns.any_between(at.us, settled.us):
+        return False
+    return not interfaces_with_gateway(view, node).isdisjoint((port, *bridges_without_uplink(view, node, port, at)))
 
 
 def _is_first_negotiation(view: TimelineIndex, node: str, loss: Event) -> bool:
@@ -440,15 +460,22 @@ def _failures_of_bridge_ports(view: TimelineIndex, node: str) -> list[Interval]:
     disabled: dict[str, tuple[Instant, Event]] = {}
     for at, event in view.dated_events(node, "bridge_port_down", "bridge_port_state"):
         port = _interface_of(event)
+        if port in disabled and view.starts_of_boots(node).any_between(disabled[port][0].us, at.us):
+            del disabled[port]  # Each boot sets up its ports again.
         if event.kind == "bridge_port_down":
             disabled.setdefault(port, (at, event))
         elif event.fields["state"] == "forwarding" and port in disabled:
             start, loss = disabled.pop(port)
-            is_one_boot = not view.starts_of_boots(node).any_between(start.us, at.us)
-            if at.us - start.us > _PORT_SETUP_US and is_one_boot and not explain_lost_link(view, node, loss):
+            if at.us - start.us > _PORT_SETUP_US and _is_failure_of_port(view, node, loss):
                 details = {"shape": "nic", "nic": port, "drops": "1", "times": "", "closed_by": ClosedBy.UP}
                 outages.append(network_trouble(node, start, at, first_lines([loss, event], 2), **details))
     return outages
+
+
+def _is_failure_of_port(view: TimelineIndex, node: str, loss: Event) -> bool:
+    """Return whether a bridge disabled a port for a fault. Most drivers log nothing if a boot finds no link."""
+    reason = explain_lost_link(view, node, loss)
+    return not reason or (reason == "startup" and _has_uplink_stayed_down(view, node, loss))
 
 
 def _is_long_kernel_log(view: TimelineIndex, node: str) -> bool:

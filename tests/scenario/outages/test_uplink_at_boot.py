@@ -1,0 +1,52 @@
+"""A boot excuses the time that a link takes to come up, but not an uplink that stays down."""
+
+import pytest
+from support.bundles.storage_logs import BOOT, NODE, analyzed, reboot, stamp, task, task_of_boot
+
+UP = "kernel: r8169 0000:02:00.0 eno1: Link is Up - 1Gbps/Full - flow control rx/tx"
+DOWN = "kernel: r8169 0000:02:00.0 eno1: Link is Down"
+PORT = "kernel: vmbr0: port 1(eno1) entered {} state"
+MAIN = "auto vmbr0\niface vmbr0 inet static\n\taddress 192.0.2.10/24\n\tgateway 192.0.2.1\n\tbridge-ports {}\n"
+LOST = 970
+
+
+def lost_links(lines, interfaces):
+    """Return the start of each NIC failure of a node that boots again 9 s before `LOST`."""
+    files = {
+        "alpha/etc/network/interfaces": interfaces,
+        f"{NODE}/qemu-server/100.conf": "name: web\nonboot: 1\nnet0: virtio=BC:24:11:00:01:00,bridge=vmbr0\n",
+    }
+    before = [(-3001, BOOT), (-2990, UP), *task(500, "qmstart", 100), *reboot(900)]
+    case = analyzed(*before, *task_of_boot(982, "qmstart", 100), *lines, files=files)
+    return [finding.start.us / 1e6 for finding in case.findings if finding.rule == "nic-trouble"]
+
+
+def link_down(until, is_logged_by_driver=True):
+    loss = [(LOST, DOWN)] if is_logged_by_driver else []
+    disabled = [(at, PORT.format("disabled")) for at in (925, LOST)]
+    return [*loss, *disabled, *([(until, UP), (until, PORT.format("forwarding"))] if until else [])]
+
+
+@pytest.mark.parametrize(("until", "is_logged_by_driver"), [(3000, True), (3000, False), (None, True)])
+def test_an_uplink_that_stays_down_after_the_boot_has_failed(until, is_logged_by_driver):
+    assert lost_links(link_down(until, is_logged_by_driver), MAIN.format("eno1")) == [stamp(LOST).timestamp()]
+
+
+@pytest.mark.parametrize("is_logged_by_driver", [True, False])
+@pytest.mark.parametrize("seconds", [4, 90])
+def test_an_uplink_that_comes_up_during_the_boot_has_not_failed(seconds, is_logged_by_driver):
+    assert lost_links(link_down(LOST + seconds, is_logged_by_driver), MAIN.format("eno1")) == []
+
+
+@pytest.mark.parametrize("later", [[], [(3000, UP)]], ids=["stays down", "is plugged in"])
+@pytest.mark.parametrize(
+    "interfaces",
+    [
+        MAIN.format("eno2") + "iface eno1 inet manual\n",
+        MAIN.format("eno2") + "auto vmbr1\niface vmbr1 inet manual\n\tbridge-ports eno1\n",
+        MAIN.format("bond0") + "auto bond0\niface bond0 inet manual\n\tbond-slaves eno1 eno2\n",
+    ],
+    ids=["unused NIC", "unused bridge", "port of a bond"],
+)
+def test_a_port_that_the_node_does_not_need_may_boot_without_a_link(interfaces, later):
+    assert lost_links([(LOST, DOWN), *later], interfaces) == []
