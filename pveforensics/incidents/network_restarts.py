@@ -76,15 +76,27 @@ def find_unconfirmed_guests(index: CaseIndex, restart: NetworkRestart) -> list[s
     """Return the guests that may still be detached. A start attaches a guest, and attaching it by hand logs nothing."""
     if CheckedArea.BRIDGES in index.case.history.scope.working:
         return []
-    return guests_running_through(index, restart.node, restart.at, index.end or restart.at)
+    end = index.end or restart.at
+    if _was_network_stopped_after(index, restart, end):
+        return _guests_running_at(index, restart.node, end)
+    return guests_running_through(index, restart.node, restart.at, end)
 
 
 def find_restarted_guests(index: CaseIndex, restart: NetworkRestart) -> list[str]:
     """Return the guests that have since been stopped and started again, which attaches their ports."""
     end = index.end or restart.at
+    if _was_network_stopped_after(index, restart, end):
+        return []
     undisturbed = guests_running_through(index, restart.node, restart.at, end)
     stopped = (guest for guest in restart.guests if guest not in undisturbed)
     return [guest for guest in stopped if index.record_of(guest).was_running_at(end)]
+
+
+def _was_network_stopped_after(index: CaseIndex, restart: NetworkRestart, end: Instant) -> bool:
+    """Return whether the bridges were deleted once more, other than by a shutdown of the node."""
+    unit = Resource(ResourceKind.SERVICE, NETWORKING, restart.node)
+    later = index.actions.on_resource(unit, restart.at.us + 1, end.us)
+    return any(action.verb in (Verb.STOP, Verb.RESTART) for action in later)
 
 
 def _guests_running_at(index: CaseIndex, node: str, at: Instant) -> list[str]:

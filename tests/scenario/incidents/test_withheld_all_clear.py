@@ -146,6 +146,30 @@ def test_a_guest_that_kept_its_process_is_not_attached_again(tmp_path, kinds):
     assert "bridge link show" in commands(case)
 
 
+@pytest.mark.parametrize(
+    ("verbs", "is_attached"), [(("Stopping", "Stopped"), False), (("Reloading", "Reloaded"), True)]
+)
+def test_a_later_stop_of_the_network_undoes_the_restart_of_a_guest(tmp_path, verbs, is_attached):
+    later = [f"10:25:00 {NETWORK.format(verbs[0])}..", f"10:25:02 {NETWORK.format(verbs[1])}"]
+    case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop"), *start("10:20:10"), *later])
+    assert ("since been restarted" in case.summary.headline) is is_attached
+    assert ("bridge link show" in commands(case)) is not is_attached
+
+
+def test_the_stop_of_the_network_in_a_later_reboot_leaves_no_guest_detached(tmp_path):
+    reboot = [
+        "10:19:00 systemd-logind[5]: System is rebooting.",
+        *task("10:19:10", "qmshutdown"),
+        f"10:20:00 {NETWORK.format('Stopping')}..",
+        f"10:20:02 {NETWORK.format('Stopped')}",
+        "10:20:05 systemd-journald[3]: Journal stopped",
+        f"10:20:40 {BOOT}",
+        f"10:20:50 {NETWORK.format('Finished')}",
+    ]
+    case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *reboot, *start("10:21:00")])
+    assert "bridge link show" not in commands(case)
+
+
 def test_a_guest_that_stayed_off_is_not_attached_again(tmp_path, monkeypatch):
     monkeypatch.setitem(globals(), "VM_LIST", VM_LIST.replace("running", "stopped"))
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop")])
