@@ -82,10 +82,8 @@ def _was_restored(index: CaseIndex, start: Instant, outage: GuestOutage) -> bool
 
 
 def _has_moved(outage: GuestOutage) -> bool:
-    """Return whether a guest was stopped for a move that took place. Only the HA master logs that HA began one."""
-    is_move_by_ha = outage.actor == HA and outage.interval.fields.get("moved") == "migration"
-    has_new_node = outage.node_after not in ("", outage.node_before)
-    return has_new_node and (outage.kind_of_stop == "migration" or is_move_by_ha)
+    """Return whether a guest was stopped for a move that took place."""
+    return outage.is_for_migration and outage.node_after not in ("", outage.node_before)
 
 
 def _describe_one(index: CaseIndex, start: Instant, outage: GuestOutage, *, was_restored: bool) -> str:

@@ -46,6 +46,5 @@ def _tell_repeated_shutdowns(shutdowns: Sequence[Finding]) -> Iterator[Statement
 
 
 def _purpose_of(stop: GuestOutage) -> str:
-    """Return what a guest was stopped for. HA migrates a container with a plain stop."""
-    fields = stop.interval.fields
-    return "migration" if fields.get("moved") == "migration" else fields.get("request", "")
+    """Return what a guest was stopped for. A hibernation or a rollback counts as a stop."""
+    return "migration" if stop.is_for_migration else stop.interval.fields.get("request", "")
