@@ -93,8 +93,7 @@ def summarize_incident(
         return summary
     fix = word_fix(incident)
     summary = replace(summary, fix=fix.text)
-    is_of_network = view.head.class_ == "network_failure"
-    summary = add_response(summary, incident.response, incident.totals, fix.actions, is_of_network=is_of_network)
+    summary = add_response(summary, incident.response, incident.totals, fix.actions)
     # Without a logged failure, there is no first sign to detect and no fault to remove.
     has_fault = is_failure(view.head) and not is_only_ticket(view.head)
     return summary if has_fault or not incident.tickets else replace(summary, detection="", resolution="")

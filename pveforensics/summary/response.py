@@ -49,12 +49,7 @@ _Group = list[JudgedAction]
 
 
 def add_response(
-    summary: IncidentSummary,
-    response: IncidentResponse,
-    totals: Totals,
-    fix: Sequence[Action] = (),
-    *,
-    is_of_network: bool = False,
+    summary: IncidentSummary, response: IncidentResponse, totals: Totals, fix: Sequence[Action] = ()
 ) -> IncidentSummary:
     """Return the summary of an incident with its response, whose first and last milestones are those of the rows.
 
@@ -71,19 +66,19 @@ def add_response(
     is_over = summary.status is Status.RECOVERED
     return replace(
         summary,
-        response=_write_steps(response, fix, is_of_network=is_of_network),
+        response=_write_steps(response, fix),
         milestones=response.milestones,
         detection=_describe_detection(response),
         resolution=_describe_resolution(response, is_over=is_over, is_failover=failover_end is not None),
     )
 
 
-def _write_steps(response: IncidentResponse, fix: Sequence[Action], *, is_of_network: bool) -> tuple[ResponseStep, ...]:
+def _write_steps(response: IncidentResponse, fix: Sequence[Action]) -> tuple[ResponseStep, ...]:
     """Return the actions in order of time, with equal ones as one step."""
     groups = _group_into_steps(join_rolling_restarts(response.steps, _TOGETHER_US))
     ranked = sorted(groups, key=lambda group: (not group[0].result.is_credited, -group[0].bearing))
     listed = (group for group in groups if any(group is shown for shown in ranked[:_MOST_STEPS]))
-    steps = [_write_step(group, response.fix.kind, fix, is_of_network=is_of_network) for group in listed]
+    steps = [_write_step(group, groups, response.fix.kind, fix) for group in listed]
     steps += write_comebacks(response.comebacks)
     if omitted := [judged.action for group in ranked[_MOST_STEPS:] for judged in group]:
         first = min(omitted, key=lambda action: action.at.us)
@@ -156,13 +151,12 @@ def _wording_key(judged: JudgedAction) -> Hashable:
     return judged.result, key_of_deed(action), origin, outcome
 
 
-def _write_step(group: _Group, kind: FixKind, fix: Sequence[Action], *, is_of_network: bool) -> ResponseStep:
+def _write_step(group: _Group, groups: Sequence[_Group], kind: FixKind, fix: Sequence[Action]) -> ResponseStep:
     first = group[0].action
     actions = [judged.action for judged in group]
     sentence = _describe_deed(actions) + name_command(actions) + _count_repeats(actions)
     outcome = _describe_part(group) if _has_restored_part(group[0], kind) else _what_followed(group)
-    if is_of_network and not outcome:
-        outcome = _explain_replication_run(group)
+    outcome = outcome or _explain_replication_run(group, groups)
     is_outcome_told = group[0].result is ActionResult.ENDED or first in fix
     lines = (*first.evidence[:_LINES_PER_ACTION], *(line for action in actions[1:] for line in action.evidence[:1]))
     is_inferred = first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME
@@ -249,12 +243,16 @@ def _what_followed(group: _Group) -> str:
     return _describe_recovery(group, end) if end and first.result is ActionResult.ENDED else ""
 
 
-def _explain_replication_run(group: _Group) -> str:
-    """Return why jobs were started after a network failure. The brief has no row for such a side effect."""
-    if not all(map(_is_rerun_of_job, group)):
+def _explain_replication_run(group: _Group, groups: Sequence[_Group]) -> str:
+    """Return why jobs were started if their failure was a side effect, which the rest of the brief may leave out."""
+    if not all(_is_rerun_of_job(judged) and judged.disruption.is_side_effect for judged in group):
         return ""
-    count = len({judged.action.resource for judged in group})
-    return f"{'The job' if count == 1 else 'The jobs'} had failed earlier."
+    jobs = {judged.action.resource for judged in group}
+    other_runs = (judged for other in groups if other is not group for judged in other if _is_rerun_of_job(judged))
+    # Among several runs of a job, the sentence would read as the result of the previous one, which is unknown.
+    if any(run.action.resource in jobs for run in other_runs):
+        return ""
+    return f"{'The job' if len(jobs) == 1 else 'The jobs'} had failed earlier."
 
 
 def _is_rerun_of_job(step: JudgedAction) -> bool:

@@ -38,8 +38,18 @@ def test_a_late_share_stays_part_of_the_boot_if_another_server_failed(server, ph
     assert [fields["phase"] for fields in fields_of(case, "offline") if fields["storage"] == "late"] == [phase]
 
 
-def test_a_replication_run_after_a_network_outage_states_the_failure_of_its_job():
-    assert "had failed" in leading_incident(recording_case("interface-taken-down")).response[-1].short
+@pytest.mark.parametrize(
+    ("recording", "is_explained"),
+    [
+        pytest.param("interface-taken-down", True, id="side effect of a network outage"),
+        pytest.param("fenced-after-corosync-stop", True, id="side effect of a fence"),
+        pytest.param("storage-restricted-to-source", False, id="the failure itself"),
+        pytest.param("both-copies-run-with-clients", False, id="several runs"),
+    ],
+)
+def test_the_only_run_of_a_job_states_a_failure_that_was_a_side_effect(recording, is_explained):
+    runs = [step for step in leading_incident(recording_case(recording)).response if "replication job" in step.short]
+    assert {"had failed" in run.short for run in runs} == {is_explained}
 
 
 def test_the_reboot_before_a_missing_uplink_opens_the_story():
