@@ -26,6 +26,11 @@ sentences:
     at: lock
     link: because of the lock
     covers: [lock-file-timeout, guest-locked, guest-start-failed, task-failed]
+  - role: recovery
+    text: "{lock.end.at}, the {lock.fields.task} task ended and released its lock, because the guest had been stopped."
+    when: lock.fields.released_by=stop
+    cite: lock
+    topic: explanation
 examples:
   - name: the removal of a snapshot failed
     files:

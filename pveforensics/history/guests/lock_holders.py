@@ -22,7 +22,7 @@ from pveforensics.rulepack.errors import look_up_error
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Guest
 from pveforensics.sources.task_types import LOCK_CHECKING_TASKS, noun_of_task
-from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _POWER_ACTIONS = {
     "start": "started",
@@ -36,6 +36,10 @@ LOCK_FILE = "file"
 """A task that starts or stops a guest holds its lock file throughout. Others write a lock into its configuration."""
 _GUEST_LOCK_FILES = ("/qemu-server/lock-", "/lxc/pve-config-")
 _MOST_CITED = 4
+_SHUTDOWNS = ("qmshutdown", "vzshutdown")
+_STOPS = ("qmstop", "vzstop")
+SHUTDOWN_POLL_US = 3 * SECOND
+"""A shutdown task checks every second whether its guest has ended, and then cleans up."""
 
 
 class _BlockedTask(NamedTuple):
@@ -173,10 +177,21 @@ def _describe_hold(
         "period": _name_period(refusals) if len(refused) > 1 else "",
         "storage": stall.fields["storage"] if stall else "",
         "closed_by": closed_by,
+        "released_by": "stop" if _has_ended_with_stop(view, holder, guest) else "",
     }
     errors = first_lines((refusal.task for refusal in refusals), _MOST_CITED)
     lines = distinct_lines(*errors, *holder.evidence[:1])
     yield Interval(f"lock:{guest}@{holder.node}", "held", first.at, end, fields, lines)
+
+
+def _has_ended_with_stop(view: TimelineIndex, holder: NodeTask, guest: str) -> bool:
+    """Return whether a shutdown task was still waiting when a stop ended its guest, and then finished."""
+    if holder.type not in _SHUTDOWNS or not holder.has_succeeded or holder.start is None or holder.end is None:
+        return False
+    # A stop that only waited for the lock ends after the shutdown, and had no part in it.
+    during = requests_between(view, guest, holder.start.us, holder.end.us)
+    ends_us = (task.end.us for task in during if task.type in _STOPS and task.has_succeeded and task.end)
+    return any(0 < holder.end.us - end_us <= SHUTDOWN_POLL_US for end_us in ends_us)
 
 
 def _name_period(refusals: Sequence[_BlockedTask]) -> str:

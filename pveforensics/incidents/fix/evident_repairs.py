@@ -5,12 +5,14 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.actions.resources import METADATA
+from pveforensics.history.guests.lock_holders import SHUTDOWN_POLL_US
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, lacks_path_in_hook
 from pveforensics.incidents.option_effects import errors_of, find_in_errors
-from pveforensics.model import Finding
+from pveforensics.model import Finding, StepMatch
 from pveforensics.model.action_wording import name_resource
 from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
@@ -28,7 +30,18 @@ def with_evident_repairs(
     """Return the graded steps with those that left no trace, although a later start shows their effect."""
     corrections = list(_find_corrected_drives(failures, steps))
     marked = [replace(step, has_new_error=True) if _fails_despite(step, corrections) else step for step in steps]
+    locks = matches_of([failure for failure in failures if failure.rule == "lock-held-by-task"], "lock")
+    marked = [replace(step, result=ActionResult.PREPARED) if _has_ended_wait(step, locks) else step for step in marked]
     return [*corrections, *_find_interrupted_delays(index, failures, steps), *marked]
+
+
+def _has_ended_wait(step: JudgedAction, locks: Sequence[StepMatch]) -> bool:
+    """Return whether a step is the stop that let a shutdown task finish and release its lock."""
+    stop = step.action
+    if stop.verb is not Verb.STOP or not stop.has_succeeded:
+        return False
+    released = (lock for lock in locks if lock.fields.get("released_by") and lock.fields["guest"] == stop.guest)
+    return any(lock.end and 0 < lock.end.us - stop.last_us <= SHUTDOWN_POLL_US for lock in released)
 
 
 def _find_corrected_drives(failures: Sequence[Finding], steps: Sequence[JudgedAction]) -> Iterator[JudgedAction]:
@@ -50,7 +63,7 @@ def _can_have_changed_version(action: Action) -> bool:
 
 def _find_corrected_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAction]) -> JudgedAction | None:
     drives = find_in_errors(refusals, "iso-without-media", "drive")
-    if len(drives) != 1 or any(_can_have_edited(step.action, drives[0]) for step in steps):
+    if len(drives) != 1 or any(can_have_edited(step.action, drives[0]) for step in steps):
         return None
     if not any(step.result is ActionResult.ENDED for step in steps):
         return None
@@ -74,7 +87,7 @@ def _find_start_past_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAc
     return min(passed, key=lambda start: start.action.at.us, default=None)
 
 
-def _can_have_edited(action: Action, option: str) -> bool:
+def can_have_edited(action: Action, option: str) -> bool:
     """Return whether an action is an edit of an option, or replaced an unknown part of the configuration."""
     is_edit = action.verb in (Verb.CHANGE, Verb.SET, Verb.REMOVE, Verb.RESTORE, Verb.ROLL_BACK)
     options = action.options or ([action.change.key] if action.change and action.change.key else [])
