@@ -17,7 +17,7 @@ from pveforensics.incidents.disruptions import ROUNDING_US, Disruption, find_dis
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.fix.conclusion import IncidentFix, conclude_fix
 from pveforensics.incidents.fix.credit import mark_fixes, with_return_of_link
-from pveforensics.incidents.fix.evident_repairs import name_repair_of_path, with_evident_repairs
+from pveforensics.incidents.fix.evident_repairs import can_have_edited, name_repair_of_path, with_evident_repairs
 from pveforensics.incidents.fix.workarounds import mark_workaround
 from pveforensics.incidents.impact.downtime import has_dated_stop
 from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
@@ -104,6 +104,7 @@ def find_response(
     comebacks = find_comebacks(index, failures, disruptions, graded, rows)
     actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, comebacks, test)))
     actions = _without_chores(_without_other_edits(actions, test), test)
+    actions = _without_repeated_values(index, actions)
     actions = [_mark_idle_stop(index, name_repair_of_path(index, failures, step)) for step in actions]
     actions = [mark_workaround(index, failures, step) for step in actions]
     actions = [_apart_from_later_lock(view.head, step) for step in actions]
@@ -228,6 +229,27 @@ def _without_chores(steps: Sequence[JudgedAction], test: BearingTest) -> list[Ju
         if step.action in taken_back or not was_tried:
             chores.add(step.action)
     return [step for step in steps if step.action not in chores]
+
+
+def _without_repeated_values(index: CaseIndex, steps: Sequence[JudgedAction]) -> list[JudgedAction]:
+    """Return the steps without the edits that changed nothing, if the fix is another option.
+
+    Without a known fix, such an edit may have undone a change that was made with an editor.
+    """
+    if not any(map(_is_fix_of_option, steps)):
+        return list(steps)
+    return [step for step in steps if step.result is not ActionResult.UNKNOWN or not _repeats_value(index, step.action)]
+
+
+def _repeats_value(index: CaseIndex, edit: Action) -> bool:
+    """Return whether an edit set an option to the value that the previous edit of that option had set."""
+    if edit.verb is not Verb.SET or len(edit.options) != 1:
+        return False
+    earlier = index.actions.on_resource(edit.resource, 0, edit.at.us - 1)
+    previous = next((action for action in reversed(earlier) if can_have_edited(action, edit.options[0])), None)
+    if previous is None or previous.has_succeeded is False:
+        return False
+    return (previous.verb, previous.options, previous.detail) == (edit.verb, edit.options, edit.detail)
 
 
 def _is_unrelated_edit(step: JudgedAction, test: BearingTest) -> bool:
