@@ -11,7 +11,7 @@ from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span, bound_so_far
-from pveforensics.incidents.failures import interrupts_web_interface
+from pveforensics.incidents.failures import interrupts_web_interface, is_skipped_at_boot
 from pveforensics.incidents.impact.downtime import has_dated_stop
 from pveforensics.incidents.impact.guest_reports import effects_as_downtime
 from pveforensics.incidents.incident_view import IncidentView
@@ -28,7 +28,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.guest_logs import GUEST_SERVICE
-from pveforensics.model.incidents import NOT_RESTARTED, STILL_STOPPED
+from pveforensics.model.incidents import NOT_RESTARTED, SKIPPED_AT_BOOT, STILL_STOPPED
 from pveforensics.model.outages import RELAPSE_US, Aspect, Capability, Effect, Outage
 from pveforensics.outages.depths import has_stopped_something
 from pveforensics.outages.groups import OutageGroup
@@ -413,10 +413,18 @@ def row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, s
         duration_s=downtime.duration_s,
         bound=bound_of_duration(downtime),
         during_repair=_is_of_repair(index, downtime),
-        condition=_condition_of_stop(downtime),
+        condition=SKIPPED_AT_BOOT if _was_skipped_at_boot(index, downtime) else _condition_of_stop(downtime),
         presumed_running=presumed_running,
         stopped_at=_stop_for_restart(index, downtime),
     )
+
+
+def _was_skipped_at_boot(index: CaseIndex, downtime: DowntimeRow) -> bool:
+    """Return whether a downtime outlasted a requested reboot, because the boot did not start its guest."""
+    if not downtime.planned or downtime.end is None:
+        return False
+    skipped = filter(is_skipped_at_boot, index.findings_of_rules(["guest-started-again"]))
+    return any(downtime.guest in stop.guests and stop.end == downtime.end for stop in skipped)
 
 
 def _condition_of_stop(downtime: DowntimeRow) -> str:

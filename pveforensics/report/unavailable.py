@@ -11,7 +11,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.length_words import describe_length_so_far
 from pveforensics.incidents.totals import KINDS, SubjectTotal, join_restarts, sum_by_subject, sum_periods
 from pveforensics.model import OutageRow
-from pveforensics.model.incidents import STILL_STOPPED
+from pveforensics.model.incidents import SKIPPED_AT_BOOT, STILL_STOPPED
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.impact_table import (
@@ -288,6 +288,8 @@ def _describe_effect(total: SubjectTotal, intent: str) -> str:
     effect = ", then ".join((runs[0], *map(lower_first, runs[1:])))
     if len(runs) > _MOST_STATES:
         effect = f"Unavailable{_count_times(len(total.periods))}"
+    if all(row.condition == SKIPPED_AT_BOOT for row in total.rows):
+        return f"{effect} (not started at boot)"
     if first.planned:
         return f"{effect} ({intent if first.effect in ('down', 'paused') else 'expected'})"
     return f"{effect} during the outage" if all(row.during_repair for row in total.rows) else effect

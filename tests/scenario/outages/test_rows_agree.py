@@ -213,3 +213,9 @@ def test_quorum_is_lost_until_the_log_of_its_node_ends():
 @pytest.mark.parametrize(("recording", "is_labeled"), [("clock-lost-in-power-cut", True), ("node-freezes", False)])
 def test_a_line_from_a_wrong_clock_is_labeled(recording, is_labeled):
     assert {bool(line.label) for line in brief_of(recording_case(recording)).lines} == {is_labeled}
+
+
+def test_only_the_guest_that_a_boot_skipped_has_that_condition():
+    rows = [row for row in recording_case("start-at-boot-disabled").outages if row.kind == "guest"]
+    assert len(rows) > 1
+    assert [row.subject for row in rows if row.condition == "skipped_at_boot"] == ["vm:801"]
