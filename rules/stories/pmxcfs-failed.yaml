@@ -44,6 +44,20 @@ sentences:
       - "pve-cluster was running again {started.at}."
     cite: [correct_entry]
     link: a correct entry
+  - role: recovery
+    text: "{resolved_again.at}, the node name resolved again, so the cause was gone by then."
+    unless: correct_entry
+    link: resolved again
+    topic: explanation
+  - role: unknown
+    text: "What made the node name resolve again."
+    when: resolved_again
+    unless: [correct_entry, lacks_entry]
+  - role: unknown
+    text: "Check that /etc/hosts on {nodes} maps the node name to its IP address, so that pve-cluster also starts at the next boot."
+    when: resolved_again
+    unless: correct_entry
+    topic: next_test
   - role: effect
     text:
       - {text: "The services that depend on it had failed too and were not restarted.", when: are_all_left_failed}

@@ -1,13 +1,16 @@
 """The facts about a node name that pmxcfs could not resolve."""
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.index.evidence import lines_of_rows
+from pveforensics.model import Event
 from pveforensics.setup.dependencies.node_name import management_address
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, first_event
 
 FACTS = {
     "is_name_unresolved": "pmxcfs could not resolve the name of its node.",
     "other_hostname": "The name that pmxcfs could not resolve, if it is not that of its node.",
+    "resolved_again": "The time at which pmxcfs resolved the name again, if the steps show only a restart.",
     "wrong_name": "The other name that /etc/hosts gives to the node's address.",
     "correct_entry": "The collected /etc/hosts has an entry for the node's name.",
     "lacks_entry": "The collected /etc/hosts has no such entry, apart from loopback addresses.",
@@ -22,7 +25,24 @@ def find_facts(context: StoryContext) -> StoryFacts:
     if error is None:
         is_node_known = bool(errors) and errors[0].node != UNKNOWN_NODE
         return {"other_hostname": first_event(errors, "node")} if is_node_known else {}
-    return {"is_name_unresolved": StoryFact(evidence=error.evidence[:1]), **_read_entries(context, error.node)}
+    return {
+        "is_name_unresolved": StoryFact(evidence=error.evidence[:1]),
+        "resolved_again": _find_unexplained_success(context, error),
+        **_read_entries(context, error.node),
+    }
+
+
+def _find_unexplained_success(context: StoryContext, error: Event) -> StoryFact | None:
+    """Return the first start that resolved the name after the last error. A restart alone corrects no name."""
+    response = context.incident.response
+    # With any other kind of fix, the steps name it or say that it was not determined.
+    if response is None or response.fix.kind is not FixKind.RETURN or error.at is None:
+        return None
+    last_error = max(at for at, _ in context.view.dated_events(error.node, error.kind))
+    for at, start in context.view.events_with(error.node, "node", error.node, "pmxcfs_started"):
+        if at > error.at:
+            return StoryFact(True, start.evidence[:1], at) if at > last_error else None
+    return None
 
 
 def _read_entries(context: StoryContext, node: str) -> StoryFacts:
