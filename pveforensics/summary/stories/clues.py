@@ -8,15 +8,23 @@ from pveforensics.incidents.failures import failure_time, is_orderly_shutdown, l
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.metrics.samples import Quantity
-from pveforensics.model import CauseBasis, NarrativeRole, NarrativeTopic, cite_sample
+from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
+from pveforensics.model import CauseBasis, Finding, NarrativeRole, NarrativeTopic, cite_sample
 from pveforensics.model.actions import Verb
 from pveforensics.model.outages import Depth
-from pveforensics.model.wording import list_guests
+from pveforensics.model.wording import list_guests, list_nodes
 from pveforensics.setup.earlier.storages import storages_at
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time
-from pveforensics.timebase import Instant
+from pveforensics.timebase import MINUTE, Instant
+
+_STORAGE_ERRORS = (
+    "storage.offline",
+    "storage.unreachable",
+    "storage.poll_failed",
+    "storage.nfs_down",
+    "storage.cifs_down",
+)
 
 
 def tell_failed_hook(incident: AssessedIncident) -> Iterator[Statement]:
@@ -68,6 +76,43 @@ def _is_unexplained_failure_of_guest(incident: AssessedIncident) -> bool:
     is_open = incident.cause.basis is CauseBasis.UNKNOWN or root.rule == "guest-process-ended"
     is_of_one_guest = incident.view.depth is Depth.GUEST and len(root.guests) == len(root.nodes) == 1
     return is_open and is_of_one_guest and not (incident.trigger or quoted_reason(root))
+
+
+def tell_unaffected_clients(incident: AssessedIncident, view: TimelineIndex) -> Iterator[Statement]:
+    """Yield which other nodes kept using a storage that one node could not reach, and the test that follows from it."""
+    root = incident.cause.finding
+    if not _is_unexplained_loss_of_storage(root) or root.start is None or root.end is None:
+        return
+    node, name = root.nodes[0], root.storages[0]
+    storage = (storages_at(view, root.start).value or {}).get(name)
+    if storage is None or not storage.servers:
+        return
+    peers = [peer for peer in view.nodes if peer != node and storage.is_usable_on(peer)]
+    samples = [_find_undisturbed_poll(view, peer, name, root.start, root.end) for peer in peers]
+    if not samples or not all(samples):
+        return
+    lines = [cite_sample(sample, Quantity.DISK_USED) for sample in samples if sample]
+    text = f"{list_nodes(peers)} also had storage {name} active, and logged no storage error during the outage."
+    yield Statement(NarrativeRole.MECHANISM, text, lines, topic=NarrativeTopic.EXPLANATION)
+    test = f"To determine the cause, check the network path from {node} to the storage server, and whether the server blocked {node}."
+    yield Statement(NarrativeRole.UNKNOWN, test, topic=NarrativeTopic.NEXT_TEST)
+
+
+def _is_unexplained_loss_of_storage(failure: Finding) -> bool:
+    is_single = len(failure.nodes) == len(failure.storages) == 1
+    return failure.rule == "storage-offline" and is_single and not failure.headline.because
+
+
+def _find_undisturbed_poll(
+    view: TimelineIndex, node: str, storage: str, start: Instant, end: Instant
+) -> MetricSample | None:
+    """Return a sample that a node took of a storage within a period, if its log covers that and has no storage error."""
+    errors = view.events_between(node, start.us - MINUTE, end.us + MINUTE, *_STORAGE_ERRORS)
+    if errors or not view.covered(node, start, end):
+        return None
+    samples = view.timeline.metric_store.samples(MetricSubject("storage", storage, node), start, end)
+    within = (sample for sample in samples if start <= sample.start and sample.at <= end)
+    return next((sample for sample in within if sample.percent(Quantity.DISK_USED) is not None), None)
 
 
 def tell_stale_mount(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:

@@ -100,6 +100,12 @@ class Storyteller:
             return []
         return list(clues.tell_full_storage(index, incident, self._view))
 
+    def tell_unaffected_clients(self, incident: AssessedIncident) -> list[Statement]:
+        """Return what the other nodes show about a storage that one node lost."""
+        if self._view is None:
+            return []
+        return list(clues.tell_unaffected_clients(incident, self._view))
+
     def find_removals_from_ha(self, incident: AssessedIncident) -> dict[str, Event]:
         """Return the line of the removal for each guest that HA no longer managed when its node failed."""
         if self._view is None:
@@ -149,6 +155,7 @@ class _Narration:
         self._replaced: set[str] = set()
         self._labeled: list[Statement] = []
         self._next_obstacles: list[Statement] = []
+        self._clues_of_peers = teller.tell_unaffected_clients(incident)
 
     def write(self) -> Iterator[Statement]:
         """Yield what happened, why it became an outage, and what is unknown. A claim without a line is left out."""
@@ -163,12 +170,20 @@ class _Narration:
         if SharedPart.CONTRIBUTING not in self._replaced:
             labeled += background.tell_contributing(self._index, self._incident, self._covered)
         if SharedPart.UNKNOWN not in self._replaced:
-            labeled += background.tell_open_cause(self._index, self._incident)
+            labeled += self._tell_open_cause()
         labeled += background.tell_open_failure_under_repair(self._index, self._incident)
         labeled += background.tell_suspect_link(find_suspect_link(self._index, self._incident))
         labeled += background.tell_open_end(self._index, self._incident)
         yield from (claim for claim in labeled if claim.role is NarrativeRole.CONTRIBUTING and claim.evidence)
         yield from (question for question in labeled if question.role is NarrativeRole.UNKNOWN)
+
+    def _tell_open_cause(self) -> list[Statement]:
+        """Return what is unknown about the cause. The test that follows from a clue replaces the general one."""
+        general = list(background.tell_open_cause(self._index, self._incident))
+        own_tests = [clue for clue in self._clues_of_peers if clue.topic is NarrativeTopic.NEXT_TEST]
+        if not (general and own_tests):
+            return general
+        return [question for question in general if question.topic is not NarrativeTopic.NEXT_TEST] + own_tests
 
     def _tell_events(self) -> list[Statement]:
         index, incident = self._index, self._incident
@@ -209,6 +224,7 @@ class _Narration:
             self._teller.tell_full_storage(index, incident),
         ]
         effects += clues.tell_stale_mount(index, incident)
+        effects += (clue for clue in self._clues_of_peers if clue.role is NarrativeRole.MECHANISM)
         events += merge_by_time(
             [*circumstances, stops, *chain, effects, *consequences, setbacks, self._tell_recovery(), restarts]
         )
