@@ -45,7 +45,7 @@ sentences:
     cite: [correct_entry]
     link: a correct entry
   - role: recovery
-    text: "{resolved_again.at}, the node name resolved again, so the cause was gone by then."
+    text: "{resolved_again.at}, the node name resolved again, so the fault had been removed by then."
     unless: correct_entry
     link: resolved again
     topic: explanation
