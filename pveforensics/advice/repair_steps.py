@@ -206,7 +206,9 @@ def _select(template: ConditionalText, uses: Iterable[_Use]) -> list[_Use]:
 
 def _with_lists(text: str, uses: list[_Use]) -> list[_Use]:
     """Return the uses with the facts of a text that name all of their subjects."""
-    lists = list_every(text, [use.facts for use in uses])
+    # Each list is written once, because every use fills the text again.
+    every = list_every(text, [use.facts for use in uses])
+    lists = {fact: fill_text("{names}", {"names": names}) or "" for fact, names in every.items()}
     return [_Use(use.need, {**use.facts, **lists}) for use in uses] if lists else uses
 
 
