@@ -20,8 +20,11 @@ def with_impact_of_tickets(
     """Return the rows by which an incident is rated. A ticket adds a requested stop, or a fault inside its guest."""
     confirming = (row for match in tickets if match.verdict is TicketVerdict.CONFIRMED for row in match.measured)
     counted = {row.guest for row in outage_rows(impact)}
-    measured = (row for row in missed or confirming if row.kind == "guest" and not row.is_reported)
-    totals = sum_by_subject(join_restarts([row for row in measured if row.subject not in counted]))
+    measured = [row for row in missed or confirming if row.kind == "guest" and not row.is_reported]
+    # A fault such as a killed process fits a ticket, but does not show whether or for how long its guest was out.
+    in_doubt = {row.subject for row in measured if row.effect == "failing" and row.basis == "inferred"}
+    left_out = counted | in_doubt
+    totals = sum_by_subject(join_restarts([row for row in measured if row.subject not in left_out]))
     return [*impact, *(impact_of_total(total, incident) for total in totals)]
 
 
