@@ -237,7 +237,7 @@ DEEDS = st.tuples(
 )
 def test_every_simulation_gives_the_same_result(tmp_path, pack, deeds):
     simulation = Simulation(2 * DAY)
-    simulation.ordinary(300)
+    simulation.ordinary(select_lines.FEW // 3)  # The trackers also see that a log of this length is not kept whole.
     for what, node, second, guest, lasts in deeds:
         match what:
             case "lock":

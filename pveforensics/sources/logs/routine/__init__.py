@@ -1,6 +1,6 @@
 """Stores routine log lines compactly, and selects the relevant ones once the events are known.
 
-A file with at most 1,000 routine lines has all of them restored. Of other files, these lines become events:
+A file with at most 1,200 routine lines has all of them restored. Of other files, these lines become events:
 
 - Activity that started within one minute of another record in the same file. For a recurring message, only its first
   and last lines count as such records.
@@ -22,5 +22,8 @@ A file with at most 1,000 routine lines has all of them restored. Of other files
   that start every minute.
 """
 
-FEW = 1_000
-"""Up to this number of routine lines in a file, all are kept, because selecting would gain nothing."""
+FEW = 1_200
+"""Up to this number of routine lines in a file, all are kept, because selecting would gain nothing.
+
+A new routine signature adds to the count, so raise this with it. Otherwise, a log that was kept whole loses events.
+"""
