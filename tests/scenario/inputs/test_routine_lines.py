@@ -10,6 +10,7 @@ from hypothesis import HealthCheck, Phase, example, given, settings
 from hypothesis import strategies as st
 from support.variations import rounds
 
+from pveforensics.history.jobs import unfinished_tasks
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
@@ -71,7 +72,8 @@ class Simulation:
 
 
 def told(folder, pack, few):
-    with mock.patch.multiple(select_lines, FEW=few, LIVED=few):
+    # Both analyses treat the log as a long one, in which a task without an end proves little.
+    with mock.patch.multiple(select_lines, FEW=few, LIVED=few), mock.patch.object(unfinished_tasks, "FEW", CHOSEN):
         case = analyze([str(folder)], pack, Options(logs=False))
     findings = {
         (f.rule, f.title, f.summary, f.nodes, f.guests, f.start, f.end, f.criticality, f.confidence)
@@ -237,7 +239,7 @@ DEEDS = st.tuples(
 )
 def test_every_simulation_gives_the_same_result(tmp_path, pack, deeds):
     simulation = Simulation(2 * DAY)
-    simulation.ordinary(select_lines.FEW // 3)  # The trackers also see that a log of this length is not kept whole.
+    simulation.ordinary(300)
     for what, node, second, guest, lasts in deeds:
         match what:
             case "lock":
