@@ -172,6 +172,13 @@ class RepairStep(Struct, frozen=True, gc=False):
     """True for a further command of the previous step. It has the same text, and gets no number of its own."""
 
 
+FOR_EVERY_ROW = (
+    "The steps name only the first row of the table. Complete each step for every row before the next. "
+    "The cautions apply to every row."
+)
+"""The caution of every repair that has a table."""
+
+
 class Repair(Struct, frozen=True, kw_only=True):
     """The procedure that ends one state, with the names of this cluster. The first screen has `immediate` ones whole."""
 

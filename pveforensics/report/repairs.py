@@ -7,6 +7,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import RepairStage, StepRole, join_names
+from pveforensics.model.advice import FOR_EVERY_ROW
 from pveforensics.model.wording import count_words, name_guests
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import show_command
@@ -15,6 +16,8 @@ from pveforensics.report.what_to_do import AdvisedAction
 _MOST_GOALS = 6
 _AFTERWARD = "Afterward"
 _UNTESTED = "These steps have not been tested in a lab."
+_CAUTIONS_ABOUT_STEPS = frozenset({_UNTESTED, FOR_EVERY_ROW})
+"""These mean nothing to a reader who sees only the goal."""
 
 
 class StepPart(NamedTuple):
@@ -53,6 +56,7 @@ class DisplayedRepair(NamedTuple):
     is_immediate: bool
     protects_data: bool
     is_alternative: bool = False
+    is_leftover: bool = False
 
 
 class RepairSelection(NamedTuple):
@@ -105,11 +109,16 @@ class RepairSelection(NamedTuple):
         """The cautions of the repairs whose steps are not shown, because they hold from now on."""
         shown = {caution for repair in self.whole for caution in repair.cautions}
         cautions = dict.fromkeys(caution for repair in self.by_goal for caution in repair.cautions)
-        return [caution for caution in cautions if caution not in shown and caution != _UNTESTED]
+        return [caution for caution in cautions if caution not in shown and caution not in _CAUTIONS_ABOUT_STEPS]
 
     def without_alternatives(self) -> "RepairSelection":
         """Return the selection with only the goals of the alternatives."""
         return RepairSelection([repair for _, repair in self.plan], [*self.alternatives, *self.by_goal])
+
+    def without_bulk_leftovers(self) -> "RepairSelection":
+        """Return the selection with only the goals of the leftovers that need a table. No other repair requires them."""
+        bulky = [repair for repair in self.whole if repair.is_leftover and repair.table]
+        return RepairSelection([repair for repair in self.whole if repair not in bulky], [*bulky, *self.by_goal])
 
     def beginning(self, count: int) -> "RepairSelection":
         """Return the first steps of the list. Each step is safe after those before it, so the list can end anywhere."""
@@ -197,7 +206,8 @@ def select_repairs(
 
 def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedAction]) -> DisplayedRepair:
     is_alternative = repair.alternative_to is not None
-    label = "Left over from the repair" if repair.stage == RepairStage.LEFTOVERS else "Repair"
+    is_leftover = repair.stage == RepairStage.LEFTOVERS
+    label = "Follow-up" if is_leftover else "Repair"
     cautions = [as_sentence(caution) for caution in repair.cautions]
     reading = [f"See {repair.manual} before you go further."] if repair.manual else []
     return DisplayedRepair(
@@ -211,6 +221,7 @@ def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedActi
         is_immediate=repair.immediate,
         protects_data=repair.stage == RepairStage.DATA,
         is_alternative=is_alternative,
+        is_leftover=is_leftover,
     )
 
 

@@ -115,7 +115,7 @@ def terminal_answer(
 ) -> str:
     """Return the short form for a person at a terminal: the headline, the status, the story and the repair.
 
-    It exceeds `ANSWER_LINES` rather than omit a step or a caution, or anything about data that is at risk.
+    It exceeds `ANSWER_LINES` rather than omit a step that cannot wait, a caution, or anything about data at risk.
     It leaves space for the lines in `followed_by`, which the terminal may wrap.
     """
     report = read_report(document)
@@ -337,7 +337,12 @@ class _Screen(TextScreen):
 
     def urgent_actions(self, extent: _AnswerExtent) -> Iterator[str]:
         repairs = self.report.repairs_of_news.without_alternatives()
-        return self._steps(repairs if extent.has_fallbacks else repairs.briefly(), self._urgent_groups(extent))
+        shown = repairs if extent.has_follow_up else repairs.without_bulk_leftovers()
+        omitted_steps = repairs.next_number - shown.next_number
+        groups = [
+            group._replace(first_number=group.first_number - omitted_steps) for group in self._urgent_groups(extent)
+        ]
+        return self._steps(shown if extent.has_fallbacks else shown.briefly(), groups)
 
     def _urgent_groups(self, extent: _AnswerExtent) -> list[ActionGroup]:
         """Return the steps for now and all cautions. If there is nothing to repair, the follow-up is the answer."""

@@ -10,14 +10,11 @@ from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import MOST_NAMED, conditions_hold
 from pveforensics.model import Repair, RepairStage, content_id
+from pveforensics.model.advice import FOR_EVERY_ROW
 from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.model.wording import list_nodes, name_guests, sort_names
 from pveforensics.rulepack.procedures import Procedure
 
-_FOR_EVERY_ROW = (
-    "The steps name only the first row of the table. Complete each step for every row before the next. "
-    "The cautions apply to every row."
-)
 _GOAL_WITHOUT_NAMES = "Repair the failure."
 
 
@@ -46,7 +43,7 @@ class RepairDraft:
         if self.has_table:
             self.shown = new_writer()
             self.shown.write(needs[:1])
-            self.shown.cautions[_FOR_EVERY_ROW] = None
+            self.shown.cautions[FOR_EVERY_ROW] = None
 
     @property
     def steps(self) -> list[PlannedStep]:

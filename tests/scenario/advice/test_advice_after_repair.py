@@ -39,7 +39,7 @@ def test_a_job_that_was_disabled_during_the_outage_has_its_way_back(tmp_path):
     assert case.summary.status == "recovered"
     assert not list(find_contradictions(case))
     for output in (terminal_answer(make_document(case)), postmortem_markdown(make_document(case))):
-        assert "Left over from the repair: Enable backup job nightly again." in output
+        assert "Follow-up: Enable backup job nightly again." in output
         assert "pvesh set /cluster/backup/nightly --enabled 1" in output
 
 

@@ -3,6 +3,9 @@
 import pytest
 from support.bundles.storage_logs import BOOT, NODE, analyzed, procedures, reboot, task, task_of_boot
 
+from pveforensics.case.document import make_document
+from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
+
 VM = "name: c\nmemory: 512\nscsi0: thin:vm-100-disk-0,size=8G\n"
 NIC = "net0: virtio=BC:24:11:00:00:01,bridge=vmbr0\n"
 CONTROLLER = (
@@ -68,3 +71,27 @@ def test_the_mount_point_of_a_disk_is_not_to_be_created_empty(command, is_advise
     failure = (begin, (second, end.removesuffix("OK") + error))
     report = analyzed(*before, *failure, repair, *task(790, "vzstart", 201), files=files)
     assert ("leftover-volatile-source" in procedures(report)) is is_advised
+
+
+def crash_that_leaves_out(count):
+    """Analyze a crash after which this many guests stay off, because they do not start at boot."""
+    vmids = range(100, 100 + count)
+    starts = [line for vmid in vmids for line in task(400 + vmid, "qmstart", vmid)]
+    files = {f"{NODE}/qemu-server/{vmid}.conf": VM.replace("100", str(vmid)) for vmid in vmids}
+    return make_document(
+        analyzed((-3001, BOOT), *starts, (1001, BOOT), *task_of_boot(1021, "startall", ""), files=files)
+    )
+
+
+def test_start_at_boot_for_many_guests_does_not_push_their_check_off_the_screen():
+    document = crash_that_leaves_out(40)
+    answer = terminal_answer(document, 100)
+    assert len(answer.splitlines()) <= ANSWER_LINES
+    assert "pvesh get /cluster/resources" in answer
+    assert "Start at boot" in answer
+    assert "table" not in answer
+    assert "qm set 100 --onboot 1" in terminal_summary(document)
+
+
+def test_start_at_boot_for_one_guest_has_its_command_on_the_screen():
+    assert "qm set 100 --onboot 1" in terminal_answer(crash_that_leaves_out(1), 100)

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.compare.schema import Comparison
+from pveforensics.model.advice import FOR_EVERY_ROW
 from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.report.compare.html import compare_html
@@ -165,3 +166,23 @@ def test_redaction_covers_the_names_and_the_id_of_a_repair(node: str) -> None:
     (public,) = redacted.repairs or ()
     assert node not in repr(public)
     assert redacted.steps[0].repair == public.id != private.id
+
+
+def bulk_leftover(rows: int) -> schema.Repair:
+    table = [["Guest"], *([f"VM {100 + row}"] for row in range(rows))]
+    leftover = repair("options", 2, immediate=True)
+    return replace(leftover, stage="leftovers", table=table, cautions=[*leftover.cautions, FOR_EVERY_ROW])
+
+
+@pytest.mark.parametrize(("rows", "numbers"), [(5, "123456"), (50, "1234")])
+def test_a_leftover_keeps_its_table_only_if_the_terminal_has_room(rows: int, numbers: str) -> None:
+    document = report(repair("wiki", 3, immediate=True), bulk_leftover(rows))
+    action = schema.AdvisedStep(haste="off", remedy=schema.Remedy(text="Test"), immediate=True)
+    text = terminal_answer(replace(document, steps=[*document.steps, action]))
+    assert "".join(re.findall(r"^(\d) ", text, re.MULTILINE)) == numbers
+    assert ("VM 104" in text, "first row" in text) == (rows == 5, rows == 5)
+    assert all(part in text for part in ("Follow-up: Save options.", "Keep options."))
+
+
+def test_an_urgent_repair_keeps_its_table_in_a_full_terminal() -> None:
+    assert "VM 149" in terminal_answer(report(replace(bulk_leftover(50), stage="guests")))
