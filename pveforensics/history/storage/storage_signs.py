@@ -27,8 +27,8 @@ class StorageSign(NamedTuple):
     `how` refines the state: `suspended` or `missing` for a pool, `disk` if a single disk slows it, or the reason why a
     server refuses access. `devices` are the failed or slow devices of a pool. `unusable` names the failed or missing
     devices that `zpool status` lists. `how` is `device_event` if zed reports a device fault, which leaves
-    the state of the pool open, and `stalled` if the journal of the storage's file system hangs. It is `no_command`
-    if the command that activates the storage could not be run.
+    the state of the pool open, and `stalled` if the journal of the storage's file system hangs. It is
+    `not_activated` if the activation of a storage failed for a reason other than its pool.
     """
 
     name: str = ""
@@ -40,7 +40,7 @@ class StorageSign(NamedTuple):
     devices: str = ""
     unusable: str = ""
     error: str = ""
-    """The message with which a server refused access, or which says that a command could not be run."""
+    """The message with which a server refused access, or which says why a storage was not activated."""
     export: str = ""
     """The NFS export that could not be mounted. The other exports of its server may work."""
     thread: str = ""
@@ -72,7 +72,8 @@ _MOUNT = LazyPattern(
 _PATH_ON_STORAGE = LazyPattern(r"/mnt/pve/(?P<id>[A-Za-z][\w.-]*)")
 _UNREACHABLE = LazyPattern(r"connect|timed? ?out|unreachable|refused|no route", re.IGNORECASE)
 _NO_POOL = LazyPattern(r"cannot (?:open|import) '(?P<pool>[^'/\s]+)[^']*'")
-_COMMAND_NOT_RUN = LazyPattern(r"open3: |failed to execute")
+_NOT_ABOUT_POOL = LazyPattern(r"open3: |failed to execute|cannot mount '")
+"""A command that could not be run shows nothing about a pool, and only an imported pool has a dataset to mount."""
 _THIN_POOL = LazyPattern(r"(?P<vg>(?:[^-]|--)+)-(?P<lv>(?:[^-]|--)+)(?:-tpool)?")
 _NOT_ONLINE = LazyPattern(r"storage '(?P<id>[^']+)' is not online")
 
@@ -209,12 +210,12 @@ def _read_zfs_error(event: Event) -> StorageSign | None:
 
 
 def _read_failed_activation(event: Event) -> StorageSign:
-    """Return the storage that could not be activated. A command that could not be run shows nothing about its pool."""
+    """Return the storage that could not be activated."""
     sign = _offline_by_id(event.fields.get("storage", ""))
     reason = event.fields.get("reason", "")
-    if not _COMMAND_NOT_RUN.search(reason):
+    if not _NOT_ABOUT_POOL.search(reason):
         return sign
-    return sign._replace(how="no_command", error=event.text.partition("]: ")[2] or event.text)
+    return sign._replace(how="not_activated", error=event.text.partition("]: ")[2] or event.text)
 
 
 def _read_remaining_paths(event: Event) -> StorageSign:

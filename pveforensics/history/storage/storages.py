@@ -504,7 +504,7 @@ def _describe_name(sign: StorageSign, ids: Sequence[str]) -> dict[str, str]:
 
 def _add_mount_error(view: TimelineIndex, outage: Interval) -> Interval:
     """Add the error that names a missing mount, a server that is down or a failed command. Others add nothing."""
-    if outage.fields["how"] == "no_command":
+    if outage.fields["how"] == "not_activated":
         return replace(outage, fields={**outage.fields, "mount_error": outage.fields["error"]})
     errors = (found[0] for line in outage.evidence if (found := _NOT_MOUNTED.search(line.text)))
     # The directory of a share is the first thing to time out when its server goes offline.
@@ -540,8 +540,8 @@ def _refine_with_sign(episode: Episode, sign: StorageSign) -> None:
 
 
 def _prefer_fault_of_pool(outage: Episode, sign: StorageSign) -> None:
-    """Replace a command that could not be run with the fault that a later message shows once it has run."""
-    if outage.fields["how"] == "no_command" and sign.how != "no_command":
+    """Replace another error of an activation with the fault of the pool that a later message shows."""
+    if outage.fields["how"] == "not_activated" and sign.how != "not_activated":
         outage.fields["how"] = sign.how
         outage.fields["error"] = ""
 

@@ -21,7 +21,7 @@ confidence: 0.85
 per: node
 merge: 1h
 find:
-  - {as: store, state: storage.offline, where: {kind: [zfs, zfspool], how: {not: [suspended, faulted, foreign, no_command]}, phase: ""}, on: same}
+  - {as: store, state: storage.offline, where: {kind: [zfs, zfspool], how: {not: [suspended, faulted, foreign, not_activated]}, phase: ""}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 diagnose:

@@ -42,7 +42,7 @@ find:
   - as: store
     any:
       - {state: storage.offline, where: {kind: {not: [zfs, zfspool, iscsi, iscsidirect, multipath, lvmthin, ceph, rbd, cephfs, pbs, raid]}, source: [daemon, dump], phase: "", refused: ""}, on: same}
-      - {state: storage.offline, where: {kind: [zfs, zfspool], how: no_command, phase: ""}, on: same}
+      - {state: storage.offline, where: {kind: [zfs, zfspool], how: not_activated, phase: ""}, on: same}
 causes:
   - name: network
     cause: network

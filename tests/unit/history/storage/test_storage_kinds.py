@@ -303,11 +303,12 @@ NO_ZPOOL = "open3: exec of zpool import -o cachefile=none tank failed: No such f
     [
         ([NO_ZPOOL] * 4, "storage-offline"),
         ([NO_ZPOOL.replace("No such file or directory", "Permission denied")] * 4, "storage-offline"),
+        (["cannot mount '/tank/data': directory is not empty"] * 4, "storage-offline"),
         ([NO_SUCH_POOL] * 4, "pool-missing"),
         ([NO_ZPOOL, NO_ZPOOL, NO_SUCH_POOL, NO_SUCH_POOL], "pool-missing"),
     ],
 )
-def test_a_command_that_could_not_be_run_shows_no_missing_pool(errors, rule):
+def test_a_failed_mount_or_a_command_that_could_not_be_run_shows_no_missing_pool(errors, rule):
     failure = "pvestatd[900]: could not activate storage 'fast', zfs error:"
     files = excerpt(*(f"01:00:{poll}0 {failure} {error}" for poll, error in enumerate(errors)))
     files["alpha/etc/pve/storage.cfg"] = "zfspool: fast\n\tpool tank/data\n\tcontent images\n"
