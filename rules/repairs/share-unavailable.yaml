@@ -35,6 +35,10 @@ steps:
     when: kind=fuse
   - role: change
     text: Bring the server or disk of the storage[[ {storage}]] back online, or restore the connection to it.
+    unless: [protocol, kind=fuse, kind=iscsi, is_not_activated]
+  - role: change
+    text: Correct the logged error, which keeps Proxmox VE from activating the storage[[ {storage}]]. If a mount point is not empty, move its files elsewhere instead of deleting them, because they can be newer than those in the pool.
+    when: is_not_activated
     unless: [protocol, kind=fuse, kind=iscsi]
   - role: change
     text: Mount {mount}, because Proxmox VE does not mount a directory storage.
@@ -79,3 +83,11 @@ examples:
         Mar 14 02:13:07 alpha kernel: nfs: server 10.0.0.5 not responding, still trying
         Mar 14 02:15:07 alpha kernel: nfs: server 10.0.0.5 OK
     expect: {repair: false}
+  - name: the dataset of an imported pool cannot be mounted
+    lines:
+      alpha: |
+        Mar 14 02:13:07 alpha pvestatd[900]: could not activate storage 'fast', zfs error: cannot mount '/tank/data': directory is not empty
+        Mar 14 02:13:17 alpha pvestatd[900]: could not activate storage 'fast', zfs error: cannot mount '/tank/data': directory is not empty
+    files:
+      alpha/etc/pve/storage.cfg: "zfspool: fast\n\tpool tank/data\n\tcontent images\n"
+    expect: {commands: [pvesm status --storage fast], never: [zpool import]}

@@ -99,6 +99,7 @@ def _unavailable_share(context: StateContext, outage: StepMatch, findings: tuple
         "storage": name,
         "ids": ids,
         "kind": kind,
+        "is_not_activated": fields.get("how") == "not_activated",
         "protocol": _PROTOCOLS.get(kind, ""),
         "server": server_of(context.view, storage.id, outage.node) if storage else _logged_server(outage),
         "mount": _own_mount_point(storage) if fields["state"] == "offline" else "",

@@ -45,6 +45,8 @@ class StorageSign(NamedTuple):
     """The NFS export that could not be mounted. The other exports of its server may work."""
     thread: str = ""
     """The kernel thread that hung."""
+    is_pool_imported: bool = False
+    """Whether the error proves that, as the failed mount of a dataset does."""
 
 
 WINDOWS_SHARE = "a Windows share"
@@ -72,8 +74,7 @@ _MOUNT = LazyPattern(
 _PATH_ON_STORAGE = LazyPattern(r"/mnt/pve/(?P<id>[A-Za-z][\w.-]*)")
 _UNREACHABLE = LazyPattern(r"connect|timed? ?out|unreachable|refused|no route", re.IGNORECASE)
 _NO_POOL = LazyPattern(r"cannot (?:open|import) '(?P<pool>[^'/\s]+)[^']*'")
-_NOT_ABOUT_POOL = LazyPattern(r"open3: |failed to execute|cannot mount '")
-"""A command that could not be run shows nothing about a pool, and only an imported pool has a dataset to mount."""
+_COMMAND_NOT_RUN = LazyPattern(r"open3: |failed to execute")
 _THIN_POOL = LazyPattern(r"(?P<vg>(?:[^-]|--)+)-(?P<lv>(?:[^-]|--)+)(?:-tpool)?")
 _NOT_ONLINE = LazyPattern(r"storage '(?P<id>[^']+)' is not online")
 
@@ -210,12 +211,14 @@ def _read_zfs_error(event: Event) -> StorageSign | None:
 
 
 def _read_failed_activation(event: Event) -> StorageSign:
-    """Return the storage that could not be activated."""
+    """Return the storage that could not be activated. A command that could not be run shows nothing about its pool."""
     sign = _offline_by_id(event.fields.get("storage", ""))
     reason = event.fields.get("reason", "")
-    if not _NOT_ABOUT_POOL.search(reason):
+    is_failed_mount = "cannot mount '" in reason
+    if not (is_failed_mount or _COMMAND_NOT_RUN.search(reason)):
         return sign
-    return sign._replace(how="not_activated", error=event.text.partition("]: ")[2] or event.text)
+    error = event.text.partition("]: ")[2] or event.text
+    return sign._replace(how="not_activated", error=error, is_pool_imported=is_failed_mount)
 
 
 def _read_remaining_paths(event: Event) -> StorageSign:

@@ -241,10 +241,11 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         if sign.state:
             _end_outage_before_new_hang(view, episodes, subject, event)
             _end_outage_before_refusal(episodes, subject, sign, event)
+            _end_absence_of_imported_pool(episodes, subject, sign)
             runs.bridge_pause((subject, sign.state, "dated"), event)
             outage = episodes.add(at, event, subject, sign.state, fields, "dated" if at is not None else "")
+            sign = _prefer_fault_of_pool(outage, sign)
             _refine_with_sign(outage, sign)
-            _prefer_fault_of_pool(outage, sign)
             _start_with_stated_silence(outage, event)
             outage.fields["error"] = outage.fields["error"] or sign.error
             outage.fields["refused"] = "yes" if outage.fields["how"] in REFUSALS else ""
@@ -357,6 +358,13 @@ def _end_outage_before_refusal(episodes: NodeEpisodes, subject: str, sign: Stora
     episode = episodes.going_on.get(key := (subject, "offline", "dated"))
     is_refusal = event.kind == "storage.smb_error" and sign.how in REFUSALS
     if is_refusal and episode is not None and not episode.fields["refused"]:
+        episodes.end(key, episode.last, ClosedBy.LAST_MESSAGE)
+
+
+def _end_absence_of_imported_pool(episodes: NodeEpisodes, subject: str, sign: StorageSign) -> None:
+    """End the time in which a pool was missing once it is imported, even if its storage still fails."""
+    episode = episodes.going_on.get(key := (subject, "offline", "dated"))
+    if sign.is_pool_imported and episode is not None and episode.fields["how"] in ("", "missing"):
         episodes.end(key, episode.last, ClosedBy.LAST_MESSAGE)
 
 
@@ -539,11 +547,14 @@ def _refine_with_sign(episode: Episode, sign: StorageSign) -> None:
     episode.quiet_us = FOREVER_US if tells_its_end else QUIET_US
 
 
-def _prefer_fault_of_pool(outage: Episode, sign: StorageSign) -> None:
-    """Replace another error of an activation with the fault of the pool that a later message shows."""
-    if outage.fields["how"] == "not_activated" and sign.how != "not_activated":
-        outage.fields["how"] = sign.how
+def _prefer_fault_of_pool(outage: Episode, sign: StorageSign) -> StorageSign:
+    """Return the sign to add. A fault of the pool outweighs another error of an activation, in either order."""
+    if outage.fields["how"] != "not_activated":
+        return sign._replace(how="", error="") if sign.how == "not_activated" else sign
+    if sign.how != "not_activated":
+        outage.fields["how"] = ""
         outage.fields["error"] = ""
+    return sign
 
 
 def _add_unusable_devices(view: TimelineIndex, node: str, outage: Interval) -> Interval:
