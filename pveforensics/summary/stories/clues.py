@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from pveforensics.history.storage.sampled_storages import find_exhaustion
+from pveforensics.history.storage.storage_signs import STORAGE_EVENTS
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time, is_orderly_shutdown, lacks_path_in_hook, quoted_reason
 from pveforensics.incidents.notable import find_guest_stops_of_round
@@ -17,14 +18,6 @@ from pveforensics.setup.earlier.storages import storages_at
 from pveforensics.summary.stories.statements import Statement, lines_of
 from pveforensics.summary.times import opening_time
 from pveforensics.timebase import MINUTE, Instant
-
-_STORAGE_ERRORS = (
-    "storage.offline",
-    "storage.unreachable",
-    "storage.poll_failed",
-    "storage.nfs_down",
-    "storage.cifs_down",
-)
 
 
 def tell_failed_hook(incident: AssessedIncident) -> Iterator[Statement]:
@@ -107,7 +100,7 @@ def _find_undisturbed_poll(
     view: TimelineIndex, node: str, storage: str, start: Instant, end: Instant
 ) -> MetricSample | None:
     """Return a sample that a node took of a storage within a period, if its log covers that and has no storage error."""
-    errors = view.events_between(node, start.us - MINUTE, end.us + MINUTE, *_STORAGE_ERRORS)
+    errors = view.events_between(node, start.us - MINUTE, end.us + MINUTE, *STORAGE_EVENTS)
     if errors or not view.covered(node, start, end):
         return None
     samples = view.timeline.metric_store.samples(MetricSubject("storage", storage, node), start, end)

@@ -14,13 +14,18 @@ def add_error(folder):
         )
 
 
+def add_failed_mount(folder):
+    with (folder / "node01/var/log/syslog").open("a") as log:
+        log.write("2027-01-03T07:12:00.000000+0000 node01 pvestatd[9]: mount error: mount.nfs: Connection timed out\n")
+
+
 def remove_samples(folder):
     for path in folder.glob("*/var/lib/rrdcached/**/*"):
         if path.is_file():
             path.unlink()
 
 
-@pytest.mark.parametrize("change", [None, add_error, remove_samples])
+@pytest.mark.parametrize("change", [None, add_error, add_failed_mount, remove_samples])
 def test_peers_are_named_only_if_they_used_the_storage_without_an_error(tmp_path, change):
     unpack(recording_path("nas-cut-from-one-node"), tmp_path)
     if change:
