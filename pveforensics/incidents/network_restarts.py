@@ -76,27 +76,27 @@ def find_unconfirmed_guests(index: CaseIndex, restart: NetworkRestart) -> list[s
     """Return the guests that may still be detached. A start attaches a guest, and attaching it by hand logs nothing."""
     if CheckedArea.BRIDGES in index.case.history.scope.working:
         return []
-    end = index.end or restart.at
-    if _was_network_stopped_after(index, restart, end):
-        return _guests_running_at(index, restart.node, end)
-    return guests_running_through(index, restart.node, restart.at, end)
+    return _find_detached_guests(index, restart, index.end or restart.at)
 
 
 def find_restarted_guests(index: CaseIndex, restart: NetworkRestart) -> list[str]:
     """Return the guests that have since been stopped and started again, which attaches their ports."""
     end = index.end or restart.at
-    if _was_network_stopped_after(index, restart, end):
-        return []
-    undisturbed = guests_running_through(index, restart.node, restart.at, end)
-    stopped = (guest for guest in restart.guests if guest not in undisturbed)
+    detached = _find_detached_guests(index, restart, end)
+    stopped = (guest for guest in restart.guests if guest not in detached)
     return [guest for guest in stopped if index.record_of(guest).was_running_at(end)]
 
 
-def _was_network_stopped_after(index: CaseIndex, restart: NetworkRestart, end: Instant) -> bool:
-    """Return whether the bridges were deleted once more, other than by a shutdown of the node."""
+def _find_detached_guests(index: CaseIndex, restart: NetworkRestart, end: Instant) -> list[str]:
+    """Return the guests that have been running since the bridges were last deleted, in this restart or later."""
     unit = Resource(ResourceKind.SERVICE, NETWORKING, restart.node)
     later = index.actions.on_resource(unit, restart.at.us + 1, end.us)
-    return any(action.verb in (Verb.STOP, Verb.RESTART) for action in later)
+    stops = [action for action in later if action.verb in (Verb.STOP, Verb.RESTART)]
+    last_stop = max(stops, key=lambda stop: stop.at, default=None)
+    if last_stop and last_stop.verb is Verb.STOP:
+        # Without the bridges, no start can attach a guest.
+        return _guests_running_at(index, restart.node, end)
+    return guests_running_through(index, restart.node, last_stop.at if last_stop else restart.at, end)
 
 
 def _guests_running_at(index: CaseIndex, node: str, at: Instant) -> list[str]:

@@ -156,6 +156,13 @@ def test_a_later_stop_of_the_network_undoes_the_restart_of_a_guest(tmp_path, ver
     assert ("bridge link show" in commands(case)) is not is_attached
 
 
+def test_a_guest_that_started_after_a_further_restart_of_the_network_is_attached(tmp_path):
+    again = [line.replace("10:10:", "10:22:") for line in RESTART]
+    case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop"), *again, *start("10:23:00")])
+    assert "since been restarted" in case.summary.headline
+    assert "bridge link show" not in commands(case)
+
+
 def test_the_stop_of_the_network_in_a_later_reboot_leaves_no_guest_detached(tmp_path):
     reboot = [
         "10:19:00 systemd-logind[5]: System is rebooting.",
