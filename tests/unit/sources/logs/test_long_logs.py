@@ -5,7 +5,7 @@ from collections import Counter
 from unittest import mock
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from msgspec.structs import replace
 from support.variations import rounds
@@ -91,12 +91,13 @@ MESSAGES = [
     ("logger[3]", "said Mar 14 02:13:09 alpha corosync[1]: [TOTEM ] Retransmit List: 4a"),
     ("systemd[1]", "Started x. Mar 14 02:13:09 alpha corosync[15]: [TOTEM ] Retransmit List: 4a"),
 ]
+BOOT_ID = "0123456789abcdef0123456789abcdef"
 LOOSE = [
     "  continued",
     "",
     "wait_for_quorum",
     "-- Reboot --",
-    "-- Boot 0123456789abcdef0123456789abcdef --",
+    f"-- Boot {BOOT_ID} --",
     "…",
     "\r",
     "\0" * 40,
@@ -142,7 +143,9 @@ def text_of(seed, *, length=400, loose=0.02, kinds=("bsd", "iso", "short", "zulu
             at += draw.choice([-3, -100, -500, -90_000, 4_000, 90_000])
             kind = draw.choice([kind, kind, draw.choice(kinds)]) if changes else kind
         if draw.random() < loose:
-            rows.append(draw.choice(LOOSE))
+            # Only a journal that is merged from several hosts returns to an earlier boot.
+            boot_id = BOOT_ID if hosts == HOSTS else f"{len(rows):032x}"
+            rows.append(draw.choice(LOOSE).replace(BOOT_ID, boot_id))
             continue
         tag, message = draw.choice(wanted)
         tag = tag.replace("CRON[77123", f"CRON[{draw.randrange(1, 9_999_999)}")
@@ -174,6 +177,7 @@ def recalled(scan, index):
 
 
 @given(st.integers(0, 1 << 32), st.sampled_from([0, 1_000, 4_096]), st.sampled_from([1 << 20, 3_000, 9_000]))
+@example(718, 0, 1 << 20)
 @settings(max_examples=rounds(20))
 def test_results_do_not_depend_on_pages_and_chunks(seed, size, page):
     data = text_of(seed)
