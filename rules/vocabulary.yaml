@@ -437,7 +437,7 @@ states:
 
   lock:
     set: {fields: guest vmid lock action held reason why task task_node status error cleared_by written ha tool, shown_by: guest_config}
-    held: {fields: guest why task type upid user began error refused period storage closed_by released_by}
+    held: {fields: guest why task type upid user began error refused period storage closed_by released_by stopped_at}
     met: {fields: guest vmid lock held count closed_by}
 
   volume:

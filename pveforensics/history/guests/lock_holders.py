@@ -38,8 +38,10 @@ _GUEST_LOCK_FILES = ("/qemu-server/lock-", "/lxc/pve-config-")
 _MOST_CITED = 4
 _SHUTDOWNS = ("qmshutdown", "vzshutdown")
 _STOPS = ("qmstop", "vzstop")
-SHUTDOWN_POLL_US = 3 * SECOND
+_SHUTDOWN_POLL_US = 3 * SECOND
 """A shutdown task checks every second whether its guest has ended, and then cleans up."""
+STOPPED_AT = "stopped_at"
+"""The field of a lock that a stop released: the end of that stop, in microseconds."""
 
 
 class _BlockedTask(NamedTuple):
@@ -177,21 +179,22 @@ def _describe_hold(
         "period": _name_period(refusals) if len(refused) > 1 else "",
         "storage": stall.fields["storage"] if stall else "",
         "closed_by": closed_by,
-        "released_by": "stop" if _has_ended_with_stop(view, holder, guest) else "",
     }
+    if stopped := _end_of_releasing_stop(view, holder, guest):
+        fields |= {"released_by": "stop", STOPPED_AT: str(stopped.us)}
     errors = first_lines((refusal.task for refusal in refusals), _MOST_CITED)
     lines = distinct_lines(*errors, *holder.evidence[:1])
     yield Interval(f"lock:{guest}@{holder.node}", "held", first.at, end, fields, lines)
 
 
-def _has_ended_with_stop(view: TimelineIndex, holder: NodeTask, guest: str) -> bool:
-    """Return whether a shutdown task was still waiting when a stop ended its guest, and then finished."""
+def _end_of_releasing_stop(view: TimelineIndex, holder: NodeTask, guest: str) -> Instant | None:
+    """Return when a stop ended the guest of a waiting shutdown task, which then finished."""
     if holder.type not in _SHUTDOWNS or not holder.has_succeeded or holder.start is None or holder.end is None:
-        return False
+        return None
     # A stop that only waited for the lock ends after the shutdown, and had no part in it.
     during = requests_between(view, guest, holder.start.us, holder.end.us)
-    ends_us = (task.end.us for task in during if task.type in _STOPS and task.has_succeeded and task.end)
-    return any(0 < holder.end.us - end_us <= SHUTDOWN_POLL_US for end_us in ends_us)
+    ends = (task.end for task in during if task.type in _STOPS and task.has_succeeded and task.end)
+    return next((end for end in ends if 0 < holder.end.us - end.us <= _SHUTDOWN_POLL_US), None)
 
 
 def _name_period(refusals: Sequence[_BlockedTask]) -> str:

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.history.actions.resources import METADATA
-from pveforensics.history.guests.lock_holders import SHUTDOWN_POLL_US
+from pveforensics.history.guests.lock_holders import STOPPED_AT
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, lacks_path_in_hook
@@ -40,8 +40,8 @@ def _has_ended_wait(step: JudgedAction, locks: Sequence[StepMatch]) -> bool:
     stop = step.action
     if stop.verb is not Verb.STOP or not stop.has_succeeded:
         return False
-    released = (lock for lock in locks if lock.fields.get("released_by") and lock.fields["guest"] == stop.guest)
-    return any(lock.end and 0 < lock.end.us - stop.last_us <= SHUTDOWN_POLL_US for lock in released)
+    released = (lock for lock in locks if STOPPED_AT in lock.fields and lock.fields["guest"] == stop.guest)
+    return any(stop.at.us <= int(lock.fields[STOPPED_AT]) <= stop.last_us for lock in released)
 
 
 def _find_corrected_drives(failures: Sequence[Finding], steps: Sequence[JudgedAction]) -> Iterator[JudgedAction]:
