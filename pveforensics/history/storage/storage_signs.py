@@ -45,8 +45,8 @@ class StorageSign(NamedTuple):
     """The NFS export that could not be mounted. The other exports of its server may work."""
     thread: str = ""
     """The kernel thread that hung."""
-    is_pool_imported: bool = False
-    """Whether the error proves that, as the failed mount of a dataset does."""
+    is_pool_imported: bool | None = None
+    """Whether the ZFS pool was imported when an activation failed, or None if the line does not show that."""
 
 
 WINDOWS_SHARE = "a Windows share"
@@ -66,6 +66,8 @@ REFUSALS = frozenset(
 )
 """The meanings of errors with which a server that responds turns a request down."""
 _ON_SERVER = ("nfs", "cifs", "pbs", "iscsi")
+_OFTEN_UNRELATED = ("storage.zed_event", "command.failed", "cfs_lock_error")
+"""These also report routine work, such as a scrub, or failures that no storage causes."""
 _THIN_FAULTS = {"thin_inactive": "inactive", "thin_damaged": "damaged"}
 
 _MOUNT = LazyPattern(
@@ -75,6 +77,7 @@ _PATH_ON_STORAGE = LazyPattern(r"/mnt/pve/(?P<id>[A-Za-z][\w.-]*)")
 _UNREACHABLE = LazyPattern(r"connect|timed? ?out|unreachable|refused|no route", re.IGNORECASE)
 _NO_POOL = LazyPattern(r"cannot (?:open|import) '(?P<pool>[^'/\s]+)[^']*'")
 _COMMAND_NOT_RUN = LazyPattern(r"open3: |failed to execute")
+_FAILED_ZFS_MOUNT = LazyPattern(r"cannot mount '|'zfs mount ")
 _THIN_POOL = LazyPattern(r"(?P<vg>(?:[^-]|--)+)-(?P<lv>(?:[^-]|--)+)(?:-tpool)?")
 _NOT_ONLINE = LazyPattern(r"storage '(?P<id>[^']+)' is not online")
 
@@ -93,6 +96,13 @@ def read_storage_sign(event: Event) -> StorageSign | None:
     message = text.partition("]: ")[2] or text.partition(" kernel: ")[2] or text
     means = what_error_means(message)
     return found._replace(how=means, error=unwrap_reason(message)) if means in REFUSALS else found
+
+
+def is_storage_error(event: Event) -> bool:
+    """Return whether one of `STORAGE_EVENTS` is an error, even if it names no storage."""
+    if sign := read_storage_sign(event):
+        return bool(sign.state)
+    return event.kind not in _OFTEN_UNRELATED
 
 
 def _offline_by_id(storage: str, kind: str = "") -> StorageSign:
@@ -211,14 +221,18 @@ def _read_zfs_error(event: Event) -> StorageSign | None:
 
 
 def _read_failed_activation(event: Event) -> StorageSign:
-    """Return the storage that could not be activated. A command that could not be run shows nothing about its pool."""
+    """Return the storage that could not be activated. A command that could not be run shows nothing about its pool.
+
+    Proxmox VE first imports the pool, and then runs `zfs mount -a` (pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm).
+    """
     sign = _offline_by_id(event.fields.get("storage", ""))
     reason = event.fields.get("reason", "")
-    is_failed_mount = "cannot mount '" in reason
-    if not (is_failed_mount or _COMMAND_NOT_RUN.search(reason)):
-        return sign
     error = event.text.partition("]: ")[2] or event.text
-    return sign._replace(how="not_activated", error=error, is_pool_imported=is_failed_mount)
+    if _COMMAND_NOT_RUN.search(reason):
+        return sign._replace(how="not_activated", error=error)
+    if _FAILED_ZFS_MOUNT.search(reason):
+        return sign._replace(how="not_activated", error=error, is_pool_imported=True)
+    return sign._replace(is_pool_imported=False)
 
 
 def _read_remaining_paths(event: Event) -> StorageSign:

@@ -241,7 +241,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         if sign.state:
             _end_outage_before_new_hang(view, episodes, subject, event)
             _end_outage_before_refusal(episodes, subject, sign, event)
-            _end_absence_of_imported_pool(episodes, subject, sign)
+            _end_absence_of_imported_pool(episodes, subject, sign, event)
             runs.bridge_pause((subject, sign.state, "dated"), event)
             outage = episodes.add(at, event, subject, sign.state, fields, "dated" if at is not None else "")
             sign = _prefer_fault_of_pool(outage, sign)
@@ -361,11 +361,11 @@ def _end_outage_before_refusal(episodes: NodeEpisodes, subject: str, sign: Stora
         episodes.end(key, episode.last, ClosedBy.LAST_MESSAGE)
 
 
-def _end_absence_of_imported_pool(episodes: NodeEpisodes, subject: str, sign: StorageSign) -> None:
+def _end_absence_of_imported_pool(episodes: NodeEpisodes, subject: str, sign: StorageSign, event: Event) -> None:
     """End the time in which a pool was missing once it is imported, even if its storage still fails."""
     episode = episodes.going_on.get(key := (subject, "offline", "dated"))
     if sign.is_pool_imported and episode is not None and episode.fields["how"] in ("", "missing"):
-        episodes.end(key, episode.last, ClosedBy.LAST_MESSAGE)
+        episodes.recover(key, event)
 
 
 def _end_outages_when_responding(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:
@@ -551,7 +551,8 @@ def _prefer_fault_of_pool(outage: Episode, sign: StorageSign) -> StorageSign:
     """Return the sign to add. A fault of the pool outweighs another error of an activation, in either order."""
     if outage.fields["how"] != "not_activated":
         return sign._replace(how="", error="") if sign.how == "not_activated" else sign
-    if sign.how != "not_activated":
+    is_fault_of_pool = sign.is_pool_imported is False or sign.how not in ("", "not_activated")
+    if is_fault_of_pool:
         outage.fields["how"] = ""
         outage.fields["error"] = ""
     return sign

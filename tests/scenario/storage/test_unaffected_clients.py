@@ -7,16 +7,16 @@ from support.recordings.unpacking import unpack
 from support.shared_cases import shared_case
 
 
-def add_error(folder):
-    with (folder / "node01/var/log/syslog").open("a") as log:
-        log.write(
-            "2027-01-03T07:12:00.000000+0000 node01 kernel: nfs: server 192.168.50.5 not responding, still trying\n"
-        )
-
-
-def add_failed_mount(folder):
-    with (folder / "node01/var/log/syslog").open("a") as log:
-        log.write("2027-01-03T07:12:00.000000+0000 node01 pvestatd[9]: mount error: mount.nfs: Connection timed out\n")
+def names_peers(folder, change=None, line=""):
+    """Return whether the brief clears the peers after a change of the bundle, or with a line in the log of node01."""
+    unpack(recording_path("nas-cut-from-one-node"), folder)
+    if change:
+        change(folder)
+    if line:
+        with (folder / "node01/var/log/syslog").open("a") as log:
+            log.write(f"2027-01-03T07:12:00.000000+0000 node01 {line}\n")
+    narrative = leading_incident(shared_case(folder)).narrative
+    return any(statement.topic == "explanation" and "node03" in statement.text for statement in narrative)
 
 
 def remove_samples(folder):
@@ -25,11 +25,17 @@ def remove_samples(folder):
             path.unlink()
 
 
-@pytest.mark.parametrize("change", [None, add_error, add_failed_mount, remove_samples])
-def test_peers_are_named_only_if_they_used_the_storage_without_an_error(tmp_path, change):
-    unpack(recording_path("nas-cut-from-one-node"), tmp_path)
-    if change:
-        change(tmp_path)
-    narrative = leading_incident(shared_case(tmp_path)).narrative
-    clues = [each for each in narrative if each.topic == "explanation" and "node03" in each.text]
-    assert bool(clues) is (change is None)
+@pytest.mark.parametrize(
+    ("line", "is_harmless"),
+    [
+        ("zed[2011]: eid=46 class=scrub_finish pool='rpool'", True),
+        ("kernel: nfs: server 192.168.50.5 not responding, still trying", False),
+        ("pvestatd[9]: mount error: mount.nfs: Connection timed out", False),
+    ],
+)
+def test_peers_are_named_only_if_they_logged_no_storage_error(tmp_path, line, is_harmless):
+    assert names_peers(tmp_path, line=line) is is_harmless
+
+
+def test_peers_are_not_named_unless_samples_show_that_they_used_the_storage(tmp_path):
+    assert not names_peers(tmp_path, change=remove_samples)

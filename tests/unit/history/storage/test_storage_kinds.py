@@ -296,14 +296,20 @@ def test_the_type_of_a_storage_is_not_its_name():
 
 NO_SUCH_POOL = "cannot import 'tank': no such pool available"
 NO_MOUNT = "cannot mount '/tank/data': directory is not empty"
+MOUNT_TIMEOUT = "command 'zfs mount -a' failed: got timeout"
 NO_ZPOOL = "open3: exec of zpool import -o cachefile=none tank failed: No such file or directory"
 
 
-def failed_activations(errors):
+def case_of_failed_activations(errors):
     failure = "pvestatd[900]: could not activate storage 'fast', zfs error:"
     files = excerpt(*(f"01:00:{poll}0 {failure} {error}" for poll, error in enumerate(errors)))
     files["alpha/etc/pve/storage.cfg"] = "zfspool: fast\n\tpool tank/data\n\tcontent images\n"
-    return [each for each in case(files).findings if each.rule in ("storage-offline", "pool-missing")]
+    return case(files)
+
+
+def failed_activations(errors):
+    findings = case_of_failed_activations(errors).findings
+    return [finding for finding in findings if finding.rule in ("storage-offline", "pool-missing")]
 
 
 @pytest.mark.parametrize(
@@ -312,6 +318,8 @@ def failed_activations(errors):
         ([NO_ZPOOL] * 4, "storage-offline"),
         ([NO_ZPOOL.replace("No such file or directory", "Permission denied")] * 4, "storage-offline"),
         ([NO_MOUNT] * 4, "storage-offline"),
+        ([MOUNT_TIMEOUT] * 4, "storage-offline"),
+        ([NO_MOUNT, NO_MOUNT, MOUNT_TIMEOUT, NO_MOUNT], "storage-offline"),
         ([NO_SUCH_POOL] * 4, "pool-missing"),
         ([NO_ZPOOL, NO_ZPOOL, NO_SUCH_POOL, NO_SUCH_POOL], "pool-missing"),
         ([NO_SUCH_POOL, NO_SUCH_POOL, NO_SUCH_POOL, NO_ZPOOL], "pool-missing"),
@@ -326,6 +334,11 @@ def test_a_failed_mount_or_a_command_that_could_not_be_run_shows_no_missing_pool
 def test_a_pool_is_no_longer_missing_once_its_dataset_fails_to_mount():
     findings = failed_activations([NO_SUCH_POOL] * 3 + [NO_MOUNT] * 3)
     assert {each.rule: each.end is None for each in findings} == {"pool-missing": False, "storage-offline": True}
+
+
+def test_a_storage_whose_pool_has_been_imported_is_repaired_as_a_failed_mount():
+    repairs = case_of_failed_activations([NO_SUCH_POOL] * 3 + [NO_MOUNT] * 3).repairs
+    assert [repair.procedure for repair in repairs] == ["share-unavailable"]
 
 
 def test_the_id_of_an_inactive_zfs_storage_is_not_called_a_pool():
