@@ -83,8 +83,8 @@ def find_restarted_guests(index: CaseIndex, restart: NetworkRestart) -> list[str
     """Return the guests that have since been stopped and started again, which attaches their ports."""
     end = index.end or restart.at
     detached = _find_detached_guests(index, restart, end)
-    stopped = (guest for guest in restart.guests if guest not in detached)
-    return [guest for guest in stopped if index.record_of(guest).was_running_at(end)]
+    stopped = (guest for guest in restart.guests if _has_stopped(index, guest, restart.at, end))
+    return [guest for guest in stopped if guest not in detached and index.record_of(guest).was_running_at(end)]
 
 
 def _find_detached_guests(index: CaseIndex, restart: NetworkRestart, end: Instant) -> list[str]:
@@ -96,7 +96,9 @@ def _find_detached_guests(index: CaseIndex, restart: NetworkRestart, end: Instan
     if last_stop and last_stop.verb is Verb.STOP:
         # Without the bridges, no start can attach a guest.
         return _guests_running_at(index, restart.node, end)
-    return guests_running_through(index, restart.node, last_stop.at if last_stop else restart.at, end)
+    # A guest that starts during a restart can still lose its port.
+    since = (last_stop.end or last_stop.at) if last_stop else restart.at
+    return guests_running_through(index, restart.node, since, end)
 
 
 def _guests_running_at(index: CaseIndex, node: str, at: Instant) -> list[str]:
@@ -107,4 +109,8 @@ def _guests_running_at(index: CaseIndex, node: str, at: Instant) -> list[str]:
 def guests_running_through(index: CaseIndex, node: str, start: Instant, end: Instant) -> list[str]:
     """Return the guests that ran on a node at the start of a period, and did not stop in it."""
     running = _guests_running_at(index, node, start)
-    return [guest for guest in running if not index.series(f"guest:{guest}", "down").starts.touching(start.us, end.us)]
+    return [guest for guest in running if not _has_stopped(index, guest, start, end)]
+
+
+def _has_stopped(index: CaseIndex, guest: str, start: Instant, end: Instant) -> bool:
+    return bool(index.series(f"guest:{guest}", "down").starts.touching(start.us, end.us))

@@ -163,6 +163,31 @@ def test_a_guest_that_started_after_a_further_restart_of_the_network_is_attached
     assert "bridge link show" not in commands(case)
 
 
+def test_a_guest_that_started_during_a_further_restart_of_the_network_may_be_detached(tmp_path):
+    stopping, *rest = (line.replace("10:10:", "10:22:") for line in RESTART)
+    lines = [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop"), stopping, *start("10:22:01"), *rest]
+    case = analyze(tmp_path, lines)
+    assert "since been restarted" not in case.summary.headline
+    assert "bridge link show" in commands(case)
+
+
+def test_a_guest_that_was_migrated_before_a_further_restart_of_the_network_was_not_restarted(tmp_path):
+    again = [line.replace("10:10:", "10:22:") for line in RESTART]
+    upid = f"UPID:oak:00000064:00000C00:{seconds('10:20:00'):08X}:qmigrate:100:root@pam:"
+    migration = [f"10:20:00 qm[9]: <root@pam> starting task {upid}", f"10:20:30 qm[9]: <root@pam> end task {upid} OK"]
+    source = [*task("09:02:00", "qmstop"), *start("09:05:00"), *RESTART, *migration, *again]
+    target = [line.replace("UPID:oak", "UPID:elm") for line in start("10:20:02")]
+    files = {
+        "oak/var/log/syslog": log(*source),
+        "elm/var/log/syslog": log(*target, node="elm"),
+        "oak/etc/pve/nodes/elm/qemu-server/100.conf": "name: web\nnet0: virtio=BC:24:11:00:01:00,bridge=vmbr0\n",
+        "elm/commands/qm-list.txt": output("qm list", VM_LIST, node="elm"),
+    }
+    headline = case_of(tmp_path, files).summary.headline
+    assert "network was restarted" in headline
+    assert "since been restarted" not in headline
+
+
 def test_the_stop_of_the_network_in_a_later_reboot_leaves_no_guest_detached(tmp_path):
     reboot = [
         "10:19:00 systemd-logind[5]: System is rebooting.",
