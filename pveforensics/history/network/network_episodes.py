@@ -353,9 +353,11 @@ def _trouble_interval(
     is_quorum_lost = any(times.any_between(start.us - SECOND, last_us) for times in known_losses.lost_quorum.values())
     flaps = max(Counter(sign.mark for sign in signs if sign.kind == "link").values(), default=0)
     is_stall = _is_stall(episode, start, end, pauses)
+    nic_fields = _describe_nic(view, episode)
     fields = {
         **_name_parties(view, episode, start, end),
-        **_describe_nic(view, episode),
+        **nic_fields,
+        **_count_drops(episode, nic_fields["nic"]),
         **_name_links(signs),
         **_count_signs(signs),
         "flaps": str(flaps),
@@ -428,6 +430,13 @@ def _describe_nic(view: TimelineIndex, episode: _NetworkEpisode) -> dict[str, st
     return {"nic": first.card, "nic_fault": fault, "bridge": bridges[0] if bridges else ""}
 
 
+def _count_drops(episode: _NetworkEpisode, nic: str) -> dict[str, str]:
+    """Return the fields that say how often one NIC of the episode's node lost its link."""
+    own = (sign for sign in episode.signs if sign.reporter == episode.node and sign.card == nic)
+    drops = sum(sign.count for sign in own if sign.mark == LOST)
+    return {"drops": str(drops), "times": f"{drops} times" if drops > 1 else ""}
+
+
 def _are_powered_off(view: TimelineIndex, nodes: list[str], start: Instant) -> bool:
     """Return whether all nodes are powered off, and have been missing since the problem that began at `start`."""
     states = (powered_off(view, node) for node in nodes)
@@ -490,19 +499,16 @@ def _first_use_of_second_link(view: TimelineIndex) -> Instant | None:
 
 
 def _count_signs(signs: list[NetworkSign]) -> dict[str, str]:
-    """Return the fields that count token losses, memberships, retransmits, NIC link drops and separate outages."""
+    """Return the fields that count token losses, memberships, retransmits and separate outages."""
     lines = Counter[str]()
     for sign in signs:
         lines[sign.kind] += sign.count
-    drops = sum(sign.count for sign in signs if sign.mark == "nic_link_down")
     outages = len(starts_of_outages(signs))
     return {
         "token_losses": str(lines["token_lost"]),
         "token_warnings": str(lines["token_warning"]),
         "memberships": str(len({sign.mark for sign in signs if sign.kind in ("left", "reformed")})),
         "retransmits": str(lines["storm"]),
-        "drops": str(drops),
-        "times": f"{drops} times" if drops > 1 else "",
         "repeated": str(outages) if outages > 1 else "",
     }
 

@@ -1,5 +1,6 @@
 """Short excerpts in which a later line ends a problem, explains it, or belongs to it."""
 
+import pytest
 from support.checks.case_facts import headline_gives_cause, leading_incident
 
 from pveforensics.model import Criticality, Ending
@@ -62,6 +63,18 @@ def test_a_bond_that_fails_over_and_regains_its_link_has_recovered(tmp_path):
     )
     lost = finding_of(case, "nic-trouble")
     assert (lost.ending, lost.criticality) == (Ending.RECOVERY, Criticality.MEDIUM)
+
+
+@pytest.mark.parametrize(("second_nic", "is_repeated"), [("eno1", True), ("eno2", False)])
+def test_the_link_loss_of_another_nic_is_no_repetition(tmp_path, second_nic, is_repeated):
+    line = "Mar 14 02:13:{} alpha kernel: r8169 0000:02:00.0 {}: Link is {}"
+    case = case_of(
+        tmp_path,
+        line.format("00", "eno1", "Down"),
+        line.format("04", "eno1", "Up - 1Gbps/Full - flow control rx/tx"),
+        line.format("08", second_nic, "Down"),
+    )
+    assert ("2 times" in finding_of(case, "nic-trouble").summary) is is_repeated
 
 
 def test_a_failed_unit_is_dated_by_its_status(tmp_path):
