@@ -14,7 +14,7 @@ from pveforensics.setup.collected.interfaces import network_of, parse_ip
 from pveforensics.setup.dependencies.block_devices import disk_resource, logical_volume_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.jobs import backup_jobs
-from pveforensics.setup.dependencies.network_users import is_spare_interface, networks_above
+from pveforensics.setup.dependencies.network_users import bond_of, is_spare_interface, networks_above
 from pveforensics.setup.dependencies.sdn_services import ServedZones, find_served_zones
 from pveforensics.setup.earlier.guests import (
     creation_of,
@@ -220,6 +220,10 @@ class Setup:
     def is_spare(self, node: str, interface: str, at: Instant | None) -> Dated[bool]:
         """Return whether nothing used an interface."""
         return date_by_file(is_spare_interface(self._view, node, interface), network_written_at(self._view, node), at)
+
+    def bond_of(self, node: str, nic: str, at: Instant | None) -> Dated[str]:
+        """Return the bond of which a NIC was a port, or an empty string."""
+        return date_by_file(bond_of(self._view, node, nic), network_written_at(self._view, node), at)
 
     def zones_served_by(self, node: str, unit: str) -> ServedZones | None:
         """Return the SDN zones that need a service. The collected zones are assumed to have existed at any time."""

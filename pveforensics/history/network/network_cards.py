@@ -285,20 +285,38 @@ def _is_loss_of_startup(view: TimelineIndex, node: str, event: Event) -> bool:
 
 
 def _has_uplink_stayed_down(view: TimelineIndex, node: str, loss: Event) -> bool:
-    """Return whether the only port toward the gateway of a node stayed down for longer than a startup takes.
+    """Return whether a needed port, or its whole bond, stayed down for longer than a startup takes.
 
-    Any other port may have no cable on purpose. Silence counts only for a NIC that logs its link at other times.
+    Silence counts only for a NIC that logs its link at other times.
     """
     port, at = _port_of(loss), loss.at
-    returns = returns_by_card(view, node).get(port)
-    if at is None or returns is None:
+    if at is None:
         return False
     settled = at.plus(CARDS_START_US / SECOND)
     boot_end = boot_end_after(view, node, at)
     has_kept_running = view.covered(node, at, settled) and (boot_end is None or settled < boot_end)
-    if not has_kept_running or returns.any_between(at.us, settled.us):
+    returns = returns_by_card(view, node)
+    if port not in returns or not has_kept_running or returns[port].any_between(at.us, settled.us):
         return False
-    return not interfaces_with_gateway(view, node).isdisjoint((port, *bridges_without_uplink(view, node, port, at)))
+    bond = setup_of(view).bond_of(node, port, at).value
+    others = set(setup_of(view).interfaces_below(node, bond, at).or_else(())) - {port} if bond else set()
+    if any(other not in returns or returns[other].any_between(at.us - CARDS_START_US, settled.us) for other in others):
+        return False
+    return _is_needed_after_boot(view, node, bond or port, at, returns[port])
+
+
+def _is_needed_after_boot(view: TimelineIndex, node: str, uplink: str, at: Instant, returns: SortedTimes) -> bool:
+    """Return whether an uplink leads to the gateway, or serves guests and had a link in the previous boot.
+
+    Any other one may have no cable on purpose.
+    """
+    bridges = bridges_without_uplink(view, node, uplink, at)
+    if not interfaces_with_gateway(view, node).isdisjoint((uplink, *bridges)):
+        return True
+    earlier = [start.us for start in view.starts_of_boots(node).at if start.us <= at.us]
+    previous_boot_us = earlier[-2] if len(earlier) > 1 else 0
+    guests = setup_of(view).guests_behind(sorted(bridges), at).values()
+    return returns.any_between(previous_boot_us, at.us) and any(guest.node == node for guest in guests)
 
 
 def _is_first_negotiation(view: TimelineIndex, node: str, loss: Event) -> bool:

@@ -17,6 +17,13 @@ def networks_above(view: TimelineIndex, node: str, interface: str, at: Instant |
     return [resource.name for resource in affected if resource.kind in (ResourceKind.BRIDGE, ResourceKind.VNET)]
 
 
+def bond_of(view: TimelineIndex, node: str, nic: str) -> str:
+    """Return the bond that has a NIC as a configured port, or an empty string."""
+    network = network_of(view, node)
+    bonds = (name for name in network.stanzas if network.resource(name).kind is ResourceKind.BOND)
+    return next((bond for bond in bonds if nic in network.configured_ports(bond)), "")
+
+
 @remembered
 def is_spare_interface(view: TimelineIndex, node: str, interface: str) -> bool:
     """Return whether an interface is configured without an address, and no bridge, bond or VLAN uses it."""
