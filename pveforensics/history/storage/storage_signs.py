@@ -46,7 +46,7 @@ class StorageSign(NamedTuple):
     thread: str = ""
     """The kernel thread that hung."""
     is_pool_imported: bool | None = None
-    """Whether the ZFS pool was imported when an activation failed, or None if the line does not show that."""
+    """Whether the activation of a ZFS storage was past the import when it failed. It is None for other signs."""
 
 
 WINDOWS_SHARE = "a Windows share"
@@ -66,8 +66,6 @@ REFUSALS = frozenset(
 )
 """The meanings of errors with which a server that responds turns a request down."""
 _ON_SERVER = ("nfs", "cifs", "pbs", "iscsi")
-_OFTEN_UNRELATED = ("storage.zed_event", "command.failed", "cfs_lock_error")
-"""These also report routine work, such as a scrub, or failures that no storage causes."""
 _THIN_FAULTS = {"thin_inactive": "inactive", "thin_damaged": "damaged"}
 
 _MOUNT = LazyPattern(
@@ -98,11 +96,9 @@ def read_storage_sign(event: Event) -> StorageSign | None:
     return found._replace(how=means, error=unwrap_reason(message)) if means in REFUSALS else found
 
 
-def is_storage_error(event: Event) -> bool:
-    """Return whether one of `STORAGE_EVENTS` is an error, even if it names no storage."""
-    if sign := read_storage_sign(event):
-        return bool(sign.state)
-    return event.kind not in _OFTEN_UNRELATED
+def may_be_storage_trouble(event: Event) -> bool:
+    """Return whether one of `STORAGE_EVENTS` can be an error or follow one. Only zed also logs routine work."""
+    return event.kind != "storage.zed_event" or read_storage_sign(event) is not None
 
 
 def _offline_by_id(storage: str, kind: str = "") -> StorageSign:

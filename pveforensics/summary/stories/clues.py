@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from pveforensics.history.storage.sampled_storages import find_exhaustion
-from pveforensics.history.storage.storage_signs import STORAGE_EVENTS, is_storage_error
+from pveforensics.history.storage.storage_signs import STORAGE_EVENTS, may_be_storage_trouble
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time, is_orderly_shutdown, lacks_path_in_hook, quoted_reason
 from pveforensics.incidents.notable import find_guest_stops_of_round
@@ -101,7 +101,7 @@ def _find_undisturbed_poll(
 ) -> MetricSample | None:
     """Return a sample that a node took of a storage within a period, if its log covers that and has no storage error."""
     events = view.events_between(node, start.us - MINUTE, end.us + MINUTE, *STORAGE_EVENTS)
-    if any(is_storage_error(event) for _, event in events) or not view.covered(node, start, end):
+    if any(may_be_storage_trouble(event) for _, event in events) or not view.covered(node, start, end):
         return None
     samples = view.timeline.metric_store.samples(MetricSubject("storage", storage, node), start, end)
     within = (sample for sample in samples if start <= sample.start and sample.at <= end)

@@ -31,6 +31,8 @@ def remove_samples(folder):
         ("zed[2011]: eid=46 class=scrub_finish pool='rpool'", True),
         ("kernel: nfs: server 192.168.50.5 not responding, still trying", False),
         ("pvestatd[9]: mount error: mount.nfs: Connection timed out", False),
+        ("pvedaemon[9]: cfs-lock 'storage-nas' error: 'storage-nas'-locked command timed out - aborting", False),
+        ("kernel: nfs: server 192.168.50.5 OK", False),
     ],
 )
 def test_peers_are_named_only_if_they_logged_no_storage_error(tmp_path, line, is_harmless):
