@@ -17,6 +17,7 @@ from pveforensics.history.episodes import (
     is_stopping,
 )
 from pveforensics.history.guests.bridges import bridges_without_uplink
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.undated_lines import uptime_us
 from pveforensics.index.by_node import (
     boot_end_after,
@@ -33,6 +34,7 @@ from pveforensics.model import LAPSED_AT, Boot, BootManner, ClosedBy, Event, Evi
 from pveforensics.resources import read_table
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.management import interfaces_with_gateway
+from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 HANGS: dict[str, str] = read_table(__file__, "network_signs.toml")["hangs"]
@@ -306,7 +308,7 @@ def _has_uplink_stayed_down(view: TimelineIndex, node: str, loss: Event) -> bool
 
 
 def _is_needed_after_boot(view: TimelineIndex, node: str, uplink: str, at: Instant, returns: SortedTimes) -> bool:
-    """Return whether an uplink leads to the gateway, or serves guests and had a link in the previous boot.
+    """Return whether an uplink leads to the gateway, or had a link in the previous boot and serves guests in use.
 
     Any other one may have no cable on purpose.
     """
@@ -315,8 +317,11 @@ def _is_needed_after_boot(view: TimelineIndex, node: str, uplink: str, at: Insta
         return True
     earlier = [start.us for start in view.starts_of_boots(node).at if start.us <= at.us]
     previous_boot_us = earlier[-2] if len(earlier) > 1 else 0
-    guests = setup_of(view).guests_behind(sorted(bridges), at).values()
-    return returns.any_between(previous_boot_us, at.us) and any(guest.node == node for guest in guests)
+    if not returns.any_between(previous_boot_us, at.us):
+        return False
+    guests = setup_of(view).guests_behind(sorted(bridges), at)
+    tasks = (task for sid in guests for task in requests_between(view, sid, previous_boot_us, at.us + CARDS_START_US))
+    return any(task.node == node and task.type in STARTING_TASKS for task in tasks)
 
 
 def _is_first_negotiation(view: TimelineIndex, node: str, loss: Event) -> bool:

@@ -18,6 +18,7 @@ def lost_links(lines, interfaces, bridge="vmbr0", earlier=((-2990, UP),)):
     files = {
         "alpha/etc/network/interfaces": interfaces,
         f"{NODE}/qemu-server/100.conf": f"name: web\nonboot: 1\nnet0: virtio=BC:24:11:00:01:00,bridge={bridge}\n",
+        f"{NODE}/qemu-server/900.conf": "name: never-started\nnet0: virtio=BC:24:11:00:09:00,bridge=vmbr1\n",
     }
     before = [(-3001, BOOT), *earlier, *task(500, "qmstart", 100), *reboot(900)]
     case = analyzed(*before, *task_of_boot(982, "qmstart", 100), *lines, files=files)
@@ -45,7 +46,7 @@ def test_an_uplink_that_comes_up_during_the_boot_has_not_failed(seconds, is_logg
 @pytest.mark.parametrize(
     "interfaces",
     [MAIN.format("eno2") + "iface eno1 inet manual\n", SECOND_BRIDGE, BOND],
-    ids=["unused NIC", "unused bridge", "port of a bond"],
+    ids=["unused NIC", "bridge of an unused guest", "port of a bond"],
 )
 def test_a_port_that_the_node_does_not_need_may_boot_without_a_link(interfaces, later):
     assert lost_links([(LOST, DOWN), *later], interfaces) == []
