@@ -431,10 +431,18 @@ def _describe_nic(view: TimelineIndex, episode: _NetworkEpisode) -> dict[str, st
 
 
 def _count_drops(episode: _NetworkEpisode, nic: str) -> dict[str, str]:
-    """Return the fields that say how often one NIC of the episode's node lost its link."""
-    own = (sign for sign in episode.signs if sign.reporter == episode.node and sign.card == nic)
-    drops = sum(sign.count for sign in own if sign.mark == LOST)
-    return {"drops": str(drops), "times": f"{drops} times" if drops > 1 else ""}
+    """Return the fields on the link drops of all NICs. `times` is empty unless all of them are those of one NIC."""
+    losses = [sign for sign in episode.signs if sign.mark == LOST]
+    drops = sum(sign.count for sign in losses)
+    own = [sign for sign in losses if sign.reporter == episode.node]
+    others = {sign.card for sign in own} - {nic, ""}
+    is_repeated = drops > 1 and len(own) == len(losses) and not others
+    return {
+        "drops": str(drops),
+        "times": f"{drops} times" if is_repeated else "",
+        "several_nics": "yes" if others else "",
+        "other_nics": join_names(sort_names(others)),
+    }
 
 
 def _are_powered_off(view: TimelineIndex, nodes: list[str], start: Instant) -> bool:

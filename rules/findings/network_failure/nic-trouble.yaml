@@ -2,8 +2,9 @@ id: nic-trouble
 class: network_failure
 check: "NIC link losses that affected corosync"
 title: "NIC[[ {trouble.fields.nic}]][[ on {node}]] lost its link"
-summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lost its link[[ {trouble.fields.times}]].[[ The problem was detected at {trouble.start}.]][[ {trouble.fields.closed_by}]][[ One of several networks of {trouble.fields.partly} was affected.]]"
+summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lost its link[[ {trouble.fields.times}]].[[ It also logged a link loss for {trouble.fields.other_nics}.]][[ The problem was detected at {trouble.start}.]][[ {trouble.fields.closed_by}]][[ One of several networks of {trouble.fields.partly} was affected.]]"
 phrases:
+  trouble.fields.several_nics: {"": "regained its link", "*": "and {trouble.fields.other_nics} had their links again"}
   trouble.fields.closed_by:
     up: "The link was up again at {trouble.end}."
     boot_end: "No recovery was detected before the log of that boot ends[[ at {trouble.end}]]."
@@ -15,8 +16,9 @@ headline:
   says: "lost its link[[ {trouble.fields.times}]]"
   since: "has had no link"
   now: "has no link"
-  recovered: "regained its link"
+  recovered: "{trouble.fields.several_nics}"
   reason: "NIC[[ {trouble.fields.nic}]][[ on {elsewhere}]] lost its link"
+  lead: "[[A link loss was also logged for {trouble.fields.other_nics}.]]"
 criticality: high
 severity_reason: "a NIC without a link carries no cluster, storage or guest traffic"
 criticality_when:

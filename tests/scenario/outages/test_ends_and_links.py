@@ -65,16 +65,15 @@ def test_a_bond_that_fails_over_and_regains_its_link_has_recovered(tmp_path):
     assert (lost.ending, lost.criticality) == (Ending.RECOVERY, Criticality.MEDIUM)
 
 
-@pytest.mark.parametrize(("second_nic", "is_repeated"), [("eno1", True), ("eno2", False)])
-def test_the_link_loss_of_another_nic_is_no_repetition(tmp_path, second_nic, is_repeated):
-    line = "Mar 14 02:13:{} alpha kernel: r8169 0000:02:00.0 {}: Link is {}"
-    case = case_of(
-        tmp_path,
-        line.format("00", "eno1", "Down"),
-        line.format("04", "eno1", "Up - 1Gbps/Full - flow control rx/tx"),
-        line.format("08", second_nic, "Down"),
-    )
-    assert ("2 times" in finding_of(case, "nic-trouble").summary) is is_repeated
+@pytest.mark.parametrize(("second_nic", "is_same"), [("eno1", True), ("eno2", False)])
+def test_the_losses_and_the_recovery_of_another_nic_are_not_given_to_the_first(tmp_path, second_nic, is_same):
+    changes = [("00", "eno1", "down"), ("04", "eno1", "up"), ("08", second_nic, "down"), ("50", second_nic, "up")]
+    lines = (f"Mar 14 02:13:{second} alpha kernel: r8168: {nic}: link {state}" for second, nic, state in changes)
+    lost = finding_of(case_of(tmp_path, *lines), "nic-trouble")
+    assert lost.intermittent
+    assert ("2 times" in lost.summary) is is_same
+    assert ("eno2" in lost.summary) is not is_same
+    assert ("eno2" in lost.headline.recovered) is not is_same
 
 
 def test_a_failed_unit_is_dated_by_its_status(tmp_path):
