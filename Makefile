@@ -152,7 +152,7 @@ fuzz: $(PROGRAM)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
 
 # List the results of the commit OLD that the checkout, or the commit NEW, no longer gives. ONLY selects runs by name.
-OLD ?= 3006bbd2
+OLD ?= 80e6fccc
 compare-release: $(DEV)
 	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)' --batches $(BATCHES)
 
